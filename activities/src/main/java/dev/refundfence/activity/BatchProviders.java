@@ -12,7 +12,7 @@ import dev.refundfence.store.payment.Payment;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the check of an uploaded batch what it needs from the providers: payments, balances, rates. Thread-safe. */
+/** Supplies what the validation of an uploaded refund file needs from providers: payments, balances, rate limits. Thread-safe. */
 public record BatchProviders(Registrations registrations, Providers providers, ProviderControls controls)
         implements ProviderAccess {
     @Override

@@ -18,8 +18,8 @@ public record CallerSteps(RequestVerifier verifier, RefundRequests requests, Can
     private static final Logger LOG = LoggerFactory.getLogger(CallerSteps.class);
 
     /**
-     * Accepts a request in the refund's own workflow. Repeating a stored request needs no signature: it changes
-     * nothing, and any user of the Temporal namespace can read the result anyway.
+     * Accepts a request from inside the refund's workflow, so it starts no workflow. Repeating a stored request needs no signature: it
+     * changes nothing, and any user of the Temporal namespace can read the result anyway.
      */
     AcceptAnswer accept(RefundRequest request) {
         return accept(request, requests.withoutWorkflowStart(), requests.intake()::refuseUnlessStored);
@@ -34,35 +34,35 @@ public record CallerSteps(RequestVerifier verifier, RefundRequests requests, Can
 
     private AcceptAnswer accept(
             RefundRequest refundRequest,
-            RefundRequests signed,
-            BiFunction<ValidRefundRequest, AcceptAnswer.Refused, AcceptAnswer> unsigned) {
-        RefundRequest plain = refundRequest.encryptedText() == null
+            RefundRequests signedRequests,
+            BiFunction<ValidRefundRequest, AcceptAnswer.Refused, AcceptAnswer> onBadSignature) {
+        RefundRequest decrypted = refundRequest.encryptedText() == null
                 ? refundRequest
                 : verifier.decrypt(refundRequest).orElse(refundRequest);
-        return switch (RefundRequestValidator.parse(plain)) {
+        return switch (RefundRequestValidator.parse(decrypted)) {
             case RefundRequestValidator.Parsed(ValidRefundRequest request) -> {
                 AcceptAnswer.Refused refusal =
-                        verifier.verify(request.key().caller(), plain.signature(), signer -> signer.signRefund(plain));
-                // With allow-unsigned-requests no signature is checked, and an unreadable reason would be dropped in
-                // silence.
-                if (refusal == null && plain.encryptedText() != null) {
+                        verifier.verify(request.key().caller(), decrypted.signature(), signer -> signer.signRefund(decrypted));
+                // The encrypted reason and metadata could not be decrypted. With allow-unsigned-requests no signature
+                // check catches that, so refuse here instead of dropping them silently.
+                if (refusal == null && decrypted.encryptedText() != null) {
                     refusal = new AcceptAnswer.Refused(
                             RefusalCode.SIGNATURE_INVALID,
                             "encryptedText: it was not made for this request; let RefundClient set it");
                 }
-                yield refusal == null ? signed.accept(request, null) : unsigned.apply(request, refusal);
+                yield refusal == null ? signedRequests.accept(request, null) : onBadSignature.apply(request, refusal);
             }
             case RefundRequestValidator.Refused refused -> new AcceptAnswer.Refused(refused.code(), refused.message());
         };
     }
 
-    CancelAnswer cancel(RefundRequest stored) {
-        RefundKey key = RefundRequestValidator.keyIfKeyOnly(stored);
+    CancelAnswer cancel(RefundRequest keyOnlyRequest) {
+        RefundKey key = RefundRequestValidator.keyIfKeyOnly(keyOnlyRequest);
         if (key == null) {
             return new CancelAnswer.NotFound();
         }
         AcceptAnswer.Refused refusal =
-                verifier.verify(key.caller(), stored.signature(), signer -> signer.signCancel(key));
+                verifier.verify(key.caller(), keyOnlyRequest.signature(), signer -> signer.signCancel(key));
         if (refusal == null) {
             return cancels.cancel(key);
         }

@@ -27,13 +27,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes the provider calls that belong to no refund's workflow: look-ups of outflows (such as a dashboard refund that a
- * webhook has reported), and scheduled reads of payments. No lock or database connection is held during a call.
- * Thread-safe.
+ * Makes the provider calls that belong to no refund's workflow: scheduled fetches of payments, and look-ups of outflows. An outflow is
+ * money that went from a payment back to its customer, such as a dashboard refund that a webhook has reported. No lock or database
+ * connection is held during a call. Thread-safe.
  */
 public final class OutflowCalls {
 
-    /** How long a provider's look-ups pause after it has refused one, unless its Retry-After is longer. */
+    /** How long all look-ups at a provider pause after it has refused one, unless the refusal's Retry-After is longer. */
     public static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(5);
 
     private final OutflowLookUps lookUps;
@@ -48,7 +48,7 @@ public final class OutflowCalls {
         this.reader = new PaymentReader(providers, controls, inbox);
     }
 
-    /** Reads the payment, unless that is no longer due. Returns and throws as {@link #lookUp(String, long)}. */
+    /** Fetches the payment from its provider, unless that is no longer due. Returns a pause, as {@link #lookUp(String, long)} does. */
     public Duration readPayment(String provider, String caller, String paymentId) {
         ProviderContract contract = providers.get(provider).contract();
         PaymentReads reads = lookUps.paymentReads();
@@ -56,7 +56,7 @@ public final class OutflowCalls {
         if (claim == null) {
             return Duration.ZERO;
         }
-        PaymentRead read = read(claim.payment()).read();
+        PaymentRead read = readAndStore(claim.payment()).read();
         reads.finish(claim, read, contract);
         return read instanceof PaymentRead.NoAnswer missing ? pauseAfter(missing.notSent()) : Duration.ZERO;
     }
@@ -77,9 +77,9 @@ public final class OutflowCalls {
         Outflow outflow = claim.outflow();
         Payment payment = claim.payment();
         if (outflow.kind() != Outflow.Kind.REFUND || (contract.looksUpByDifference() && payment != null)) {
-            return payment != null && showsOutflow(contract, outflow)
-                    ? read(claim, payment)
-                    : recordNotShown(claim, LOOKUP_UNSUPPORTED);
+            return payment != null && canCheckByReadingPayment(contract, outflow)
+                    ? lookUpByReadingPayment(claim, payment)
+                    : endWithoutFinding(claim, LOOKUP_UNSUPPORTED);
         }
         ProviderResult result = findAtProvider(gateway, claim);
         if (payment != null) {
@@ -105,17 +105,17 @@ public final class OutflowCalls {
             return Duration.ZERO;
         }
         if (shown.isEmpty()) {
-            return recordNotShown(claim, result.outcome());
+            return endWithoutFinding(claim, result.outcome());
         }
         lookUps.storeFoundRefund(claim, shown.get());
         return Duration.ZERO;
     }
 
     /**
-     * Whether reading the payment at its provider can confirm or refute the outflow. A provider that only lists a
-     * payment's refunds can explain a refunded total, but shows no dispute.
+     * Whether fetching the payment from its provider can confirm or refute the outflow. A provider that only lists a payment's refunds can
+     * show which refunds make up an UNEXPLAINED amount, but shows no dispute or transfer.
      */
-    private static boolean showsOutflow(ProviderContract contract, Outflow outflow) {
+    private static boolean canCheckByReadingPayment(ProviderContract contract, Outflow outflow) {
         return switch (outflow.kind()) {
             case REFUND -> contract.looksUpByDifference();
             case UNEXPLAINED ->
@@ -126,20 +126,20 @@ public final class OutflowCalls {
         };
     }
 
-    private Duration read(Claim claim, Payment payment) {
-        PaymentResult result = read(payment);
+    private Duration lookUpByReadingPayment(Claim claim, Payment payment) {
+        PaymentResult result = readAndStore(payment);
         if (result.read() instanceof PaymentRead.NoAnswer missing) {
-            return recordNotShown(claim, missing.notSent());
+            return endWithoutFinding(claim, missing.notSent());
         }
         lookUps.storePaymentRead(claim, (PaymentRead.Described) result.read(), result.refunds(), result.disputes());
         return Duration.ZERO;
     }
 
-    private PaymentResult read(Payment payment) {
+    private PaymentResult readAndStore(Payment payment) {
         return reader.read(payment.query(0, null, null));
     }
 
-    private Duration recordNotShown(Claim claim, ProviderOutcome outcome) {
+    private Duration endWithoutFinding(Claim claim, ProviderOutcome outcome) {
         lookUps.storeNotShown(claim, outcome);
         return pauseAfter(outcome);
     }
@@ -149,7 +149,8 @@ public final class OutflowCalls {
                 || (notSent.retryAfter() == null && notSent.reason() != StopReason.CREDENTIALS_REFUSED)) {
             return Duration.ZERO;
         }
-        // If the provider has locked our account out, the dispatcher already waits for the stored end of that lock-out.
+        // If the provider has locked our account out, the dispatcher already waits until that lock-out ends, so
+        // Retry-After is not applied here too.
         boolean isLockedOut = notSent.reason() == StopReason.LOCKED_OUT || notSent.lockOut() != null;
         return isLockedOut ? PAUSE_AFTER_REFUSAL : Backoff.atLeastRetryAfter(PAUSE_AFTER_REFUSAL, notSent);
     }

@@ -24,18 +24,17 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
     private static final Logger LOG = LoggerFactory.getLogger(PaymentReader.class);
 
     /**
-     * Reads the payment before a send or a bank transfer. That read may be the last one, so whatever it leaves
-     * unexplained is stored for a later check: a refunded total that the listed refunds do not add up to, and the known
-     * refunds that the list lacks.
+     * Reads the payment just before a refund or a bank transfer is paid. The payment may never be read again, so two discrepancies are
+     * stored for a later check: the provider's refunded total exceeds the refunds that it lists, or its list lacks a refund that we know.
      */
     public PaymentRead readBeforePaying(PaymentQuery query) {
         return storeAndFollowUp(fetch(query, List.of()));
     }
 
     /** As {@link #readBeforePaying}, for an answer that {@link #fetch} has already fetched. */
-    PaymentRead storeAndFollowUp(Fetched asked) {
-        PaymentQuery query = asked.query();
-        PaymentResult result = store(asked);
+    PaymentRead storeAndFollowUp(Fetched fetched) {
+        PaymentQuery query = fetched.query();
+        PaymentResult result = store(fetched);
         PaymentRead read = result.read();
         var origin = Origin.ofWebhooks(
                 query.provider(),
@@ -52,8 +51,8 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
     }
 
     /**
-     * Asks the provider, and stores the refunds and disputes that it shows, so that the next rule finds them in the payment's books. Call
-     * it outside any transaction. Throws only if the database fails.
+     * Asks the provider, and stores the refunds and disputes that it shows, so that later decisions about the payment see them. Call it
+     * outside any transaction. Throws only if the database fails.
      */
     PaymentResult read(PaymentQuery query) {
         return store(fetch(query, List.of()));
@@ -62,22 +61,22 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
     /** The provider's answer before it is stored. {@code beganNanos}: {@link System#nanoTime} when the read began. */
     record Fetched(PaymentQuery query, PaymentResult result, long beganNanos) {}
 
-    /** Fetches without storing. {@code furtherRefundIds}: provider ids of refunds that our records may lack. */
+    /** Fetches without storing. {@code furtherRefundIds}: the provider's ids of refunds to ask for besides those in our records. */
     Fetched fetch(PaymentQuery query, List<String> furtherRefundIds) {
         long began = System.nanoTime();
-        return new Fetched(query, call(query, furtherRefundIds), began);
+        return new Fetched(query, askProvider(query, furtherRefundIds), began);
     }
 
-    private PaymentResult call(PaymentQuery query, List<String> furtherRefundIds) {
+    private PaymentResult askProvider(PaymentQuery query, List<String> furtherRefundIds) {
         ProviderGateway gateway = providers.get(query.provider());
         if (!gateway.account().equals(query.account())) {
             return noAnswer(StopReason.WRONG_ACCOUNT);
         }
-        Duration left =
+        Duration lockOutLeft =
                 gateway.contract().looksUpByDifference() ? controls.lockOutLeft(query.provider()) : Duration.ZERO;
-        if (left.isPositive()) {
+        if (lockOutLeft.isPositive()) {
             return new PaymentResult(
-                    new PaymentRead.NoAnswer(new NotSent(StopReason.LOCKED_OUT, "the account is locked out", left)));
+                    new PaymentRead.NoAnswer(new NotSent(StopReason.LOCKED_OUT, "the account is locked out", lockOutLeft)));
         }
         try {
             PaymentResult result = gateway.readPayment(
@@ -97,11 +96,12 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
     }
 
     /**
-     * Stores what the provider has shown. The result marks a refunded total as explained if our records now match it.
+     * Stores the refunds and disputes of the answer. If the provider shows only a refunded total and no single refunds, an unexplained
+     * excess over our records is stored as refunded elsewhere, and the result says EXPLAINED once the two agree.
      */
-    PaymentResult store(Fetched asked) {
-        PaymentQuery query = asked.query();
-        PaymentResult result = asked.result();
+    PaymentResult store(Fetched fetched) {
+        PaymentQuery query = fetched.query();
+        PaymentResult result = fetched.result();
         ProviderContract contract = providers.get(query.provider()).contract();
         if (result.read() instanceof PaymentRead.Described shown && contract.looksUpByDifference()) {
             RefundedTotal total = Objects.requireNonNull(shown.total(), "the adapter must show the total");
@@ -116,7 +116,8 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
                             PaymentRead.Split.NONE))
                     : result;
         }
-        // Only a complete read confirms its refunds. One that broke off may list an entry that is no refund.
+        // Take the listed refunds as confirmed only if the whole read succeeded. A list from a read that failed midway
+        // may hold an entry that is no refund, so the next statement stores it without confirming it.
         if (result.read() instanceof PaymentRead.Described) {
             inbox.confirmListed(query, contract, result.refunds());
         }
@@ -126,7 +127,7 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
                         query.provider(),
                         query.account(),
                         dispute,
-                        Duration.ofNanos(System.nanoTime() - asked.beganNanos())));
+                        Duration.ofNanos(System.nanoTime() - fetched.beganNanos())));
         return result;
     }
 

@@ -36,20 +36,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the one provider call that a claim allows: records the call if the claim is still the newest (begin-call),
- * sends or looks up the refund, and stores the result. No lock or database connection is held during the call. A result
- * that cannot be stored is kept in memory and retried until the database is back. Thread-safe.
+ * Makes the one provider call that a worker's claim on a refund allows: a transaction ("begin-call") records the call unless a newer claim
+ * has replaced this one; then this class sends or looks up the refund, and stores the result. No lock or database connection is held during
+ * the call. A result that cannot be stored is kept in memory and retried until the database is back. Thread-safe.
  */
 public final class ProviderCall {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderCall.class);
-    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+    private static final Duration STORE_RETRY_DELAY = Duration.ofMillis(500);
 
     private final FencedCalls calls;
     private final Providers providers;
     private final ProviderControls controls;
     private final EvidenceInbox inbox;
     private final LongSupplier nanoClock;
-    private final Map<Fence, Runnable> unstored = new ConcurrentHashMap<>();
+    private final Map<Fence, Runnable> pendingStores = new ConcurrentHashMap<>();
 
     /** {@code nanoClock}: monotonic, as {@link System#nanoTime}. */
     public ProviderCall(
@@ -85,7 +85,7 @@ public final class ProviderCall {
             case Begun(SendRequest send, SendContext sending) -> {
                 ProviderResult result = callProvider(fence, send, kind == NextAction.SEND ? sending : null, started);
                 LOG.info("{} of attempt {} returned {}", kind.word(), fence.attempt(), result.outcome());
-                unstored.put(fence, () -> store(send, fence, kind, result));
+                pendingStores.put(fence, () -> store(send, fence, kind, result));
                 if (!tryToStore(fence)) {
                     Thread.ofVirtual().name("store-call-result").start(() -> retryUntilStored(fence));
                 }
@@ -96,22 +96,22 @@ public final class ProviderCall {
 
     /** Stores this claim's result unless that is already done. Throws while the database is unavailable. */
     void storeResult(Fence fence) {
-        Runnable store = unstored.get(fence);
+        Runnable store = pendingStores.get(fence);
         if (store != null) {
             store.run();
-            unstored.remove(fence);
+            pendingStores.remove(fence);
         }
     }
 
     /** How many call results are waiting for the database. They are lost if the process ends now. */
     public int unstoredResults() {
-        return unstored.size();
+        return pendingStores.size();
     }
 
     private PaymentRead readPayment(PaymentQuery query) {
         PaymentRead read = new PaymentReader(providers, controls, inbox).readBeforePaying(query);
         if (read instanceof PaymentRead.NoAnswer missing) {
-            pauseIfRefused(query.provider(), missing.notSent());
+            pauseIfCredentialsRefused(query.provider(), missing.notSent());
         }
         return read;
     }
@@ -129,7 +129,7 @@ public final class ProviderCall {
         return null;
     }
 
-    /** Sends the refund, or looks it up if {@code sending} is null. {@code started}: the clock before begin-call. */
+    /** Sends the refund, or looks it up if {@code sending} is null. {@code started}: {@code nanoClock} before begin-call. */
     private ProviderResult callProvider(Fence fence, SendRequest send, @Nullable SendContext sending, long started) {
         ProviderGateway gateway = providers.get(send.provider());
         PausePoint.CALL_BEGUN.reach();
@@ -145,18 +145,19 @@ public final class ProviderCall {
         return result;
     }
 
-    // Uses the provider's most reliable kind of look-up. If none applies, the next step decides on stored evidence.
+    // Uses the provider's most reliable kind of look-up. If it offers none for this refund, the outcome is unknown, and
+    // the workflow's next step decides from the replies and webhooks that are already stored.
     private ProviderResult lookUp(ProviderGateway gateway, Fence fence, SendRequest send) {
         return gateway.contract()
                 .lookup()
                 .bestWay(send.providerRefundId() != null)
                 .map(way -> way == ProviderContract.LookupWay.DIFFERENCE
-                        ? lookUpByDifference(fence)
+                        ? lookUpByRefundedTotal(fence)
                         : gateway.lookUp(send, way))
                 .orElseGet(() -> new ProviderResult(Unknown.LOOKUP_UNSUPPORTED, null));
     }
 
-    private ProviderResult lookUpByDifference(Fence fence) {
+    private ProviderResult lookUpByRefundedTotal(Fence fence) {
         var superseded = new ProviderResult(new Unknown("superseded"), null);
         PaymentQuery query = calls.paymentToRead(fence);
         if (query == null) {
@@ -167,8 +168,9 @@ public final class ProviderCall {
                 calls.evaluateRefundedTotal(fence, shown.captured().minor(), Objects.requireNonNull(shown.total()))
                         .map(judged -> new ProviderResult(judged.outcome(), judged.reply()))
                         .orElse(superseded);
-            // The read got no answer. A reason that would put a send into review only makes a look-up's outcome
-            // unknown. A lock-out need not be passed on, because PaymentReader has stored it.
+            // The provider did not show the payment. A failure that would put a send into manual review only makes this
+            // look-up's outcome unknown. The result omits any lock-out of our account, because PaymentReader has stored
+            // it.
             case PaymentRead.NoAnswer(NotSent notSent, var hint) ->
                 new ProviderResult(
                         SendRules.consequence(notSent.reason()).effect() == SendRules.Effect.REVIEW
@@ -183,7 +185,8 @@ public final class ProviderCall {
     private void store(SendRequest send, Fence fence, NextAction kind, ProviderResult received) {
         var result = new CallResult(send.key(), fence, kind, received.outcome(), received.reply());
         String provider = send.provider();
-        // Store the listed refunds first. A stored not-found allows a resend, which must already see those refunds.
+        // Store the payment's other refunds that the reply lists first. Once the outcome "not found" is stored, our
+        // refund may be sent again, and that decision must know whether one of them has paid the customer.
         inbox.storeListed(
                 provider,
                 providers.get(provider).account(),
@@ -192,7 +195,7 @@ public final class ProviderCall {
         if (calls.store(result) == FencedCalls.StoreOutcome.REFUND_LOST) {
             calls.storeOrphan(send, result);
         }
-        pauseIfRefused(provider, result.outcome());
+        pauseIfCredentialsRefused(provider, result.outcome());
         Duration lockOut = received.lockOut();
         if (lockOut != null) {
             controls.lockOut(provider, lockOut);
@@ -201,7 +204,7 @@ public final class ProviderCall {
 
     // Pauses the provider if it refuses our credentials. Otherwise every waiting refund would be retried until its time
     // limit, and end in manual review.
-    private void pauseIfRefused(String provider, ProviderOutcome outcome) {
+    private void pauseIfCredentialsRefused(String provider, ProviderOutcome outcome) {
         if (outcome instanceof NotSent notSent
                 && notSent.reason() == StopReason.CREDENTIALS_REFUSED
                 && controls.pauseAutomatically(notSent.why(), provider)) {
@@ -230,7 +233,7 @@ public final class ProviderCall {
 
     private void retryUntilStored(Fence fence) {
         do {
-            LockSupport.parkNanos(RETRY_DELAY.toNanos());
+            LockSupport.parkNanos(STORE_RETRY_DELAY.toNanos());
         } while (!tryToStore(fence));
     }
 }

@@ -38,7 +38,10 @@ public final class Providers {
         return gateway.contract().httpLimits().requestsPerSecond();
     }
 
-    /** How long a claim at that provider keeps other workers away: its longest call, and at least {@code shortest}. */
+    /**
+     * How long a worker's claim on a refund keeps other workers away: long enough to begin and finish this provider's longest call, and at
+     * least {@code shortest}.
+     */
     public Duration lease(String name, Duration shortest) {
         return Collections.max(
                 List.of(shortest, get(name).contract().longestCall().plus(CallLimits.BEGIN_WITHIN)));

@@ -40,8 +40,8 @@ public record RefundActivitiesImpl(
     }
 
     @Override
-    public CancelAnswer cancel(RefundRequest stored) {
-        return StepRunner.run("cancel", () -> callerSteps.cancel(stored));
+    public CancelAnswer cancel(RefundRequest keyOnlyRequest) {
+        return StepRunner.run("cancel", () -> callerSteps.cancel(keyOnlyRequest));
     }
 
     @Override
@@ -96,7 +96,8 @@ public record RefundActivitiesImpl(
             if (outcome == null) {
                 return new CallReport(Verdict.SUPERSEDED, "nothing: the claim was superseded");
             }
-            // A successful send, the common case, always leads to "complete", so the database need not be asked.
+            // A successful send, the common case, always leads to the step "complete", so skip the query for the next
+            // step.
             boolean paid = kind == NextAction.SEND && outcome instanceof ProviderOutcome.Succeeded;
             return new CallReport(
                     paid ? Verdict.COMPLETE : writes.preview(fence), OperatorText.oneLine(outcome.text()));
@@ -104,8 +105,8 @@ public record RefundActivitiesImpl(
     }
 
     WriteAnswer write(Fence fence) {
-        // Store the call's result in its own transaction first. The write is rolled back if its claim was replaced, and
-        // the provider's reply must be kept even then.
+        // Store the provider's reply first, in a transaction of its own. The change of the refund's state is rolled
+        // back if another worker has taken the refund over, and the reply must be kept even then.
         call.storeResult(fence);
         return writes.write(fence);
     }

@@ -10,8 +10,8 @@ import dev.refundfence.store.payment.Payments.StoredPayment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a caller's or an operator's refund request, from HTTP, Temporal or the desk: registers the payment that it carries, and has {@link RefundIntake}
- * accept it. Idempotent. Thread-safe.
+ * Takes a refund request from HTTP, Temporal or the operators' web pages: registers the payment that it carries, and has
+ * {@link RefundIntake} accept the refund. Idempotent. Thread-safe.
  */
 public record RefundRequests(RefundIntake intake, Payments payments, Registrations registrations) {
 
@@ -21,19 +21,19 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
     }
 
     /**
-     * Like {@link RefundIntake#accept(ValidRefundRequest, String)}, but first registers the payment if the request carries
-     * one. That payment stays registered even if the refund is refused. If it is already stored under another id, the
-     * refund gets that id: see {@link Registrations#findOrRegister}.
+     * Like {@link RefundIntake#accept(ValidRefundRequest, String)}, but first registers the payment if the request carries one. That
+     * payment stays registered even if the refund is refused. If the payment is already stored under another payment id, the refund refers
+     * to that id: see {@link Registrations#findOrRegister}.
      */
     public AcceptAnswer accept(ValidRefundRequest request, @Nullable String operator) {
         if (request.payment() == null) {
-            return acceptRegistered(request, operator);
+            return acceptForRegisteredPayment(request, operator);
         }
         return switch (registrations.findOrRegister(request.payment())) {
             case RegisterAnswer.Registered(StoredPayment stored) ->
-                acceptRegistered(withStoredPaymentId(stored, request), operator);
+                acceptForRegisteredPayment(withStoredPaymentId(stored, request), operator);
             case RegisterAnswer.AlreadyRegistered(StoredPayment stored) ->
-                acceptRegistered(withStoredPaymentId(stored, request), operator);
+                acceptForRegisteredPayment(withStoredPaymentId(stored, request), operator);
             case RegisterAnswer.Refused(RefusalCode code, String message) ->
                 intake.refuse(request, operator, new AcceptAnswer.Refused(code, "payment: " + message));
         };
@@ -44,13 +44,13 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
                 request.key(), stored.payment().paymentId(), request.amount(), request.extras(), request.payment());
     }
 
-    private AcceptAnswer acceptRegistered(ValidRefundRequest request, @Nullable String operator) {
+    private AcceptAnswer acceptForRegisteredPayment(ValidRefundRequest request, @Nullable String operator) {
         AcceptAnswer.Accepted accepted = operator == null ? intake.tryToAccept(request, sql -> {}) : null;
         if (accepted != null) {
             return accepted;
         }
-        // Example: 40.00 are registered, and the shop captures 60.00 more and asks for those.
-        // A refusal would be stored under the key for good, so first ask the provider what it has captured.
+        // The request may exceed the stored amount only because the shop has captured more since it registered the
+        // payment. A refusal would be final for this operation key, so first ask the provider for the captured amount.
         StoredPayment stored =
                 payments.find(request.key().caller(), request.paymentId()).orElse(null);
         if (stored != null

@@ -54,7 +54,8 @@ public record RefundServiceImpl(CallerSteps callerSteps, PaymentActivityImpl pay
 
     @OperationImpl
     public OperationHandler<StatusRequest, String> await() {
-        // Nexus keeps the request id when it retries, so a retry starts no second workflow.
+        // The workflow id is made of Nexus's request id, which stays the same in retries, so a retry starts no second
+        // workflow.
         OperationHandler<StatusRequest, String> workflow =
                 WorkflowRunOperation.fromWorkflowMethod((context, details, request) -> Nexus.getOperationContext()
                         .getWorkflowClient()
@@ -87,7 +88,7 @@ public record RefundServiceImpl(CallerSteps callerSteps, PaymentActivityImpl pay
                 (context, details, request) -> operation.apply(requireSignature(request, signature)));
     }
 
-    /** A malformed request arrives as null. The operation itself verifies the signature. */
+    /** Refuses a request that has no signature, or is malformed and so arrives as null. The operation itself verifies the signature. */
     private static <T> T requireSignature(@Nullable T request, Function<T, @Nullable String> signature) {
         if (request == null || signature.apply(request) == null) {
             throw new HandlerException(

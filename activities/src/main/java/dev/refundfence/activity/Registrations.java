@@ -40,8 +40,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates and registers callers' payments, for HTTP and Temporal alike. The provider is asked only for what the request leaves open: the
- * amount, the stored form of the id, and whether the earlier refunds are true. No lock or database connection is held meanwhile.
+ * Validates and registers callers' payments, for HTTP and Temporal alike. The provider is asked only for a missing amount, for the
+ * canonical form of its payment id, and to verify refunds that the caller declares as already made by another system ("earlier refunds").
+ * No lock or database connection is held meanwhile.
  *
  * <p>Every method is idempotent, also after a {@link CommitUnknownException}. A repeat succeeds even if the configured account has changed.
  * Thread-safe.
@@ -50,18 +51,18 @@ public final class Registrations {
 
     // The limit is per provider, so that a provider that hangs does not block registrations at the others.
     private static final int MAX_CONCURRENT_CALLS = 4;
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
-    // How many HTTP requests one read of a payment takes at Stripe, which needs the most.
-    private static final int REQUESTS_FOR_A_READ = 4;
+    private static final Duration MAX_RATE_LIMIT_WAIT = Duration.ofSeconds(2);
+    // One read of a payment takes this many HTTP requests at Stripe, which needs the most.
+    private static final int REQUESTS_PER_PAYMENT_READ = 4;
 
     private final Payments payments;
     private final PaymentIntake intake;
     private final Providers providers;
     private final ProviderControls controls;
     private final PaymentReader reader;
-    private final PaymentReadQuota quota;
-    private final OperatorActions actions;
-    private final Map<String, Semaphore> calls = new ConcurrentHashMap<>();
+    private final PaymentReadQuota readQuota;
+    private final OperatorActions auditLog;
+    private final Map<String, Semaphore> callSlotsByProvider = new ConcurrentHashMap<>();
 
     public Registrations(Transactions transactions, Providers providers) {
         this.payments = new Payments(transactions);
@@ -69,8 +70,8 @@ public final class Registrations {
         this.providers = providers;
         this.controls = new ProviderControls(transactions);
         this.reader = new PaymentReader(providers, controls, new EvidenceInbox(transactions));
-        this.quota = new PaymentReadQuota(transactions);
-        this.actions = new OperatorActions(transactions);
+        this.readQuota = new PaymentReadQuota(transactions);
+        this.auditLog = new OperatorActions(transactions);
     }
 
     /** Registers the payment under the request's id, or brings the stored one up to date. */
@@ -79,43 +80,44 @@ public final class Registrations {
     }
 
     /**
-     * Like {@link #register}, but also finds the provider's payment if it is stored under another of the caller's ids.
-     * For example, support finds ch_1, which is stored as pi_1 because support knows no order number. When the shop
-     * later asks for a refund of order-7 at pi_1, it gets that payment. The reverse works too. Only two different ids
-     * that the caller has chosen itself are a conflict.
+     * Like {@link #register}, but returns the same provider payment if the caller has it under another payment id, provided that one of the
+     * two ids is simply the provider's. Example: support staff, who know no order number, register Stripe's pi_1 under the id pi_1. When
+     * the shop later calls that payment order-7, it gets the stored one. Two ids of the caller's own, such as order-7 and order-8,
+     * conflict.
      */
     public RegisterAnswer findOrRegister(ValidPaymentRequest request) {
         return RegisterAnswer.catchingRefusal(() -> register(request, true));
     }
 
-    private RegisterAnswer register(ValidPaymentRequest request, boolean underAnyId) {
+    private RegisterAnswer register(ValidPaymentRequest request, boolean matchByProviderId) {
         StoredPayment stored =
-                findStored(payments, request, request.providerRef().providerPaymentId(), underAnyId);
-        // A registration without an amount is never a mere repeat: it asks what the provider has captured by now.
-        if (stored != null && (underAnyId || request.captured() != null) && addsNothing(request, stored.payment())) {
+                findStored(payments, request, request.providerRef().providerPaymentId(), matchByProviderId);
+        // Answer a repeat from the database, unless register() was called without an amount: that asks the provider
+        // again, which may have captured more by now.
+        if (stored != null && (matchByProviderId || request.captured() != null) && isAlreadyStored(request, stored.payment())) {
             return new RegisterAnswer.AlreadyRegistered(stored);
         }
-        Payment payment = resolveIds(payments, request, stored, underAnyId);
+        Payment payment = paymentToStore(payments, request, stored, matchByProviderId);
         if (request.earlierRefunds().isEmpty() && payment.captured().equals(request.captured())) {
             return intake.register(payment);
         }
         // Check for a conflict first, so that no other refusal reveals details of another caller's payment.
         PaymentIntake.requireNoConflict(payments, payment);
-        requireCovered(request, payment);
+        requireAmountCaptured(request, payment);
         return request.earlierRefunds().isEmpty()
                 ? intake.register(payment)
-                : registerWithHistory(payment, request.earlierRefunds());
+                : registerWithEarlierRefunds(payment, request.earlierRefunds());
     }
 
     /** The payment with the ids under which it is or will be stored. {@code stored}: its row, if already found. */
-    private Payment resolveIds(
-            KnownPayments known, ValidPaymentRequest request, @Nullable StoredPayment stored, boolean underAnyId) {
-        Payment named = identify(request);
+    private Payment paymentToStore(
+            KnownPayments known, ValidPaymentRequest request, @Nullable StoredPayment stored, boolean matchByProviderId) {
+        Payment named = resolvePayment(request);
         String providersId = named.providerRef().providerPaymentId();
         if (stored == null && !providersId.equals(request.providerRef().providerPaymentId())) {
-            stored = findStored(known, request, providersId, underAnyId);
+            stored = findStored(known, request, providersId, matchByProviderId);
         }
-        String newId = underAnyId && !hasOwnId(request) ? providersId : request.paymentId();
+        String newId = matchByProviderId && !hasCallerChosenId(request) ? providersId : request.paymentId();
         return new Payment(
                 request.caller(),
                 stored == null ? newId : stored.payment().paymentId(),
@@ -128,19 +130,17 @@ public final class Registrations {
         return RegisterAnswer.catchingRefusal(() -> {
             StoredPayment stored =
                     findStored(known, request, request.providerRef().providerPaymentId(), true);
-            if (stored != null && addsNothing(request, stored.payment())) {
+            if (stored != null && isAlreadyStored(request, stored.payment())) {
                 return new RegisterAnswer.AlreadyRegistered(stored);
             }
-            Payment payment = resolveIds(known, request, stored, true);
+            Payment payment = paymentToStore(known, request, stored, true);
             PaymentIntake.requireNoConflict(known, payment);
-            requireCovered(request, payment);
+            requireAmountCaptured(request, payment);
             return new RegisterAnswer.Registered(new StoredPayment(payment, 0, 0, 0, 0, false));
         });
     }
 
-    /**
-     * The balance that an unregistered payment would have, given what its provider shows as refunded. Stores nothing.
-     */
+    /** How much of an unregistered payment would be refundable, given what its provider shows as refunded. Stores nothing. */
     RegisterAnswer previewBalance(Payment payment) {
         return RegisterAnswer.catchingRefusal(() -> {
             boolean canBeRead =
@@ -184,25 +184,25 @@ public final class Registrations {
 
     /** The caller's stored payment that the request refers to; null if it is new. */
     private @Nullable StoredPayment findStored(
-            KnownPayments known, ValidPaymentRequest request, String providersId, boolean underAnyId) {
+            KnownPayments known, ValidPaymentRequest request, String providersId, boolean matchByProviderId) {
         StoredPayment stored = known.find(request.caller(), request.paymentId()).orElse(null);
         ProviderGateway gateway = providers.find(request.providerRef().provider());
-        if (stored != null || !underAnyId || gateway == null) {
+        if (stored != null || !matchByProviderId || gateway == null) {
             return stored;
         }
         return known.find(new Payment.ProviderRef(request.providerRef().provider(), gateway.account(), providersId))
                 .filter(owner -> owner.payment().caller().equals(request.caller()))
                 .filter(owner ->
-                        !hasOwnId(request) || owner.payment().paymentId().equals(providersId))
+                        !hasCallerChosenId(request) || owner.payment().paymentId().equals(providersId))
                 .orElse(null);
     }
 
-    private static boolean hasOwnId(ValidPaymentRequest request) {
+    private static boolean hasCallerChosenId(ValidPaymentRequest request) {
         return !request.paymentId().equals(request.providerRef().providerPaymentId());
     }
 
     // A request without an account matches the stored account, whatever is configured now.
-    private boolean addsNothing(ValidPaymentRequest request, Payment stored) {
+    private boolean isAlreadyStored(ValidPaymentRequest request, Payment stored) {
         ValidPaymentRequest.ProviderRef at = request.providerRef();
         String account =
                 Objects.requireNonNullElse(at.account(), stored.providerRef().account());
@@ -215,7 +215,7 @@ public final class Registrations {
         return captured.currency().equals(part.currency()) && captured.minor() >= part.minor();
     }
 
-    private static void requireCovered(ValidPaymentRequest request, Payment shown) {
+    private static void requireAmountCaptured(ValidPaymentRequest request, Payment shown) {
         Money given = request.captured();
         if (given != null && !covers(shown.captured(), given)) {
             boolean isCurrency = !given.currency().equals(shown.captured().currency());
@@ -226,7 +226,7 @@ public final class Registrations {
         }
     }
 
-    private RegisterAnswer registerWithHistory(Payment payment, List<EarlierRefund> refunds) {
+    private RegisterAnswer registerWithEarlierRefunds(Payment payment, List<EarlierRefund> refunds) {
         ProviderContract contract =
                 providers.get(payment.providerRef().provider()).contract();
         if (!contract.showsOutflows()) {
@@ -235,16 +235,16 @@ public final class Registrations {
         List<String> ids = refunds.stream()
                 .flatMap(refund -> Stream.ofNullable(refund.providerRefundId()))
                 .toList();
-        PaymentReader.Fetched asked = read(payment, ids);
-        var shown = (PaymentRead.Described) asked.result().read();
+        PaymentReader.Fetched fetched = fetchOrRefuse(payment, ids);
+        var shown = (PaymentRead.Described) fetched.result().read();
         RegisterAnswer answer = intake.register(
                 payment,
-                new DeclaredHistory(refunds, contract, shown, asked.result().refunds()));
+                new DeclaredHistory(refunds, contract, shown, fetched.result().refunds()));
         if (answer instanceof RegisterAnswer.Refused) {
             return answer;
         }
         // Also store the refunds and disputes that the provider shows and the caller has not declared.
-        reader.store(asked);
+        reader.store(fetched);
         return withCurrentBalance(answer, payment);
     }
 
@@ -255,11 +255,12 @@ public final class Registrations {
     }
 
     /**
-     * As {@link #findOrRegister}, for an operator who is about to decide on a refund. For example, support has only ch_1 of an order that the
-     * shop never registered. Stripe shows pi_1 with 100.00 captured and 30.00 refunded, so the answer has 70.00 left.
+     * As {@link #findOrRegister}, for an operator who is about to decide on a refund. Example: the operator enters the Stripe charge ch_1,
+     * which the shop never registered. Stripe shows its payment pi_1 with 100.00 captured and 30.00 refunded, so pi_1 is registered with
+     * 70.00 refundable.
      *
-     * <p>The provider is always read, and its refunds, disputes and further captures are stored. Nothing is stored unless it answers.
-     * A registered payment keeps its owner and its id, and is refused if that owner is not among the {@link VisibleCallers}. Each
+     * <p>The provider is always read, and its refunds, disputes and further captures are stored. Nothing is stored unless it answers. A
+     * registered payment keeps its caller and its id, and is refused if the operator may not see that caller ({@link VisibleCallers}). Each
      * call that the provider answers is recorded in the audit log.
      *
      * @param request without an amount or earlier refunds
@@ -267,22 +268,23 @@ public final class Registrations {
     public RegisterAnswer lookUp(ValidPaymentRequest request, String operator) {
         return RegisterAnswer.catchingRefusal(() -> {
             ValidPaymentRequest.ProviderRef at = request.providerRef();
-            // Keep the registered amount where a payment cannot be captured further. A higher amount at the provider is
-            // then the caller's mistake, such as dollars for cents, and must go on stopping refunds.
-            Payment shown = registeredAt(
-                            new Payment.ProviderRef(at.provider(), gateway(at).account(), at.providerPaymentId()))
+            // If the provider captures only once, keep the registered amount. A higher amount at the provider then
+            // means a wrong registration (such as dollars for cents), which must block refunds until the caller
+            // corrects it.
+            Payment shown = findVisiblePayment(
+                            new Payment.ProviderRef(at.provider(), requireGateway(at).account(), at.providerPaymentId()))
                     .filter(registered -> !mayHaveFurtherCapture(registered))
-                    .orElseGet(() -> identify(request));
-            Payment known = registeredAt(shown.providerRef()).orElse(null);
-            String newId = hasOwnId(request)
+                    .orElseGet(() -> resolvePayment(request));
+            Payment known = findVisiblePayment(shown.providerRef()).orElse(null);
+            String newId = hasCallerChosenId(request)
                     ? request.paymentId()
                     : shown.providerRef().providerPaymentId();
             Payment payment = known == null
                     ? new Payment(request.caller(), newId, shown.providerRef(), shown.captured())
                     : withHigherCapture(known, shown.captured());
             PaymentIntake.requireNoConflict(payments, payment);
-            PaymentReader.Fetched asked = read(payment, List.of());
-            actions.record(new OperatorActions.Action(
+            PaymentReader.Fetched fetched = fetchOrRefuse(payment, List.of());
+            auditLog.record(new OperatorActions.Action(
                     operator,
                     known == null ? OperatorActions.Kind.REGISTER_PAYMENT : OperatorActions.Kind.READ_PAYMENT,
                     new OperatorActions.ActionTarget(
@@ -293,20 +295,18 @@ public final class Registrations {
             if (answer instanceof RegisterAnswer.Refused) {
                 return answer;
             }
-            reader.storeAndFollowUp(asked);
+            reader.storeAndFollowUp(fetched);
             return withCurrentBalance(answer, payment);
         });
     }
 
-    private Optional<Payment> registeredAt(Payment.ProviderRef at) {
+    private Optional<Payment> findVisiblePayment(Payment.ProviderRef at) {
         return payments.find(at)
                 .map(StoredPayment::payment)
                 .filter(payment -> VisibleCallers.isVisible(payment.caller().value()));
     }
 
-    /**
-     * Raises the payment to the captured amount. A lower amount or another currency is left for the caller to correct.
-     */
+    /** A copy with the {@code captured} amount if that is higher. A lower amount or another currency is left for the caller to correct. */
     private static Payment withHigherCapture(Payment known, Money captured) {
         return covers(captured, known.captured())
                 ? new Payment(known.caller(), known.paymentId(), known.providerRef(), captured)
@@ -314,17 +314,17 @@ public final class Registrations {
     }
 
     /** The provider's answer, which is not stored yet. Throws a {@link RefusedException} if it does not show the payment. */
-    private PaymentReader.Fetched read(Payment payment, List<String> furtherRefundIds) {
+    private PaymentReader.Fetched fetchOrRefuse(Payment payment, List<String> furtherRefundIds) {
         String name = payment.providerRef().provider();
         ProviderContract contract = providers.get(name).contract();
-        PaymentReader.Fetched asked = withinReadQuota(
+        PaymentReader.Fetched fetched = withinReadQuota(
                 name,
-                contract.looksUpByDifference() ? contract.requestsPerSend() : REQUESTS_FOR_A_READ,
+                contract.looksUpByDifference() ? contract.requestsPerSend() : REQUESTS_PER_PAYMENT_READ,
                 () -> reader.fetch(payment.query(0, null, null), furtherRefundIds));
-        if (asked.result().read() instanceof PaymentRead.NoAnswer missing) {
+        if (fetched.result().read() instanceof PaymentRead.NoAnswer missing) {
             throw refusalForFailedRead(name, missing.notSent());
         }
-        return asked;
+        return fetched;
     }
 
     private RegisterAnswer withCurrentBalance(RegisterAnswer answer, Payment payment) {
@@ -335,17 +335,20 @@ public final class Registrations {
                 : new RegisterAnswer.Registered(stored);
     }
 
-    /** Replaces a registration that was wrong. See {@link PaymentIntake#correct}. The request's earlier refunds are not read. */
+    /** Replaces a registration that was wrong. See {@link PaymentIntake#correct}. The request's earlier refunds are ignored. */
     public RegisterAnswer correct(ValidPaymentRequest request) {
         return RegisterAnswer.catchingRefusal(() -> {
-            Payment corrected = identify(request);
+            Payment corrected = resolvePayment(request);
             PaymentIntake.requireOwner(payments, corrected);
-            requireCovered(request, corrected);
+            requireAmountCaptured(request, corrected);
             return intake.correct(corrected);
         });
     }
 
-    /** Whether {@link #refreshCapture} can find a further capture of this payment. A provider without keys captures once. */
+    /**
+     * Whether {@link #refreshCapture} could find that more of this payment was captured. Providers that show only a refunded total, and no
+     * single refunds, capture a payment once.
+     */
     boolean mayHaveFurtherCapture(Payment stored) {
         ProviderGateway gateway = providers.find(stored.providerRef().provider());
         return gateway != null
@@ -364,10 +367,10 @@ public final class Registrations {
                 null));
     }
 
-    /** The payment as it would be stored. Where its provider has been asked, its id and amount are the provider's. */
-    private Payment identify(ValidPaymentRequest request) {
+    /** Validates the payment. Asks the provider for id and amount if the request has no amount, or an alternative form of the id. */
+    private Payment resolvePayment(ValidPaymentRequest request) {
         String name = request.providerRef().provider();
-        ProviderGateway gateway = gateway(request.providerRef());
+        ProviderGateway gateway = requireGateway(request.providerRef());
         String id = request.providerRef().providerPaymentId();
         Money captured = request.captured();
         try {
@@ -380,12 +383,12 @@ public final class Registrations {
         } catch (IllegalArgumentException malformed) {
             throw new RefusedException(RefusalCode.BODY_INVALID, String.valueOf(malformed.getMessage()));
         }
-        requireRefundable(name, gateway, captured);
+        requireSupportedAmount(name, gateway, captured);
         return new Payment(
                 request.caller(), request.paymentId(), new Payment.ProviderRef(name, gateway.account(), id), captured);
     }
 
-    private ProviderGateway gateway(ValidPaymentRequest.ProviderRef at) {
+    private ProviderGateway requireGateway(ValidPaymentRequest.ProviderRef at) {
         ProviderGateway gateway = providers.find(at.provider());
         if (gateway == null) {
             throw new RefusedException(
@@ -401,7 +404,7 @@ public final class Registrations {
         return gateway;
     }
 
-    private static void requireRefundable(String name, ProviderGateway gateway, Money captured) {
+    private static void requireSupportedAmount(String name, ProviderGateway gateway, Money captured) {
         String currency = captured.currency();
         if (!Money.isInUse(currency)) {
             throw new RefusedException(
@@ -448,17 +451,17 @@ public final class Registrations {
         }
     }
 
-    /** Calls the provider within the share of its rate limit that such reads have, waiting a few seconds at most. */
+    /** Runs {@code call} within the part of the provider's rate limit that registrations may use. Refuses rather than wait long. */
     private <T> T withinReadQuota(String name, int requests, Supplier<T> call) {
-        Semaphore slots = calls.computeIfAbsent(name, any -> new Semaphore(MAX_CONCURRENT_CALLS, true));
+        Semaphore slots = callSlotsByProvider.computeIfAbsent(name, any -> new Semaphore(MAX_CONCURRENT_CALLS, true));
         double requestsPerSecond = Objects.requireNonNull(providers.requestsPerSecond(controls.get(name)));
         try {
             if (controls.lockOutLeft(name).isPositive()
-                    || !slots.tryAcquire(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+                    || !slots.tryAcquire(MAX_RATE_LIMIT_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw refusalWhileBusy(name);
             }
             try {
-                Thread.sleep(quota.reserve(name, requestsPerSecond, requests, LONGEST_WAIT)
+                Thread.sleep(readQuota.reserve(name, requestsPerSecond, requests, MAX_RATE_LIMIT_WAIT)
                         .orElseThrow(() -> refusalWhileBusy(name)));
                 return call.get();
             } finally {

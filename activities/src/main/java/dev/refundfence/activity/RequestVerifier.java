@@ -42,7 +42,7 @@ public final class RequestVerifier {
         }
     }
 
-    /** Null if the signature is accepted; else the refusal. {@code expected} signs the request with one secret. */
+    /** Null if the signature is accepted; else the refusal. {@code expected} computes the request's signature with a given signer. */
     @Nullable
     Refused verify(Caller caller, @Nullable String signature, Function<RequestSigner, String> expected) {
         String fix = "; give RefundClient one of refunds.callers." + caller + ".secrets";
@@ -54,7 +54,7 @@ public final class RequestVerifier {
                 : new Refused(RefusalCode.SIGNATURE_INVALID, "signature: it does not match this request" + fix);
     }
 
-    /** The signer for that secret of the caller which gives this signature; null if no secret does. */
+    /** Tries each of the caller's secrets, and returns the signer whose signature matches; null if none does. */
     @Nullable
     RequestSigner signerOf(Caller caller, String signature, Function<RequestSigner, String> expected) {
         byte[] given = signature.getBytes(StandardCharsets.UTF_8);

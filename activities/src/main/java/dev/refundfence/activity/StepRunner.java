@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /**
- * Runs an activity with the refund's id in the log context, and maps database failures to Temporal failure types. Temporal then
- * retries a database step, which is safe because each step is idempotent or fenced.
+ * Runs an activity with the refund's id in the log context, and maps database failures to Temporal failure types. Temporal then retries a
+ * database step, which is safe because each step is idempotent, or is refused once its claim on the refund has been replaced.
  */
 final class StepRunner {
 

@@ -19,30 +19,30 @@ import org.springframework.stereotype.Component;
 final class BatchThreads implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(BatchThreads.class);
     private static final Duration IDLE_PAUSE = Duration.ofMillis(500);
-    private static final Duration LEASE = Duration.ofSeconds(5);
+    private static final Duration BATCH_LEASE = Duration.ofSeconds(5);
 
     private final BatchRunner runner;
     private final CountDownLatch stopping = new CountDownLatch(1);
     private volatile List<Thread> threads = List.of();
 
     BatchThreads(Transactions transactions, RefundIntake intake, BatchProviders providers) {
-        this.runner = new BatchRunner(transactions, intake, providers, LEASE);
+        this.runner = new BatchRunner(transactions, intake, providers, BATCH_LEASE);
     }
 
     @Override
     public void start() {
         threads = List.of(
-                Thread.ofPlatform().daemon().name("batch-check").start(() -> repeat(runner::check)),
-                Thread.ofPlatform().daemon().name("batch-run").start(() -> repeat(runner::run)));
+                Thread.ofPlatform().daemon().name("batch-check").start(() -> repeatUntilStopped(runner::check)),
+                Thread.ofPlatform().daemon().name("batch-run").start(() -> repeatUntilStopped(runner::run)));
     }
 
-    /** Waits briefly for the steps in progress. A step that is cut off is repeated by the next instance that takes the batch. */
+    /** Waits briefly for the threads. Work on a batch that is cut off is repeated by the next instance that takes that batch. */
     @Override
     public void stop() {
         stopping.countDown();
         try {
             for (Thread thread : threads) {
-                thread.join(LEASE);
+                thread.join(BATCH_LEASE);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -55,7 +55,7 @@ final class BatchThreads implements SmartLifecycle {
         return !threads.isEmpty();
     }
 
-    private void repeat(BooleanSupplier step) {
+    private void repeatUntilStopped(BooleanSupplier step) {
         try {
             Duration pause = IDLE_PAUSE;
             while (!stopping.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {

@@ -26,56 +26,58 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts or wakes the workflows of the refunds that {@link Admissions} admits, and makes the admitted look-ups and reads
- * (docs/explanation/dispatcher.md). Each instance runs one. It keeps no backlog in memory: if a start fails or the process dies, the
- * admission runs out and the refund is due again. Thread-safe.
+ * Paces the work at the providers (docs/explanation/dispatcher.md). {@link Admissions} picks ("admits") the due work for which a provider's
+ * rate limit has room. This class starts or wakes the workflow of each admitted refund, and itself runs the admitted look-ups that belong
+ * to no workflow. Each instance runs one. It keeps no backlog in memory: if a start fails or the process dies, the admission expires and
+ * the refund is due again. Thread-safe.
  */
 public final class Dispatcher {
 
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
 
-    private static final Duration ROUND_INTERVAL = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
 
     private final Admissions admissions;
-    private final PermitBalances balances;
-    private final OutflowCalls outflows;
+    private final PermitBalances permitBalances;
+    private final OutflowCalls outflowCalls;
     private final WorkflowClient client;
     private final CountDownLatch stopping = new CountDownLatch(1);
-    // Admissions bounds the number of these threads.
+    // The executor has no limit of its own, because Admissions limits how much work is admitted at once.
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("dispatch-", 0).factory());
 
-    public Dispatcher(Admissions admissions, PermitBalances balances, OutflowCalls outflows, WorkflowClient client) {
+    public Dispatcher(Admissions admissions, PermitBalances permitBalances, OutflowCalls outflowCalls, WorkflowClient client) {
         this.admissions = admissions;
-        this.balances = balances;
-        this.outflows = outflows;
+        this.permitBalances = permitBalances;
+        this.outflowCalls = outflowCalls;
         this.client = client;
     }
 
     /** Starts the thread that admits due work ten times a second. Call it once. */
     public void start() {
-        Thread.ofPlatform().daemon().name("dispatcher").start(this::runRounds);
+        Thread.ofPlatform().daemon().name("dispatcher").start(this::dispatchUntilStopped);
     }
 
     /**
-     * Stops admitting work, and makes this instance refuse new claims. Work that is already admitted is still started. Returns immediately.
+     * Stops admitting work, and keeps this instance's workers from claiming more refunds. Work that is already admitted is still started.
+     * Returns immediately.
      */
     public void stop() {
         admissions.close();
         stopping.countDown();
     }
 
-    /** After {@link #stop}: waits until the last starts and look-ups have ended, and returns whether they did in that time. */
+    /** After {@link #stop}: waits until all workflow starts and look-ups have ended, and returns whether they did in that time. */
     public boolean awaitEnd(Duration atMost) throws InterruptedException {
         return threads.awaitTermination(atMost.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    private void runRounds() {
+    private void dispatchUntilStopped() {
         try {
             Duration pause = Duration.ZERO;
             while (!stopping.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
-                pause = tryRound() ? ROUND_INTERVAL : PAUSE_AFTER_FAILURE;
+                pause = tryToDispatchDueWork() ? POLL_INTERVAL : PAUSE_AFTER_FAILURE;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -84,7 +86,7 @@ public final class Dispatcher {
         }
     }
 
-    private boolean tryRound() {
+    private boolean tryToDispatchDueWork() {
         try {
             admissions.admitDueWork().forEach(work -> inBackground(() -> dispatch(work)));
             return true;
@@ -94,7 +96,10 @@ public final class Dispatcher {
         }
     }
 
-    /** Starts the workflow of a refund that was admitted at its acceptance. The request's trace goes on in the workflow. Returns immediately. */
+    /**
+     * Starts, in the background, the workflow of a new refund for which the rate limit had room when it was accepted. The workflow
+     * continues the request's trace.
+     */
     public void startAtOnce(ValidRefundRequest refund) {
         inBackground(Context.current().wrap(() -> RefundStarts.startEagerly(client, refund)));
     }
@@ -131,8 +136,8 @@ public final class Dispatcher {
         }
     }
 
-    // A workflow run sticks to its worker, even one that hangs or cannot reach the database. A new run may get another
-    // worker.
+    // Terminates a run that has not claimed its admitted refund. Temporal keeps giving a run's tasks to the same
+    // worker, even one that hangs or cannot reach the database; a new run may get another worker.
     private void terminateIfStuck(Admissions.Refund refund) {
         RefundKey key = refund.request().key();
         try {
@@ -161,19 +166,19 @@ public final class Dispatcher {
     }
 
     private void lookUp(Admissions.LookUp lookUp) {
-        // An exception, such as a database failure, counts as a refusal, which pauses the provider's other look-ups.
+        // If the look-up throws (say, the database fails), pause the provider's other look-ups as if it had refused.
         Duration pause = OutflowCalls.PAUSE_AFTER_REFUSAL;
         String provider = lookUp.permits().provider();
         Long outflowId = lookUp.outflowId();
         try {
-            pause = balances.spend(
+            pause = permitBalances.spend(
                     lookUp.permits(),
                     () -> outflowId == null
-                            ? outflows.readPayment(
+                            ? outflowCalls.readPayment(
                                     provider,
                                     Objects.requireNonNull(lookUp.caller()),
                                     Objects.requireNonNull(lookUp.paymentId()))
-                            : outflows.lookUp(provider, outflowId));
+                            : outflowCalls.lookUp(provider, outflowId));
         } finally {
             admissions.lookUpFinished(lookUp, pause);
         }

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** The housekeeping that no request and no workflow does. Each step reads one page and is idempotent, so instances need no coordination. */
+/** Periodic housekeeping. Each task handles a page of rows at a time and is idempotent, so instances need no coordination. */
 @Component
 final class Sweep {
 
@@ -36,24 +36,27 @@ final class Sweep {
 
     private final Holds holds;
     private final LowBalances lowBalances;
-    private final OrphanMatcher orphans;
+    private final OrphanMatcher orphanMatcher;
     private final RefundSearch refunds;
-    private final PersonalContent content;
+    private final PersonalContent personalContent;
     private final WorkflowClient client;
 
-    private volatile @Nullable PageCursor lastReview;
+    private volatile @Nullable PageCursor reviewCursor;
 
-    Sweep(Transactions transactions, PersonalContent content, WorkflowClient client) {
+    Sweep(Transactions transactions, PersonalContent personalContent, WorkflowClient client) {
         this.holds = new Holds(transactions);
         this.lowBalances = new LowBalances(transactions);
-        this.orphans = new OrphanMatcher(transactions);
+        this.orphanMatcher = new OrphanMatcher(transactions);
         this.refunds = new RefundSearch(transactions);
 
-        this.content = content;
+        this.personalContent = personalContent;
         this.client = client;
     }
 
-    /** Lifts holds after a failover, releases refunds after a top-up, matches orphans, and erases expired text. */
+    /**
+     * Releases refunds that were held because of a database failover or a low balance at the provider, once that is resolved. Matches
+     * provider reports that arrived before their refund was known. Erases personal data whose retention has ended.
+     */
     @Scheduled(fixedDelayString = "${refunds.sweep-every:5s}", initialDelayString = "${refunds.sweep-every:5s}")
     void sweep() {
         try {
@@ -63,25 +66,25 @@ final class Sweep {
                 LOG.debug("a whole page of refunds is no longer held, so the next page follows at once");
             }
 
-            int matched = orphans.matchNext(PAGE_SIZE);
+            int matched = orphanMatcher.matchNext(PAGE_SIZE);
             if (matched > 0) {
                 LOG.info("matched {} pieces of evidence that came before their refund was known", matched);
             }
-            content.expireNext();
+            personalContent.expireNext();
         } catch (DatabaseFailedException | CommitUnknownException e) {
             LOG.warn("this sweep pass failed, the next one will retry: {}", e.getMessage());
         }
     }
 
-    /** Starts a run for each refund in review that has lost its run, because operators find reviews by their runs in Temporal. */
+    /** Starts a workflow run for each refund in manual review that has none, so that a search in Temporal's UI finds all reviews. */
     // At a fixed rate, because all tasks with a fixed delay share one thread, which must not wait for Temporal.
     @Scheduled(
             fixedRateString = "${refunds.admission-timeout:15s}",
             initialDelayString = "${refunds.admission-timeout:15s}")
     void restoreRunsOfReviews() {
         try {
-            RefundSearch.Page page = refunds.page(IN_REVIEW, lastReview, PAGE_SIZE);
-            lastReview = page.next();
+            RefundSearch.Page page = refunds.page(IN_REVIEW, reviewCursor, PAGE_SIZE);
+            reviewCursor = page.next();
             for (RefundQueries.RefundWithExtras found : page.items()) {
                 RefundDetails.Refund refund = found.refund();
                 Money amount = new Money(refund.amountMinor(), refund.currency());

@@ -17,7 +17,7 @@ public class DatabaseProblems extends ProblemResponses {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseProblems.class);
 
-    // A request can span several transactions, so earlier ones may have committed.
+    // Never claim that nothing was stored: a request can span several transactions, and the first may have committed.
     @ExceptionHandler({DatabaseFailedException.class, CommitUnknownException.class})
     ResponseEntity<Problem> databaseUnavailable(RuntimeException failure) {
         LOG.warn("A request failed on the database: {}", failure.getMessage());

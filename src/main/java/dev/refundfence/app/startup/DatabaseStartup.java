@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Migrates the database, and opens it after checking the server settings that the protocol depends on. */
+/** Migrates the database, and opens it after checking the server settings that safe refunds depend on. */
 public final class DatabaseStartup {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseStartup.class);
 
     // A workflow step holds a connection for one short transaction. More connections would only wait for each other's
     // locks.
-    private static final int CONNECTIONS = 20;
+    private static final int POOL_SIZE = 20;
 
     private DatabaseStartup() {}
 
@@ -38,7 +38,7 @@ public final class DatabaseStartup {
         DatabaseLogin login = login(db);
         HikariDataSource pool = null;
         try {
-            pool = Databases.pool(login, "refunds", CONNECTIONS);
+            pool = Databases.pool(login, "refunds", POOL_SIZE);
             DatabaseChecks checks = new DatabaseChecks(new Transactions(pool), login);
             if (!checks.isRestricted()) {
                 LOG.warn("the database user can delete evidence: the append-only tables are not protected from it;"
@@ -79,14 +79,14 @@ public final class DatabaseStartup {
             Schema.migrate(
                     new DatabaseLogin(url, migrationUser, migrationPassword),
                     user,
-                    hosts(new DatabaseLogin(url, user, password)));
+                    hostsToGrantTo(new DatabaseLogin(url, user, password)));
         } catch (RuntimeException e) {
             throw DatabaseAdvice.MIGRATION.refusal(url, e);
         }
     }
 
     /**
-     * Runs an audit of the database's records without a running application.
+     * Runs {@code reading} on a {@link ConsistencyCheck} of the database, without starting the application.
      *
      * @throws StartRefusedException if the database cannot be read
      */
@@ -99,7 +99,7 @@ public final class DatabaseStartup {
         }
     }
 
-    private static List<String> hosts(DatabaseLogin application) {
+    private static List<String> hostsToGrantTo(DatabaseLogin application) {
         String given = System.getenv().getOrDefault("REFUNDS_DB_USER_HOSTS", "");
         if (!given.isBlank()) {
             return List.of(given.strip().split(" *, *"));
@@ -143,12 +143,12 @@ public final class DatabaseStartup {
                 "Try again when the backup or other lock is over (SHOW PROCESSLIST); if there is none, check that"
                         + " REFUNDS_DB_URL names MySQL's port.";
 
-        private final String login;
-        private final String missingRights;
+        private final String loginVariables;
+        private final String missingRightsAdvice;
 
-        DatabaseAdvice(String login, String missingRights) {
-            this.login = login;
-            this.missingRights = missingRights;
+        DatabaseAdvice(String loginVariables, String missingRightsAdvice) {
+            this.loginVariables = loginVariables;
+            this.missingRightsAdvice = missingRightsAdvice;
         }
 
         StartRefusedException refusal(String url, RuntimeException failure) {
@@ -156,7 +156,7 @@ public final class DatabaseStartup {
                     .toList()
                     .reversed();
             String fix = causes.stream()
-                    .map(this::fix)
+                    .map(this::adviceFor)
                     .filter(Objects::nonNull)
                     .findFirst()
                     .orElse("");
@@ -166,8 +166,8 @@ public final class DatabaseStartup {
                     "The database at " + where + " cannot be used: " + cause + "\n" + fix, failure);
         }
 
-        private @Nullable String fix(Throwable cause) {
-            // The driver and Flyway have no error numbers for these.
+        private @Nullable String adviceFor(Throwable cause) {
+            // The driver and Flyway give the next three failures no error number, so match their messages.
             String message = String.valueOf(cause.getMessage());
             if (cause instanceof SSLException
                     || message.contains("Public Key Retrieval")
@@ -184,7 +184,7 @@ public final class DatabaseStartup {
             return switch (cause) {
                 case UnknownHostException unknown -> "Correct the host name in REFUNDS_DB_URL.";
                 case SocketTimeoutException late when message.startsWith("Read") -> LOCK_ADVICE;
-                case SQLException sql when sql.getErrorCode() != 0 -> fix(sql.getErrorCode());
+                case SQLException sql when sql.getErrorCode() != 0 -> adviceFor(sql.getErrorCode());
                 case SQLException sql
                 when "08S01".equals(sql.getSQLState()) ->
                     "It does not answer. Start it (./refunds up does), or correct host and port in REFUNDS_DB_URL.";
@@ -193,10 +193,10 @@ public final class DatabaseStartup {
         }
 
         /** The numbers are those of MySQL's and MariaDB's error references. */
-        private @Nullable String fix(int error) {
+        private @Nullable String adviceFor(int error) {
             return switch (error) {
-                case 1045, 1698 -> "Check " + login + ", and that the user has an account for the host named here.";
-                case 1044, 1142, 1143, 1227 -> missingRights;
+                case 1045, 1698 -> "Check " + loginVariables + ", and that the user has an account for the host named here.";
+                case 1044, 1142, 1143, 1227 -> missingRightsAdvice;
                 case 1133, 1410 ->
                     "REFUNDS_DB_USER has no account for the host that was tried. Create the user; if it has a fixed"
                             + " host, set REFUNDS_DB_USER_HOSTS to it, or give the right REFUNDS_DB_PASSWORD to have it found.";
@@ -209,7 +209,7 @@ public final class DatabaseStartup {
                 case 1205 -> LOCK_ADVICE;
                 case 1290, 1792, 1836 -> "Name the primary in REFUNDS_DB_URL, or switch read_only off.";
                 case 1665 -> "Set binlog_format=ROW on the server: STATEMENT cannot log READ COMMITTED transactions.";
-                case 1820, 1862 -> "Give the user a new password (ALTER USER), then update " + login + ".";
+                case 1820, 1862 -> "Give the user a new password (ALTER USER), then update " + loginVariables + ".";
                 case 3118, 4151 -> "Let an administrator run: ALTER USER <user> ACCOUNT UNLOCK.";
                 case 3159 -> TLS_ADVICE;
                 default -> null;

@@ -49,8 +49,8 @@ final class HealthIndicators {
                 }
                 return Health.up().build();
             } catch (SQLException e) {
-                // A time-out without a cause means that the pool is exhausted. Reporting "down" would overload the
-                // other instances too.
+                // A time-out without a cause means that the pool is exhausted. Reporting "down" would shift this
+                // instance's traffic to the others, and overload them too.
                 boolean isBusy = e instanceof SQLTransientConnectionException && e.getCause() == null;
                 return (isBusy ? Health.up().withDetail("busy", true) : down("the database does not answer: " + e))
                         .build();
@@ -68,15 +68,18 @@ final class HealthIndicators {
         }
     }
 
-    /** Up while Temporal is reachable, and the database was checked against it lately. Refunds are still accepted while it is down. */
+    /**
+     * Up while Temporal is reachable, and a recent failover check (which compares the database with a record kept in Temporal) lets this
+     * instance send refunds. Refunds are still accepted while this is down.
+     */
     @Component("temporal")
     static class TemporalHealth implements HealthIndicator {
 
         private final TemporalCheck check;
-        private final FailoverMonitor watch;
+        private final FailoverMonitor failoverMonitor;
 
-        TemporalHealth(TemporalCheck check, FailoverMonitor watch) {
-            this.watch = watch;
+        TemporalHealth(TemporalCheck check, FailoverMonitor failoverMonitor) {
+            this.failoverMonitor = failoverMonitor;
             this.check = check;
         }
 
@@ -91,7 +94,7 @@ final class HealthIndicators {
             } catch (StatusRuntimeException e) {
                 return down("Temporal does not answer: " + e.getStatus().getCode());
             }
-            return watch.holdsLease()
+            return failoverMonitor.holdsLease()
                     ? Health.up()
                     : down("the database could not be checked against Temporal lately, so this instance"
                             + " neither sends nor cancels: see its log");

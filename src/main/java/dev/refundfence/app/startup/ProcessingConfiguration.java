@@ -59,7 +59,7 @@ public class ProcessingConfiguration {
             Transactions transactions,
             Providers providers,
             PermitBalances balances,
-            FailoverMonitor database,
+            FailoverMonitor failoverMonitor,
             RefundsProperties properties) {
         List<Admissions.Account> accounts = providers.names().stream()
                 .map(name -> new Admissions.Account(
@@ -70,7 +70,7 @@ public class ProcessingConfiguration {
                 accounts,
                 balances,
                 properties.admissionTimeout(),
-                () -> database.whyCannotSend() == null);
+                () -> failoverMonitor.whyCannotSend() == null);
     }
 
     @Bean

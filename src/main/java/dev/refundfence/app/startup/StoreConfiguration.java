@@ -123,7 +123,7 @@ class StoreConfiguration {
         properties.callers().forEach((caller, callerSettings) -> {
             limits.put(caller, callerSettings.limits());
             if (callerSettings.limits().isEmpty()) {
-                // Warn, because a misspelt or empty setting also ends up here.
+                // No limit may be intended, but a misspelt or empty setting looks the same, so warn.
                 LOG.warn("caller {} has no daily limit; set refunds.callers.{}.limits.<CURRENCY>", caller, caller);
             }
         });
@@ -140,7 +140,7 @@ class StoreConfiguration {
             RefundsProperties properties) {
         return new RefundIntake(
                 transactions,
-                contracts(providers),
+                contractByProvider(providers),
                 limits,
                 properties.approval().above(),
                 admissions,
@@ -152,17 +152,17 @@ class StoreConfiguration {
         return new Claims(
                 transactions,
                 new Claims.Holder(workerName(), name -> providers.lease(name, properties.lease())),
-                accounts(providers));
+                accountByProvider(providers));
     }
 
     @Bean
     FencedCalls calls(Transactions transactions, Providers providers) {
-        return new FencedCalls(transactions, contracts(providers), accounts(providers), CallLimits.BEGIN_WITHIN);
+        return new FencedCalls(transactions, contractByProvider(providers), accountByProvider(providers), CallLimits.BEGIN_WITHIN);
     }
 
     @Bean
     FencedWrites writes(Transactions transactions, Providers providers) {
-        return new FencedWrites(transactions, workerName(), contracts(providers));
+        return new FencedWrites(transactions, workerName(), contractByProvider(providers));
     }
 
     @Bean
@@ -194,7 +194,7 @@ class StoreConfiguration {
             OperatorPermissions staff,
             DailyLimits limits) {
         var reader = new PaymentReader(providers, new ProviderControls(transactions), inbox);
-        return new Resolutions(transactions, contracts(providers), reader::readBeforePaying, staff, limits);
+        return new Resolutions(transactions, contractByProvider(providers), reader::readBeforePaying, staff, limits);
     }
 
     @Bean
@@ -204,22 +204,22 @@ class StoreConfiguration {
 
     @Bean
     QueuePositions queuePlaces(Transactions transactions, Providers providers) {
-        return new QueuePositions(transactions, contracts(providers));
+        return new QueuePositions(transactions, contractByProvider(providers));
     }
 
     @Bean
-    Standstills standstills(Transactions transactions, Providers providers, FailoverMonitor database) {
-        return new Standstills(transactions, accounts(providers), database::whyCannotSend);
+    Standstills standstills(Transactions transactions, Providers providers, FailoverMonitor failoverMonitor) {
+        return new Standstills(transactions, accountByProvider(providers), failoverMonitor::whyCannotSend);
     }
 
-    private static Function<String, @Nullable ProviderContract> contracts(Providers providers) {
+    private static Function<String, @Nullable ProviderContract> contractByProvider(Providers providers) {
         return name -> {
             ProviderGateway gateway = providers.find(name);
             return gateway == null ? null : gateway.contract();
         };
     }
 
-    private static Function<String, @Nullable String> accounts(Providers providers) {
+    private static Function<String, @Nullable String> accountByProvider(Providers providers) {
         return name -> {
             ProviderGateway gateway = providers.find(name);
             return gateway == null ? null : gateway.account();

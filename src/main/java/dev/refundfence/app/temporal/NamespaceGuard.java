@@ -18,32 +18,32 @@ import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * Runs the {@link FailoverMonitor} at start-up and regularly, and ends a process whose database is not that of its namespace. Two databases
- * in one namespace would process each other's tasks. Thread-safe.
+ * Runs the {@link FailoverMonitor} at start-up and regularly, and ends a process if Temporal's namespace is recorded as belonging to
+ * another database. Otherwise the workers of two databases would take each other's workflow tasks. Thread-safe.
  */
 final class NamespaceGuard implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceGuard.class);
 
-    /** How many check intervals an instance may go on sending after a successful check. So three checks in a row may fail. */
+    /** A successful check lets this instance send refunds for this many check intervals, so three checks in a row may fail. */
     static final int CHECKS_PER_LEASE = 4;
 
-    private static final Set<Status.Code> DENIALS = Set.of(Status.Code.PERMISSION_DENIED, Status.Code.UNAUTHENTICATED);
+    private static final Set<Status.Code> ACCESS_DENIED_CODES = Set.of(Status.Code.PERMISSION_DENIED, Status.Code.UNAUTHENTICATED);
 
-    private final FailoverMonitor watch;
+    private final FailoverMonitor failoverMonitor;
     private final String namespace;
     private final Set<String> providers;
-    private final Semaphore checking = new Semaphore(1);
+    private final Semaphore checkLock = new Semaphore(1);
 
-    NamespaceGuard(FailoverMonitor watch, String namespace, Set<String> providers) {
-        this.watch = watch;
+    NamespaceGuard(FailoverMonitor failoverMonitor, String namespace, Set<String> providers) {
+        this.failoverMonitor = failoverMonitor;
         this.namespace = namespace;
         this.providers = Set.copyOf(providers);
     }
 
     /**
-     * Binds the namespace to this database if it has none, and waits for as long as Temporal is slow or unreachable. If the database may
-     * have lost commits, this waits {@link #CHECKS_PER_LEASE} more checks: heartbeats from another server would show that it is only a
-     * copy.
+     * Records this database as the namespace's owner if it has none, and waits for as long as Temporal is slow or unreachable. If the
+     * database may have lost commits, this runs up to {@link #CHECKS_PER_LEASE} more checks: if instances on another database server show
+     * activity meanwhile, this database is only a copy of theirs.
      *
      * @throws StartRefusedException if another database owns the namespace, Temporal denies access, or the database takes no writes
      */
@@ -64,7 +64,7 @@ final class NamespaceGuard implements AutoCloseable {
                     throw StartRefusedException.serviceMissing("The database takes no heartbeat: " + e.getMessage(), e);
                 }
             } catch (NamespaceBinding.UnavailableException e) {
-                if (DENIALS.contains(Status.fromThrowable(e).getCode())) {
+                if (ACCESS_DENIED_CODES.contains(Status.fromThrowable(e).getCode())) {
                     throw StartRefusedException.serviceMissing(
                             "Temporal denies access to the record of which database uses namespace '" + namespace
                                     + "': " + e.getMessage()
@@ -80,20 +80,20 @@ final class NamespaceGuard implements AutoCloseable {
     private State check() {
         State state;
         try {
-            state = stateOrRefuse(watch.check());
+            state = stateOrRefuse(failoverMonitor.check());
         } catch (NamespaceBinding.UnavailableException unavailable) {
-            // Temporal is unreachable, but the database itself was checked, and may need an operator.
-            pauseIfAnOperatorIsNeeded();
+            // Temporal is unreachable, but the check of the database itself may have found that commits could be lost.
+            pauseSendsIfCommitsMayBeLost();
             throw unavailable;
         }
-        pauseIfAnOperatorIsNeeded();
+        pauseSendsIfCommitsMayBeLost();
         return state;
     }
 
-    // At a fixed rate, because all tasks with a fixed delay share one thread.
+    // At a fixed rate, because Spring runs all fixed-delay tasks on one thread, which must not wait for Temporal.
     @Scheduled(fixedRateString = "${refunds.db.check-every:5s}")
     void haltIfNamespaceIsTaken() {
-        if (!checking.tryAcquire()) {
+        if (!checkLock.tryAcquire()) {
             return;
         }
         try {
@@ -102,7 +102,7 @@ final class NamespaceGuard implements AutoCloseable {
                 Runtime.getRuntime().halt(StartRefusedException.SERVICE_MISSING);
             }
         } finally {
-            checking.release();
+            checkLock.release();
         }
     }
 
@@ -123,21 +123,21 @@ final class NamespaceGuard implements AutoCloseable {
     /** Spring calls this once the workers and the web server have stopped. */
     @Override
     public void close() {
-        checking.acquireUninterruptibly();
+        checkLock.acquireUninterruptibly();
         try {
-            watch.onShutdown();
+            failoverMonitor.onShutdown();
         } catch (NamespaceBinding.UnavailableException | DatabaseFailedException | CommitUnknownException e) {
             LOG.warn("Temporal or the database was not told that this instance has stopped: {}", e.getMessage());
         }
     }
 
-    private void pauseIfAnOperatorIsNeeded() {
-        Cause obstacle = watch.whyCannotSend();
+    private void pauseSendsIfCommitsMayBeLost() {
+        Cause obstacle = failoverMonitor.whyCannotSend();
         if (obstacle != Cause.DATABASE_NOT_ADOPTED && obstacle != Cause.RESTORE_QUESTION_OPEN) {
             return;
         }
         for (String provider : providers) {
-            if (watch.pauseIfUnadopted(provider)) {
+            if (failoverMonitor.pauseIfUnadopted(provider)) {
                 LOG.error(
                         "database_changed: {}, so sends to {} are paused; ./refunds resume {} says what to do",
                         obstacle == Cause.RESTORE_QUESTION_OPEN

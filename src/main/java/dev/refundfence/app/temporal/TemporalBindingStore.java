@@ -26,23 +26,24 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the record of which database uses a namespace ({@link NamespaceBinding}) in the memo of a workflow that no worker ever runs. Starting,
- * describing and terminating a workflow need no task queue and no administrator's rights, and retention never removes an open run.
- * Thread-safe.
+ * Keeps the record of which database uses a namespace ({@link NamespaceBinding}) in the memo of a workflow that no worker ever runs.
+ * Starting, describing and terminating a workflow need no task queue and no administrator's rights, and retention never removes an open
+ * run. Thread-safe.
  *
  * <p>A write terminates the run that was read, and then starts the next. Only one writer can do either, and a terminated run can still be
- * read. But a writer that stalls between its two calls could start its run between the two calls of a much later writer. So that this
- * cannot undo an operator's adoption of another database, each adoption is also kept in a second workflow, which no heartbeat writes.
+ * read. But a writer that stalls between its two calls could start its run between the two calls of a much later writer. Its stale record
+ * must not undo an "adoption": an operator's acceptance of a restored or failed-over database, which raises the record's epoch. So each
+ * adoption is also kept in a second workflow, which the routine periodic writes never touch.
  */
 final class TemporalBindingStore implements NamespaceBinding.BindingStore {
 
     static final String ID = "refund-fence-database";
 
-    private static final String MEMO = "owner";
+    private static final String MEMO_KEY = "owner";
     private static final DataConverter JSON = DefaultDataConverter.STANDARD_INSTANCE;
 
     // Temporal leaves workflows with this attribute out of its lists, counts and batch operations.
-    private static final SearchAttributes UNLISTED = SearchAttributes.newBuilder()
+    private static final SearchAttributes HIDDEN_FROM_LISTS = SearchAttributes.newBuilder()
             .putIndexedFields(
                     "TemporalNamespaceDivision",
                     JSON.toPayload("RefundFenceDatabase").orElseThrow().toBuilder()
@@ -53,17 +54,17 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
     private final WorkflowServiceStubs stubs;
     private final String namespace;
     private final String id;
-    private final String adoptionId;
+    private final String adoptionWorkflowId;
     private final Duration timeout;
 
     private record Run(WorkflowExecution execution, boolean isOpen, NamespaceBinding owner) {}
 
-    /** {@code timeout} is for each call. */
+    /** {@code id} is the id of the workflow that holds the record. {@code timeout} applies to each request to Temporal. */
     TemporalBindingStore(WorkflowServiceStubs stubs, String namespace, String id, Duration timeout) {
         this.stubs = stubs;
         this.namespace = namespace;
         this.id = id;
-        this.adoptionId = id + "-adoption";
+        this.adoptionWorkflowId = id + "-adoption";
         this.timeout = timeout;
     }
 
@@ -73,7 +74,7 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
         if (run == null) {
             return new NamespaceBinding.VersionedBinding(null, null);
         }
-        Run adoption = describe(adoptionId);
+        Run adoption = describe(adoptionWorkflowId);
         if (adoption != null
                 && adoption.owner.tables().equals(run.owner.tables())
                 && adoption.owner.epoch() > run.owner.epoch()) {
@@ -84,10 +85,10 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
 
     @Override
     public boolean replace(NamespaceBinding.VersionedBinding read, NamespaceBinding owner) {
-        boolean isNewEpoch =
+        boolean isAdoption =
                 owner.epoch() > (read.owner() == null ? 0 : read.owner().epoch());
         return replace(id, (Run) read.version(), owner)
-                && (!isNewEpoch || replace(adoptionId, describe(adoptionId), owner))
+                && (!isAdoption || replace(adoptionWorkflowId, describe(adoptionWorkflowId), owner))
                 && owner.equals(read().owner());
     }
 
@@ -119,17 +120,18 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
                 .setWorkflowId(workflowId)
                 .setWorkflowType(WorkflowType.newBuilder().setName("DatabaseRecordDoNotDelete"))
                 .setTaskQueue(TaskQueue.newBuilder().setName(ID))
-                .setMemo(Memo.newBuilder().putFields(MEMO, JSON.toPayload(owner).orElseThrow()))
+                .setMemo(Memo.newBuilder().putFields(MEMO_KEY, JSON.toPayload(owner).orElseThrow()))
                 .setRequestId(UUID.randomUUID().toString());
         try {
             var unused = service()
                     .startWorkflowExecution(
-                            request.setSearchAttributes(UNLISTED).build());
+                            request.setSearchAttributes(HIDDEN_FROM_LISTS).build());
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() != Status.Code.INVALID_ARGUMENT) {
                 throw e;
             }
-            // Temporal does not promise that clients may set that attribute, and sends must not depend on it.
+            // Start without the attribute that hides the workflow: Temporal does not promise that clients may set it,
+            // and no refund is sent without this record.
             var unused = service()
                     .startWorkflowExecution(request.clearSearchAttributes().build());
         }
@@ -143,7 +145,7 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
                             .setExecution(WorkflowExecution.newBuilder().setWorkflowId(workflowId))
                             .build())
                     .getWorkflowExecutionInfo();
-            Payload memo = run.getMemo().getFieldsOrDefault(MEMO, Payload.getDefaultInstance());
+            Payload memo = run.getMemo().getFieldsOrDefault(MEMO_KEY, Payload.getDefaultInstance());
             return new Run(
                     run.getExecution(),
                     run.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING,

@@ -36,18 +36,18 @@ public class TemporalCheck {
     private static final Logger LOG = LoggerFactory.getLogger(TemporalCheck.class);
     private static final long TIMEOUT_SECONDS = 5;
     // The first call also loads gRPC's classes, which has taken over five seconds on a busy machine.
-    private static final long FIRST_TIMEOUT_SECONDS = 20;
-    private static final Duration WAIT_AT_START = Duration.ofMinutes(2);
-    private static final Set<Status.Code> TRANSIENT =
+    private static final long FIRST_CALL_TIMEOUT_SECONDS = 20;
+    private static final Duration MAX_WAIT_AT_START = Duration.ofMinutes(2);
+    private static final Set<Status.Code> TRANSIENT_CODES =
             Set.of(Status.Code.DEADLINE_EXCEEDED, Status.Code.UNAVAILABLE, Status.Code.RESOURCE_EXHAUSTED);
 
     private final WorkflowServiceStubs stubs;
-    private final OperatorServiceStubs operator;
+    private final OperatorServiceStubs operatorService;
     private final String namespace;
 
     TemporalCheck(WorkflowServiceStubs stubs, @Value("${spring.temporal.namespace}") String namespace) {
         this.stubs = stubs;
-        this.operator = OperatorServiceStubs.newServiceStubs(OperatorServiceStubsOptions.newBuilder()
+        this.operatorService = OperatorServiceStubs.newServiceStubs(OperatorServiceStubsOptions.newBuilder()
                 .setChannel(stubs.getRawChannel())
                 // The raw channel carries no API key.
                 .setGrpcMetadataProviders(stubs.getOptions().getGrpcMetadataProviders())
@@ -59,7 +59,7 @@ public class TemporalCheck {
     /** Refuses the start, naming the fix, if the server cannot be used. */
     void requireUsable() {
         try {
-            awaitNamespace(WAIT_AT_START);
+            awaitNamespace(MAX_WAIT_AT_START);
         } catch (StatusRuntimeException e) {
             throw StartRefusedException.serviceMissing(
                     namespaceAndAddress() + " cannot be used: " + describe(e) + "\n" + adviceFor(e), e);
@@ -69,7 +69,7 @@ public class TemporalCheck {
         } catch (StatusRuntimeException refused) {
             // ALREADY_EXISTS: another instance added them just now.
             if (refused.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
-                checkBySearching(refused);
+                requireSearchAttributesByQuery(refused);
             }
         }
     }
@@ -79,12 +79,13 @@ public class TemporalCheck {
         long started = System.nanoTime();
         while (true) {
             try {
-                describeNamespace(FIRST_TIMEOUT_SECONDS);
+                describeNamespace(FIRST_CALL_TIMEOUT_SECONDS);
                 return;
             } catch (StatusRuntimeException e) {
                 Duration left = maxWait.minusNanos(System.nanoTime() - started);
-                // A refused connection, an unknown host and a failed TLS handshake are UNAVAILABLE too, with a cause.
-                if (!TRANSIENT.contains(e.getStatus().getCode()) || e.getCause() != null || left.isNegative()) {
+                // Do not wait after a refused connection, an unknown host or a failed TLS handshake. These are
+                // UNAVAILABLE too, but have a cause.
+                if (!TRANSIENT_CODES.contains(e.getStatus().getCode()) || e.getCause() != null || left.isNegative()) {
                     throw e;
                 }
                 LOG.warn("waiting up to {} s more for Temporal at {}: {}", left.toSeconds(), address(), describe(e));
@@ -132,7 +133,7 @@ public class TemporalCheck {
         return stubs.getOptions().getTarget();
     }
 
-    /** If Temporal loses its data, it also loses our search attributes and rejects every run that sets one. */
+    /** Adds our search attributes again if Temporal has lost its data. Without them it rejects every run that sets one. */
     @Scheduled(fixedRate = 15, initialDelay = 15, timeUnit = TimeUnit.SECONDS)
     void restoreSearchAttributes() {
         try {
@@ -146,7 +147,7 @@ public class TemporalCheck {
         Map<String, IndexedValueType> missing = missingSearchAttributes();
         if (!missing.isEmpty()) {
             LOG.info("adding search attributes to namespace {}: {}", namespace, missing.keySet());
-            var unused = operator.blockingStub()
+            var unused = operatorService.blockingStub()
                     .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .addSearchAttributes(AddSearchAttributesRequest.newBuilder()
                             .setNamespace(namespace)
@@ -155,8 +156,11 @@ public class TemporalCheck {
         }
     }
 
-    /** Checks the attributes with search queries, because Temporal Cloud and the default authorizer deny OperatorService to workers. */
-    private void checkBySearching(StatusRuntimeException refused) {
+    /**
+     * Refuses the start if a search query shows that one of our search attributes is missing. This is the fallback for Temporal Cloud and
+     * the default authorizer, which do not let workers list or add attributes.
+     */
+    private void requireSearchAttributesByQuery(StatusRuntimeException refused) {
         String commands;
         try {
             commands = RefundSearchAttributes.ALL.stream()
@@ -185,7 +189,7 @@ public class TemporalCheck {
         }
     }
 
-    /** A query that names an unknown attribute is invalid. */
+    /** Whether the namespace has this attribute: Temporal rejects a query that names an unknown one. */
     private boolean isSearchable(SearchAttributeKey<?> key) {
         String value = key.getValueType() == IndexedValueType.INDEXED_VALUE_TYPE_INT ? "-1" : "'none'";
         try {
@@ -212,7 +216,7 @@ public class TemporalCheck {
     /** Returns the missing attributes. Throws {@link StartRefusedException} if one exists with another type. */
     Map<String, IndexedValueType> missingSearchAttributes() {
         Map<String, IndexedValueType> missing = requiredAttributes();
-        operator.blockingStub()
+        operatorService.blockingStub()
                 .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .listSearchAttributes(ListSearchAttributesRequest.newBuilder()
                         .setNamespace(namespace)

@@ -50,21 +50,21 @@ import org.springframework.core.NestedExceptionUtils;
 @Configuration(proxyBeanMethods = false)
 class TemporalConfiguration {
 
-    // Few pollers suffice, because nearly all steps are local activities. Only the claim after a caller's workflow
-    // update is not.
+    // Few pollers suffice, because nearly all steps are local activities. The main exception is the step that claims a
+    // refund right after a caller's workflow update.
     private static final int ACTIVITY_POLLERS = 4;
 
-    // With the default of 5, 32 clients at once see seconds of tail latency.
+    // With the SDK's default of 5 pollers, the slowest requests of 32 concurrent clients take seconds.
     private static final int WORKFLOW_POLLERS = 24;
-    // More concurrent steps would only wait for connections.
+    // More concurrent steps would only wait for database connections.
     private static final int MAX_CONCURRENT_DATABASE_STEPS = 64;
     // Waiting runs beyond this number are evicted, and replayed when they wake.
-    private static final int CACHED_RUNS = 1_000;
+    private static final int MAX_CACHED_WAITING_RUNS = 1_000;
 
     /** Adds the API key and TLS settings of Temporal's standard environment variables to those of {@code spring.temporal.connection}. */
     @Bean
     TemporalOptionsCustomizer<WorkflowServiceStubsOptions.Builder> standardEnvironment() {
-        return spring -> connection(spring, environment());
+        return spring -> connection(spring, optionsFromEnvironment());
     }
 
     static WorkflowServiceStubsOptions.Builder connection(
@@ -92,7 +92,7 @@ class TemporalConfiguration {
                 .anyMatch(AuthorizationGrpcMetadataProvider.class::isInstance);
     }
 
-    private static WorkflowServiceStubsOptions environment() {
+    private static WorkflowServiceStubsOptions optionsFromEnvironment() {
         try {
             return ClientConfigProfile.load().toWorkflowServiceStubsOptions();
         } catch (IOException | RuntimeException e) {
@@ -117,8 +117,8 @@ class TemporalConfiguration {
                         client.getWorkflowServiceStubs(),
                         client.getOptions().getNamespace(),
                         TemporalBindingStore.ID,
-                        // The time-out of each call is half the time for which a check allows sends, so that a frozen
-                        // Temporal does not delay the heartbeats.
+                        // Time out each request to Temporal after half the time for which a successful check allows
+                        // sends, so that a hanging Temporal does not hold up the next check.
                         properties.db().checkEvery().multipliedBy(NamespaceGuard.CHECKS_PER_LEASE / 2)),
                 new FailoverMonitor.Settings(
                         properties.db().checkEvery().multipliedBy(NamespaceGuard.CHECKS_PER_LEASE),
@@ -132,18 +132,21 @@ class TemporalConfiguration {
     NamespaceGuard namespaceGuard(
             WorkflowClient client,
             TemporalCheck check,
-            FailoverMonitor watch,
+            FailoverMonitor failoverMonitor,
             Providers providers,
             RefundsProperties properties)
             throws InterruptedException {
-        // First, because it explains an unreachable server better.
+        // Check Temporal first, because this check has the better message for an unreachable server.
         check.requireUsable();
-        var owner = new NamespaceGuard(watch, client.getOptions().getNamespace(), Set.copyOf(providers.names()));
-        owner.bindOrRefuse(properties.db().checkEvery());
-        return owner;
+        var guard = new NamespaceGuard(failoverMonitor, client.getOptions().getNamespace(), Set.copyOf(providers.names()));
+        guard.bindOrRefuse(properties.db().checkEvery());
+        return guard;
     }
 
-    /** Registers them in code, because a user who sets one key of the list {@code spring.temporal.workers} replaces the whole list. */
+    /**
+     * Registers the workflows and activities in code instead of in settings, because a user who sets one key of the list
+     * {@code spring.temporal.workers} replaces the whole list.
+     */
     @Bean
     @DependsOn("temporalWorkers")
     InitializingBean workflowsAndActivities(
@@ -210,11 +213,12 @@ class TemporalConfiguration {
         };
     }
 
-    // A run stays cached during its call. Evicting it then would block the task that needs its place.
+    // The cache has room for every run that is executing. Evicting a run during its provider call would block the
+    // workflow task that needs its place in the cache.
     @Bean
     TemporalOptionsCustomizer<WorkerFactoryOptions.Builder> factoryOptions(WorkflowTaskSlots slots) {
         return options -> options.setWorkflowCacheSize(
-                orDefault(options.build().getWorkflowCacheSize(), slots.count() + CACHED_RUNS));
+                orDefault(options.build().getWorkflowCacheSize(), slots.count() + MAX_CACHED_WAITING_RUNS));
     }
 
     /** {@code given} is from {@code spring.temporal.*}, and zero if it is not set there. */
@@ -222,7 +226,7 @@ class TemporalConfiguration {
         return given > 0 ? given : defaultValue;
     }
 
-    /** The number of calls in flight if every call times out, plus one second's burst. */
+    /** How many calls to a provider are open at once at this rate if each lasts until its time-out, plus one second's burst. */
     static int maxCallsInFlight(ProviderContract contract, double requestsPerSecond) {
         Duration longest = contract.exchangeTimeout(contract.lookup().maxRequests());
         return (int) Math.ceil(requestsPerSecond * (longest.toMillis() / 1000.0 + 1));

@@ -15,23 +15,24 @@ import org.springframework.context.SmartLifecycle;
 /**
  * Starts the workers and the dispatcher last and stops them first.
  *
- * <p>On stop, the dispatcher ends, and no new claims are made. Claimed refunds are finished, because no
- * other worker may take them before their lease expires. Calls in flight end before the connection pool closes, because
- * their replies must be stored as evidence.
+ * <p>On stop, the dispatcher ends, and this instance claims no more refunds. Those that it has claimed are finished, because no other
+ * worker may take them before the claim expires. Calls in flight end before the connection pool closes, because their replies must be
+ * stored.
  */
 class Workers implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
 
     // Temporal's default time-out. A worker that stops cancels its polls, and loses a task that was already on its way.
-    // That task may belong to a claim of this instance, and Temporal dispatches it again only after this time.
+    // That task may be for a refund that this instance has claimed, and Temporal dispatches it again only after this
+    // time.
     private static final Duration WORKFLOW_TASK_TIMEOUT = Duration.ofSeconds(10);
 
-    // Claims that take longer are left to expire with their lease.
+    // How long a stop waits for claimed refunds to finish. Other workers take over the rest when their claims expire.
     private static final Duration DRAIN_TIMEOUT = WORKFLOW_TASK_TIMEOUT.plusSeconds(5);
 
-    // The extra 12 seconds exceed the usual connect and read time-outs of a call. A slower provider's reply may be
-    // lost.
+    // The limit for the whole stop. The extra 12 seconds exceed the usual connect and read time-outs of a provider
+    // call; a slower reply may be lost.
     private static final Duration STOP_TIMEOUT = DRAIN_TIMEOUT.plusSeconds(12);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);

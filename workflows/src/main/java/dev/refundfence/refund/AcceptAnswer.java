@@ -5,7 +5,10 @@ import java.time.Instant;
 /** The result of accepting a refund request. Once a request is stored, repeating it gives an equivalent result. */
 public sealed interface AcceptAnswer {
 
-    /** This request stored the refund and reserved its amount. {@code at} is database time. */
+    /**
+     * This request stored the refund and reserved its amount. {@code providerKey} is our idempotency key towards the provider, and
+     * {@code at} is database time.
+     */
     record Accepted(RefundStatus refund, String providerKey, Instant at) implements AcceptAnswer {}
 
     /** The same request was stored before; {@code refund} is its current status. */
@@ -19,7 +22,7 @@ public sealed interface AcceptAnswer {
     record Refused(RefusalCode code, String message) implements AcceptAnswer {}
 
     /**
-     * The key was already used for a different request. Nothing was stored.
+     * The caller's idempotency key (operation key) was already used for a different request. Nothing was stored.
      *
      * @param storedHash the {@link ValidRefundRequest#hash} of the stored request
      * @param givenHash the hash of this request

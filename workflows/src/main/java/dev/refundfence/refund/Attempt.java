@@ -1,8 +1,8 @@
 package dev.refundfence.refund;
 
 /**
- * The fencing token of one claim. It is incremented under the job's row lock, never reused and never sent to a provider. It is
- * unrelated to Temporal's activity attempt and run id.
+ * Counts how often workers have claimed a refund, and is the fencing token of the newest claim. It is incremented under the refund's row
+ * lock, never reused and never sent to a provider. It is unrelated to Temporal's activity attempt and run id.
  *
  * @param number 0 before the first claim
  */

@@ -5,16 +5,16 @@ import java.time.Duration;
 /** The result of cancelling a refund. */
 public sealed interface CancelAnswer {
 
-    /** Nothing was sent or will be, and the amount is released. A repeated cancel gets this result too. */
+    /** Nothing was sent or will be, and the amount is refundable again. A repeated cancel gets this result too. */
     record Cancelled(RefundStatus status) implements CancelAnswer {}
 
-    /** Too late: a send has begun, whatever its outcome. */
+    /** Too late: a request to pay the refund may have reached the provider. */
     record AlreadyBegun(RefundStatus status) implements CancelAnswer {}
 
-    /** The refund is claimed or in review. Try again after {@code retryAfter}; zero means at once. */
+    /** A worker is processing the refund, or it is in manual review. Try again after {@code retryAfter}; zero means at once. */
     record InProgress(Duration retryAfter) implements CancelAnswer {}
 
-    /** The refund is already closed in another state. */
+    /** The refund has already ended, and not by a cancellation. */
     record Closed(RefundStatus status) implements CancelAnswer {}
 
     /** This caller has no refund with that key. */

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The result of trying to claim a refund. A claim is the right to make one provider call and write its result.
  *
  * @param refund the current status; null only for {@code NOT_FOUND}
- * @param fence identifies the claim to the call and to the write; null unless {@code CLAIMED}
+ * @param fence the token that the provider call and the write of its result must present; null unless {@code CLAIMED}
  * @param permits the share of the rate limit that is reserved for the call; never null if {@code CLAIMED}
  */
 public record ClaimAnswer(
@@ -20,15 +20,17 @@ public record ClaimAnswer(
     public enum Result implements Worded {
         /** This claim holds the refund. */
         CLAIMED,
-        /** This claim id was used before, and that claim has already ended. */
+        /** A retry of a claim that has already ended: its claim id cannot be used again. */
         SPENT,
         /** Another claim holds the refund. */
         BUSY,
         /** The next call is not due yet. */
         NOT_DUE,
-        /** Sends to the provider are paused, the account is locked out, or this process is configured for another account. */
+        /**
+         * Sends to the provider are paused, it has locked our account out for a while, or this process is configured for another account.
+         */
         PAUSED,
-        /** A call is due, but waits for the provider's rate limit. The dispatcher wakes the workflow at its turn. */
+        /** A call is due, but waits for the provider's rate limit. The dispatcher wakes the workflow when the limit has room. */
         QUEUED,
         /** The refund waits without a time limit, for example for an approval or the end of a dispute. */
         HELD,

@@ -3,19 +3,19 @@ package dev.refundfence.refund;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
-/** Text for operators. No logic depends on it, so the wording may change. */
+/** Formats text for operators, mainly in Temporal's UI. No logic depends on it, so the wording may change. */
 public final class OperatorText {
 
     // Temporal takes at most 400 bytes for a summary.
-    private static final int LONGEST_LINE = 300;
-    private static final Pattern NOT_PLAIN = Pattern.compile("[^\\x20-\\x7e]");
+    private static final int MAX_LINE_LENGTH = 300;
+    private static final Pattern NOT_PRINTABLE_ASCII = Pattern.compile("[^\\x20-\\x7e]");
 
     private OperatorText() {}
 
     /** One line of printable ASCII, truncated to fit a Temporal summary. Safe for any text from a provider. */
     public static String oneLine(String text) {
-        String plain = NOT_PLAIN.matcher(text).replaceAll("?");
-        return plain.length() <= LONGEST_LINE ? plain : plain.substring(0, LONGEST_LINE) + "...";
+        String plain = NOT_PRINTABLE_ASCII.matcher(text).replaceAll("?");
+        return plain.length() <= MAX_LINE_LENGTH ? plain : plain.substring(0, MAX_LINE_LENGTH) + "...";
     }
 
     /** {@code 350 ms}, {@code 5 s}, {@code 2 min}, {@code 1 h 5 min}. */

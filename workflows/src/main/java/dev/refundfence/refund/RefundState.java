@@ -7,13 +7,13 @@ import java.util.Locale;
 public enum RefundState implements Worded {
     /** Waits for its next send or look-up. Left when a worker claims the refund, or by a cancel. */
     READY,
-    /** A worker has claimed it. Left by that worker's write; after the lease, another worker may take over. */
+    /** A worker has claimed it for one provider call. Left when it writes the result, or another worker takes the expired claim over. */
     RUNNING,
-    /** The provider has paid, as a worker or an operator found. Left if the money comes back, or by operators. */
+    /** The provider has paid, as a worker or an operator found. Left if the money bounces back, or by an operator's correction. */
     SUCCEEDED,
     /** The provider has not paid and never will, or the request was refused. Only operators can change this. */
     FAILED,
-    /** The rules cannot decide. Left by an operator's decision, by new evidence, or by a cancel. */
+    /** An operator must decide what happens to it. Left by that decision, by a new report from the provider, or by a cancel. */
     MANUAL_REVIEW,
     /** It had succeeded, and the money came back. Only operators can change this. */
     RETURNED,
@@ -25,9 +25,7 @@ public enum RefundState implements Worded {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }
 
-    /**
-     * Whether the refund has ended. No worker claims it again; only returned money or operators can still change it.
-     */
+    /** Whether the refund has ended. No worker claims it again; only an operator, or money that bounces back, can still change it. */
     public boolean isClosed() {
         return switch (this) {
             case SUCCEEDED, FAILED, RETURNED, CANCELLED -> true;

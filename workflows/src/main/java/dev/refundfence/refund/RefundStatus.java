@@ -8,10 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A snapshot of a refund's row.
  *
- * @param nextAction what the next claim will do; means nothing once closed
- * @param attempt the number of its newest claim
- * @param dueIn how long until the next claim may be made, by the database's clock; zero when due; null in review, on
- *     hold, and when it is closed
+ * @param nextAction whether it is next sent or looked up; means nothing once it has ended
+ * @param attempt how often workers have claimed it, each time for at most one provider call
+ * @param dueIn how long until a worker may claim it, by the database's clock; zero when due; null in review, on hold, and when it is closed
  * @param reason why it is pending, in review or failed; null if none
  * @param providerRefundId the provider's id; null while none is known
  * @param batchId null unless it is a line of a batch

@@ -15,9 +15,9 @@ public enum RefusalCode implements Worded {
     SIGNATURE_INVALID,
     /** This caller has no such payment, or the provider shows no captured payment of this id. */
     PAYMENT_UNKNOWN,
-    /** The payment's id belongs to a different payment, or the provider's payment is already registered. */
+    /** The caller already uses this payment id for another payment, or the provider's payment is registered under another id or caller. */
     PAYMENT_CONFLICT,
-    /** The payment's earlier refunds exceed what was captured, or contradict the provider or our records. */
+    /** The refunds that the caller declares as already made exceed the captured amount, or contradict the provider or our records. */
     HISTORY_INVALID,
     /** The payment's currency is not an upper-case ISO 4217 code that is in use. */
     CURRENCY_INVALID,
@@ -25,7 +25,7 @@ public enum RefusalCode implements Worded {
     CURRENCY_MISMATCH,
     /** The payment's provider is not configured in the process that received the request, or not with that account. */
     PROVIDER_UNKNOWN,
-    /** The answer depends on the provider's record of the payment, and the provider has not shown it. */
+    /** The provider had to be asked about the payment, and did not answer. The request may be repeated. */
     PROVIDER_UNAVAILABLE,
     /** The amount is not positive, too large, or not expressible at the payment's provider. */
     AMOUNT_INVALID,
@@ -33,7 +33,7 @@ public enum RefusalCode implements Worded {
     PAYMENT_DISPUTED,
     /** The amount is more than is left to refund of the payment. */
     EXCEEDS_REFUNDABLE,
-    /** The amount would fit but for a refund that awaits its approval, or one that is reported and not confirmed. */
+    /** The amount is too much only because of another refund that awaits approval, or that the provider has reported but not confirmed. */
     BALANCE_UNDECIDED,
     /** The amount is more than the caller may still refund today (UTC) in this currency. */
     DAILY_LIMIT_EXCEEDED;

@@ -9,12 +9,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A well-formed request to register a payment.
  *
- * @param caller the caller
+ * @param caller the service that registers the payment, such as a web shop
  * @param paymentId the caller's own id; same form as an operation key
  * @param providerRef the provider, account and provider's id of the payment
- * @param captured the captured amount: more than zero, at most {@link Money#MAX_MINOR}; null if the provider is to be
- *     asked
- * @param earlierRefunds what other systems have refunded of it; no two have the same key or id
+ * @param captured the captured amount: more than zero, at most {@link Money#MAX_MINOR}; null if the provider is to be asked
+ * @param earlierRefunds refunds of this payment that other systems have already made; no two have the same key or id
  */
 public record ValidPaymentRequest(
         Caller caller,
@@ -37,7 +36,7 @@ public record ValidPaymentRequest(
      *
      * @param provider the provider's name, as configured
      * @param account the merchant account, mode and region that it was taken with; null for the configured one
-     * @param providerPaymentId the provider's id of it, in any form that its adapter knows
+     * @param providerPaymentId the provider's id of it, in any form that we accept for that provider, such as Stripe's pi_ or ch_
      */
     public record ProviderRef(String provider, @Nullable String account, String providerPaymentId) {}
 }

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A well-formed request for one refund.
  *
- * @param key the caller and the operation key
+ * @param key the caller and its idempotency key (operation key) for this refund
  * @param paymentId the payment to be refunded, by the caller's own id; same form as an operation key
  * @param amount what to refund
  * @param extras fields outside {@link #hash}; the first request's values are kept
- * @param payment the payment as the request carries it, to be registered first; null if it carries none. Once that is done, {@code
- *     paymentId} is the id under which the payment is stored
+ * @param payment the payment as the request carries it, to be registered first; null if it carries none. Once that is done,
+ *     {@code paymentId} is the id under which the payment is stored
  */
 public record ValidRefundRequest(
         RefundKey key,

@@ -4,7 +4,8 @@ import dev.refundfence.core.Worded;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of the step that writes a call's decision, which applies only while its claim is the newest.
+ * The result of the step that updates a refund after a provider call (to paid, failed, due later or manual review). That decision is
+ * written only if the worker's claim on the refund is still the newest.
  *
  * @param refund the current status; null for {@code SUPERSEDED}
  * @param decision the decision as text, for operators

@@ -13,28 +13,28 @@ import org.jspecify.annotations.Nullable;
 public final class AwaitWorkflowImpl implements AwaitWorkflow {
 
     // Ending after a day keeps the workflow's history below two thousand events.
-    private static final long LONGEST_WAIT = Duration.ofDays(1).toMillis();
-    private static final long SHORTEST_PAUSE = Duration.ofSeconds(1).toMillis();
-    private static final long LONGEST_PAUSE = Duration.ofMinutes(5).toMillis();
+    private static final long MAX_WAIT_MS = Duration.ofDays(1).toMillis();
+    private static final long MIN_PAUSE_MS = Duration.ofSeconds(1).toMillis();
+    private static final long MAX_PAUSE_MS = Duration.ofMinutes(5).toMillis();
 
     @Override
     public @Nullable String await(@Nullable StatusRequest request) {
         if (request == null) {
             return null;
         }
-        StatusActivity rows = Workflow.newLocalActivityStub(StatusActivity.class, RefundSteps.stepOptions("status"));
+        StatusActivity statusActivity = Workflow.newLocalActivityStub(StatusActivity.class, RefundSteps.stepOptions("status"));
         long start = Workflow.currentTimeMillis();
         while (true) {
-            String summary = rows.summary(request);
+            String summary = statusActivity.summary(request);
             long waited = Workflow.currentTimeMillis() - start;
-            long left = Math.min(Math.max(0, request.waitMs()), LONGEST_WAIT) - waited;
+            long left = Math.min(Math.max(0, request.waitMs()), MAX_WAIT_MS) - waited;
             String document = summary == null ? "" : RequestSigner.documentOf(summary);
             if (document.isEmpty()
                     || left <= 0
                     || Refund.fromJson(document).state().isClosed()) {
                 return summary;
             }
-            Workflow.sleep(Math.min(left, Math.min(Math.max(SHORTEST_PAUSE, waited / 4), LONGEST_PAUSE)));
+            Workflow.sleep(Math.min(left, Math.min(Math.max(MIN_PAUSE_MS, waited / 4), MAX_PAUSE_MS)));
         }
     }
 }

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 public final class ClientResults {
 
     /** The code for a request whose operation key was already used for a different refund. */
-    private static final String CONFLICT = "operation_key_conflict";
+    private static final String KEY_CONFLICT_CODE = "operation_key_conflict";
 
-    private static final Map<Class<? extends CancelAnswer>, String> CANCEL_WORDS = Map.of(
+    private static final Map<Class<? extends CancelAnswer>, String> CANCEL_ANSWER_NAMES = Map.of(
             CancelAnswer.Cancelled.class, CancelResult.CANCELLED,
             CancelAnswer.AlreadyBegun.class, CancelResult.ALREADY_BEGUN,
             CancelAnswer.InProgress.class, CancelResult.IN_PROGRESS,
@@ -33,16 +33,16 @@ public final class ClientResults {
         if (answer instanceof AcceptAnswer.Refused refused) {
             return new AcceptResult(
                     AcceptResult.REFUSED,
-                    stateOf(refused.code()),
+                    stateAfterRefusal(refused.code()),
                     refused.code().word(),
                     refused.message());
         }
         if (answer instanceof AcceptAnswer.Conflict) {
-            return new AcceptResult(AcceptResult.CONFLICT, null, CONFLICT, AcceptAnswer.Conflict.MESSAGE);
+            return new AcceptResult(AcceptResult.CONFLICT, null, KEY_CONFLICT_CODE, AcceptAnswer.Conflict.MESSAGE);
         }
         return new AcceptResult(
                 answer instanceof AcceptAnswer.Accepted ? AcceptResult.ACCEPTED : AcceptResult.ALREADY_ACCEPTED,
-                state(Objects.requireNonNull(acceptedRefund(answer))),
+                stateName(Objects.requireNonNull(acceptedRefund(answer))),
                 null,
                 null);
     }
@@ -56,7 +56,7 @@ public final class ClientResults {
                 status.providerRefundId());
     }
 
-    /** Whether the workflow may go on to call the provider; false if the answer shows that no call will be due. */
+    /** Whether the workflow may go on to call the provider; false if the refund has ended, is on hold or is in review. */
     static boolean callMayFollow(AcceptAnswer answer) {
         if (answer instanceof AcceptAnswer.Refused refused) {
             return !refused.code().isStored();
@@ -66,11 +66,11 @@ public final class ClientResults {
     }
 
     static boolean callMayFollow(CancelAnswer answer) {
-        RefundStatus refund = status(answer);
+        RefundStatus refund = statusOrNull(answer);
         return refund == null ? !(answer instanceof CancelAnswer.NotFound) : refund.dueIn() != null;
     }
 
-    private static @Nullable RefundStatus status(CancelAnswer answer) {
+    private static @Nullable RefundStatus statusOrNull(CancelAnswer answer) {
         if (answer instanceof CancelAnswer.Cancelled cancelled) {
             return cancelled.status();
         }
@@ -95,21 +95,21 @@ public final class ClientResults {
         return answer instanceof AcceptAnswer.AlreadyAccepted before ? before.refund() : null;
     }
 
-    /** The result of a run that has no refund to process. */
+    /** The workflow's result if it ends right after this answer, usually because the request was refused or conflicts with another. */
     static RefundResult resultWithoutProcessing(AcceptAnswer answer) {
         if (answer instanceof AcceptAnswer.Refused refused) {
-            String state = Objects.requireNonNullElse(stateOf(refused.code()), RefundResult.REFUSED);
+            String state = Objects.requireNonNullElse(stateAfterRefusal(refused.code()), RefundResult.REFUSED);
             return new RefundResult(state, null, refused.code().word());
         }
         RefundStatus refund = acceptedRefund(answer);
-        return refund == null ? new RefundResult(RefundResult.CONFLICT, null, CONFLICT) : toResult(refund);
+        return refund == null ? new RefundResult(RefundResult.CONFLICT, null, KEY_CONFLICT_CODE) : toResult(refund);
     }
 
     public static CancelResult toClient(CancelAnswer answer) {
-        RefundStatus refund = status(answer);
+        RefundStatus refund = statusOrNull(answer);
         return new CancelResult(
-                Objects.requireNonNull(CANCEL_WORDS.get(answer.getClass())),
-                refund == null ? null : state(refund),
+                Objects.requireNonNull(CANCEL_ANSWER_NAMES.get(answer.getClass())),
+                refund == null ? null : stateName(refund),
                 answer instanceof CancelAnswer.InProgress busy
                         ? busy.retryAfter().toMillis()
                         : 0);
@@ -120,11 +120,11 @@ public final class ClientResults {
         return new RefundResult(status.state().word(), status.providerRefundId(), code);
     }
 
-    private static String state(RefundStatus status) {
+    private static String stateName(RefundStatus status) {
         return status.state().word();
     }
 
-    private static @Nullable String stateOf(RefusalCode code) {
+    private static @Nullable String stateAfterRefusal(RefusalCode code) {
         return code.isStored() ? RefundState.FAILED.word() : null;
     }
 }

@@ -39,8 +39,8 @@ final class OperatorView {
     private boolean cancelRefused;
     private String lastCall = NOTHING_YET;
     private String lastOutcome = NOTHING_YET;
-    private String decided = NOTHING_YET;
-    private String next = "read the database";
+    private String lastDecision = NOTHING_YET;
+    private String nextStepText = "read the database";
 
     OperatorView(RefundRequest request) {
         title = OperatorText.oneLine(RefundStarts.summary(request));
@@ -57,16 +57,16 @@ final class OperatorView {
         }
     }
 
-    /** Shows that a call begins, and returns its label for the UI: {@code send attempt 1 to ledger, 12.50 EUR}. */
-    String showCall(RefundStatus held) {
-        lastCall = held.nextAction().word() + " attempt " + held.attempt()
-                + (held.nextAction() == NextAction.SEND ? " to " : " with ") + held.provider() + ", " + held.amount()
-                + (held.state().isClosed()
-                        ? ", evidence contradicts " + held.state().word()
+    /** Shows that a provider call begins, and returns its label for the UI: {@code send attempt 1 to ledger, 12.50 EUR}. */
+    String showCall(RefundStatus claimed) {
+        lastCall = claimed.nextAction().word() + " attempt " + claimed.attempt()
+                + (claimed.nextAction() == NextAction.SEND ? " to " : " with ") + claimed.provider() + ", " + claimed.amount()
+                + (claimed.state().isClosed()
+                        ? ", evidence contradicts " + claimed.state().word()
                         : "");
         lastOutcome = "no answer yet";
-        decided = "nothing yet";
-        update(held, "write, when the answer is there or its time is over");
+        lastDecision = "nothing yet";
+        update(claimed, "write, when the answer is there or its time is over");
         return lastCall;
     }
 
@@ -78,7 +78,7 @@ final class OperatorView {
     }
 
     void decided(WriteAnswer written) {
-        decided = written.decision();
+        lastDecision = written.decision();
         if (written.refund() != null) {
             update(written.refund(), "claim");
         }
@@ -89,7 +89,7 @@ final class OperatorView {
         Duration due = status.dueIn();
         if (due == null) {
             boolean held = status.state() == RefundState.READY;
-            updateAndUpsert(
+            updateIncludingAttributes(
                     status, held ? "send, when it is no longer held" : "a person's resolution, or new evidence");
             return;
         }
@@ -102,10 +102,10 @@ final class OperatorView {
         String when = due.isZero()
                 ? "when the dispatcher admits it"
                 : "at " + at + " (in " + OperatorText.formatDuration(due) + ")";
-        updateAndUpsert(status, nextStep + ", " + when);
+        updateIncludingAttributes(status, nextStep + ", " + when);
     }
 
-    private void updateAndUpsert(RefundStatus status, String nextStep) {
+    private void updateIncludingAttributes(RefundStatus status, String nextStep) {
         update(status, nextStep);
         upsertAttributesAndMemo();
     }
@@ -115,19 +115,19 @@ final class OperatorView {
         if (status == null) {
             return showRefusal(new RefundResult(RefundResult.NOT_FOUND, null, RefundResult.NOT_FOUND));
         }
-        updateAndUpsert(status, "nothing: it is closed");
+        updateIncludingAttributes(status, "nothing: it is closed");
         return ClientResults.toResult(status);
     }
 
     RefundResult showRefusal(RefundResult result) {
         current = new RefundView(result.state(), null, 0, result.code(), null);
-        next = "nothing: it was refused";
+        nextStepText = "nothing: it was refused";
         setCurrentDetails();
         upsertAttributesAndMemo();
         return result;
     }
 
-    void cancelRefused() {
+    void showCancelRefused() {
         cancelRefused = true;
         setCurrentDetails();
         upsertAttributesAndMemo();
@@ -136,13 +136,13 @@ final class OperatorView {
     /** The run's memo. Continue-as-new must pass it on, because Temporal carries over only search attributes. */
     Map<String, Object> memo() {
         String line = current.state() + ", attempt " + current.attempt() + "; asked: " + lastCall + "; heard: "
-                + lastOutcome + "; decided: " + decided + "; next: " + next;
+                + lastOutcome + "; decided: " + lastDecision + "; next: " + nextStepText;
         return RefundStarts.memo(title, cancelRefused ? RefundStarts.CANCEL_REFUSED + " Now " + line : line);
     }
 
     void update(RefundStatus status, String nextStep) {
         refund = status;
-        next = nextStep;
+        nextStepText = nextStep;
         title = "REFUND " + status.amount() + " of " + status.paymentId();
         current = ClientResults.toView(status);
         setCurrentDetails();
@@ -158,9 +158,9 @@ final class OperatorView {
                 "",
                 "- asked: " + lastCall,
                 "- heard: " + lastOutcome,
-                "- decided: " + decided,
+                "- decided: " + lastDecision,
                 "- why: " + (current.reason() == null ? "-" : OperatorText.oneLine(current.reason())),
-                "- next: " + next));
+                "- next: " + nextStepText));
     }
 
     private void upsertAttributesAndMemo() {

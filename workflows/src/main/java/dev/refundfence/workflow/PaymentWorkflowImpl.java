@@ -20,8 +20,9 @@ public final class PaymentWorkflowImpl implements PaymentWorkflow {
                     "the request must be a JSON object with the fields and types of PaymentRequest");
         }
         ActivityOptions.Builder options = RefundSteps.options("register " + request.paymentId());
-        // Without an amount or with earlier refunds, the provider is asked, which may be slow. Other registrations keep
-        // the short time-out, because a dead worker's activity is retried only after it.
+        // If the request has no amount, or declares refunds that were already made, the activity asks the provider,
+        // which may be slow. Other registrations keep the short time-out, because Temporal retries a dead worker's
+        // activity only after it.
         if (request.capturedMinor() == null
                 || (request.earlierRefunds() != null
                         && !request.earlierRefunds().isEmpty())) {

@@ -24,14 +24,14 @@ final class RefundSteps {
      */
     static final Duration INTAKE_TIMEOUT = Duration.ofMinutes(5);
     // A longer wait between retries becomes a durable timer, which does not occupy a worker.
-    private static final Duration LONGEST_LOCAL_WAIT = Duration.ofMillis(500);
+    private static final Duration LOCAL_RETRY_THRESHOLD = Duration.ofMillis(500);
     private static final RetryOptions RETRY_FOREVER = RetryOptions.newBuilder()
             .setInitialInterval(Duration.ofMillis(200))
             .setMaximumInterval(Duration.ofSeconds(30))
             // Without a maximum of attempts or an overall time limit, the SDK does not retry a local activity at all.
             .setMaximumAttempts(Integer.MAX_VALUE)
             .build();
-    private static final RetryOptions ONCE =
+    private static final RetryOptions NO_RETRY =
             RetryOptions.newBuilder().setMaximumAttempts(1).build();
 
     private RefundSteps() {}
@@ -43,11 +43,11 @@ final class RefundSteps {
 
     /** Like {@link #localStep}, with the long time-out. A dead worker is still noticed by the workflow task's time-out. */
     static RefundActivities acceptStep(String summary) {
-        return Workflow.newLocalActivityStub(RefundActivities.class, local(summary, INTAKE_TIMEOUT, RETRY_FOREVER));
+        return Workflow.newLocalActivityStub(RefundActivities.class, localOptions(summary, INTAKE_TIMEOUT, RETRY_FOREVER));
     }
 
     static LocalActivityOptions stepOptions(String summary) {
-        return local(summary, STEP_TIMEOUT, RETRY_FOREVER);
+        return localOptions(summary, STEP_TIMEOUT, RETRY_FOREVER);
     }
 
     /** Like {@link #localStep}, but a regular activity, so that the current workflow task ends before it runs. */
@@ -56,13 +56,13 @@ final class RefundSteps {
     }
 
     /**
-     * Runs the claim's one provider call, without retry. If it fails, the next step finds out from the database how far
-     * it got.
+     * Runs a provider call (a send or a look-up) once, without retry. If the activity fails, the next step finds out from the database how
+     * far it got. {@code lease}: how long the worker's claim on the refund lasts.
      */
     static CallReport call(String summary, Duration lease, Function<RefundActivities, CallReport> call) {
         try {
             return call.apply(Workflow.newLocalActivityStub(
-                    RefundActivities.class, local(summary, CallLimits.startToClose(lease), ONCE)));
+                    RefundActivities.class, localOptions(summary, CallLimits.startToClose(lease), NO_RETRY)));
         } catch (ActivityFailure failed) {
             return new CallReport(CallReport.Verdict.RESCHEDULE, "unknown: the call broke off");
         }
@@ -76,11 +76,11 @@ final class RefundSteps {
                 .setSummary(OperatorText.oneLine(summary));
     }
 
-    private static LocalActivityOptions local(String summary, Duration limit, RetryOptions retries) {
+    private static LocalActivityOptions localOptions(String summary, Duration limit, RetryOptions retries) {
         return LocalActivityOptions.newBuilder()
                 .setStartToCloseTimeout(limit)
                 .setRetryOptions(retries)
-                .setLocalRetryThreshold(LONGEST_LOCAL_WAIT)
+                .setLocalRetryThreshold(LOCAL_RETRY_THRESHOLD)
                 .setSummary(OperatorText.oneLine(summary))
                 .build();
     }

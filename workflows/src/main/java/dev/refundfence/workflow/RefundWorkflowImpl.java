@@ -32,31 +32,31 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Processes one refund: claim, then send or reconcile (look it up at the provider), then complete, reschedule, fail or
- * go to manual review. {@link #processUntilClosed} is the main loop; {@code RefundPolicy} makes the decisions and
- * applies the time limits. The dispatcher wakes the workflow when the refund is due and the provider's rate limit has
- * room, and after any other change of the refund.
+ * Processes one refund: claim it (take the right to make one provider call), then send or reconcile (look it up at the provider), then
+ * complete, reschedule, fail or go to manual review. {@link #processUntilClosed} is the main loop; {@code RefundPolicy} makes the decisions
+ * and applies the time limits. The dispatcher, a loop in the application, wakes the workflow when the refund is due and the provider's rate
+ * limit has room, and after any other change of the refund.
  *
- * <p>The steps are local activities in one workflow task. If the worker dies, Temporal runs them all again, but the
- * database allows only one call for each claim, so nothing is sent twice. The database row is the source of truth, so
- * terminating, resetting, duplicating or losing a run causes only a delay.
+ * <p>The steps are local activities in one workflow task. If the worker dies, Temporal runs them all again, but the database allows only
+ * one call for each claim, so nothing is sent twice. The database row is the source of truth, so terminating, resetting, duplicating or
+ * losing a run causes only a delay.
  */
 public final class RefundWorkflowImpl implements RefundWorkflow {
     // The dispatcher wakes only the refunds that are in the database. If a restore has lost the row, this timer makes
     // the run claim again, find no refund, and end.
-    private static final Duration RECHECK = Duration.ofDays(1);
+    private static final Duration RECHECK_INTERVAL = Duration.ofDays(1);
 
     private final OperatorView view;
-    private final RunMessages requests;
+    private final RunMessages messages;
     private final Promise<String> cancelRequest = CancellationScope.current().getCancellationRequest();
-    private Promise<Void> recheck = Workflow.newPromise(null);
+    private Promise<Void> recheckTimer = Workflow.newPromise(null);
 
     /** Temporal calls this with the run's input before any update handler, so the handlers find the fields set. */
     @WorkflowInit
     public RefundWorkflowImpl(RefundRequest request) {
         RefundRequest input = RunMessages.orUnreadable(request);
         this.view = new OperatorView(input);
-        this.requests = new RunMessages(input, view);
+        this.messages = new RunMessages(input, view);
     }
 
     private RefundResult processUntilClosed(RefundKey key) {
@@ -65,11 +65,11 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
             ClaimAnswer claim = claim(key);
             RefundStatus refund = claim.refund();
             if (refund != null && claim.fence() != null) {
-                refund = callAndWrite(claim.fence(), Objects.requireNonNull(claim.permits()), refund);
+                refund = callProviderAndWriteResult(claim.fence(), Objects.requireNonNull(claim.permits()), refund);
             }
             if (refund != null && !refund.state().isClosed()) {
                 waitToBeWoken(refund);
-            } else if (requests.isUnchangedSinceClaim()) {
+            } else if (messages.isUnchangedSinceClaim()) {
                 return view.showEnd(refund);
             }
         }
@@ -79,13 +79,13 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         // Temporal delivers the response to an update when the workflow task ends. A regular activity ends that task,
         // so that a waiting caller gets its response before the provider is called.
         RefundActivities steps =
-                requests.prepareClaim() ? regularStep("claim, after answering the caller") : localStep("claim");
+                messages.prepareClaim() ? regularStep("claim, after answering the caller") : localStep("claim");
         return steps.claim(key, Workflow.randomUUID());
     }
 
-    private RefundStatus callAndWrite(Fence fence, Permits permits, RefundStatus refund) {
+    private RefundStatus callProviderAndWriteResult(Fence fence, Permits permits, RefundStatus refund) {
         boolean send = refund.nextAction() == NextAction.SEND;
-        // A claimed refund is due again when its lease ends.
+        // Right after a claim, dueIn is the time until that claim expires.
         Duration lease = Objects.requireNonNullElse(refund.dueIn(), Duration.ZERO);
         CallReport report = call(
                 view.showCall(refund),
@@ -102,33 +102,34 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         view.decided(written);
         if (written.refund() == null) {
             // A newer claim has replaced ours, and the refund's state is unknown here. Claim again at once to learn it.
-            requests.wake();
+            messages.wake();
             return refund;
         }
         return written.refund();
     }
 
     private void waitToBeWoken(RefundStatus refund) {
-        if (!requests.isWoken()) {
+        if (!messages.isWoken()) {
             view.showWait(refund);
-            if (recheck.isCompleted()) {
-                recheck = Workflow.newTimer(
-                        RECHECK,
+            if (recheckTimer.isCompleted()) {
+                recheckTimer = Workflow.newTimer(
+                        RECHECK_INTERVAL,
                         TimerOptions.newBuilder()
                                 .setSummary("read the refund again in a day")
                                 .build());
             }
             // Also stop waiting if the history is long. Refused updates wake nothing, but they add events, and the
             // server limits the updates of one run.
-            Workflow.await(() -> requests.isWoken() || recheck.isCompleted() || isHistoryLong());
+            Workflow.await(() -> messages.isWoken() || recheckTimer.isCompleted() || isHistoryLong());
         }
     }
 
     @Override
     public RefundResult run(RefundRequest request) {
-        // Any user of the namespace can cancel a workflow without a signature, so that must not stop the refund.
+        // Ignore Temporal's cancellation of the workflow, and only show it: any user of the namespace can request it,
+        // without the caller's signature.
         cancelRequest.thenApply(reason -> {
-            view.cancelRefused();
+            view.showCancelRefused();
             return reason;
         });
         CompletablePromise<RefundResult> result = Workflow.newPromise();
@@ -141,26 +142,26 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     }
 
     private RefundResult acceptAndProcess() {
-        RefundResult refused = requests.acceptOwnRequest();
+        RefundResult refused = messages.acceptOwnRequest();
         return refused == null
                 ? processUntilClosed(
-                        Objects.requireNonNull(RefundRequestValidator.keyIfKeyOnly(requests.keyOnlyRequest())))
+                        Objects.requireNonNull(RefundRequestValidator.keyIfKeyOnly(messages.keyOnlyRequest())))
                 : view.showRefusal(refused);
     }
 
     @Override
     public AcceptResult accept(RefundRequest request) {
-        return ClientResults.toClient(requests.accept(RunMessages.orUnreadable(request)));
+        return ClientResults.toClient(messages.accept(RunMessages.orUnreadable(request)));
     }
 
     @Override
     public CancelResult cancel(@Nullable String signature) {
-        return ClientResults.toClient(requests.cancel(signature));
+        return ClientResults.toClient(messages.cancel(signature));
     }
 
     @Override
     public void wake() {
-        requests.wake();
+        messages.wake();
     }
 
     @Override
@@ -173,7 +174,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
             prepareToEndRun();
             ContinueAsNewOptions options =
                     ContinueAsNewOptions.newBuilder().setMemo(view.memo()).build();
-            Workflow.newContinueAsNewStub(RefundWorkflow.class, options).run(requests.keyOnlyRequest());
+            Workflow.newContinueAsNewStub(RefundWorkflow.class, options).run(messages.keyOnlyRequest());
         }
     }
 

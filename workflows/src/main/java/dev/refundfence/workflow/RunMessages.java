@@ -14,32 +14,36 @@ import io.temporal.workflow.Workflow;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Handles a run's updates and signals (accept, cancel, wake), and tracks what they mean for its next claim. */
+/**
+ * Handles the updates and signals (accept, cancel, wake) of a refund's workflow run, and tracks whether the run must read the refund again.
+ * The run does that by its next claim: the step that takes the refund for one provider call.
+ */
 final class RunMessages {
-    private static final RefundRequest UNREADABLE = RefundRequest.keyOnly("", "");
+    private static final RefundRequest UNREADABLE_REQUEST = RefundRequest.keyOnly("", "");
 
     private final RefundRequest input;
     private final OperatorView view;
     // The result of accepting the run's input. Null if that input is only the key of a stored refund.
-    private final @Nullable CompletablePromise<AcceptAnswer> inputAnswer;
+    private final @Nullable CompletablePromise<AcceptAnswer> inputAcceptance;
 
     private boolean woken;
-    private boolean callerWaits;
-    // One acceptance may serve several updates, and only the first gets "accepted".
+    private boolean callerAwaitsResponse;
+    // Several updates may wait for the input's result. Only the first is told "accepted", the others "already
+    // accepted".
     private boolean acceptedReported;
     private int acceptsInProgress;
 
     RunMessages(RefundRequest input, OperatorView view) {
         this.input = input;
         this.view = view;
-        this.inputAnswer = RefundRequestValidator.keyIfKeyOnly(input) == null ? Workflow.newPromise() : null;
+        this.inputAcceptance = RefundRequestValidator.keyIfKeyOnly(input) == null ? Workflow.newPromise() : null;
     }
 
     /**
      * Replaces null (missing or malformed input) by a request that is refused. Throwing would block the run for ever.
      */
     static RefundRequest orUnreadable(@Nullable RefundRequest request) {
-        return Objects.requireNonNullElse(request, UNREADABLE);
+        return Objects.requireNonNullElse(request, UNREADABLE_REQUEST);
     }
 
     /** A request that has only the key of this run's refund. */
@@ -47,31 +51,31 @@ final class RunMessages {
         return RefundRequest.keyOnly(input.caller(), input.operationKey());
     }
 
-    /** Accepts the request that started the run, if any. Returns the run's result if it has no refund; else null. */
+    /** Stores the request that started the run, if any. Returns the run's final result if there is no refund to process; else null. */
     @Nullable
     RefundResult acceptOwnRequest() {
-        if (inputAnswer == null) {
+        if (inputAcceptance == null) {
             return null;
         }
-        inputAnswer.complete(store(input));
+        inputAcceptance.complete(store(input));
         // Go on even if the input was refused, when an update or an HTTP request has stored another request under this
         // key meanwhile.
         return isUnchangedSinceClaim() || RefundRequestValidator.keyIfKeyOnly(keyOnlyRequest()) == null
-                ? ClientResults.resultWithoutProcessing(inputAnswer.get())
+                ? ClientResults.resultWithoutProcessing(inputAcceptance.get())
                 : null;
     }
 
     AcceptAnswer accept(RefundRequest request) {
-        // Share the input's acceptance only while it is running. Later, ask the database again: a failover may have
-        // lost the row.
-        AcceptAnswer answer = inputAnswer != null && !inputAnswer.isCompleted() && request.equals(input)
-                ? shareAnswer(inputAnswer.get())
+        // An update that equals the run's input reuses the input's result, but only while that is still being stored.
+        // Later, ask the database again: a failover may have lost the row.
+        AcceptAnswer answer = inputAcceptance != null && !inputAcceptance.isCompleted() && request.equals(input)
+                ? reportAcceptedOnlyOnce(inputAcceptance.get())
                 : store(request);
-        callerWaits |= ClientResults.callMayFollow(answer);
+        callerAwaitsResponse |= ClientResults.callMayFollow(answer);
         return answer;
     }
 
-    private AcceptAnswer shareAnswer(AcceptAnswer answer) {
+    private AcceptAnswer reportAcceptedOnlyOnce(AcceptAnswer answer) {
         if (acceptedReported && answer instanceof AcceptAnswer.Accepted first) {
             return new AcceptAnswer.AlreadyAccepted(first.refund());
         }
@@ -80,7 +84,7 @@ final class RunMessages {
     }
 
     private AcceptAnswer store(RefundRequest request) {
-        if (request.equals(UNREADABLE)) {
+        if (request.equals(UNREADABLE_REQUEST)) {
             return new AcceptAnswer.Refused(
                     RefusalCode.BODY_INVALID,
                     "the request must be a JSON object with the fields and types of RefundRequest");
@@ -98,15 +102,16 @@ final class RunMessages {
     }
 
     CancelAnswer cancel(@Nullable String signature) {
-        // Wait for running acceptances. A cancel that overtook one would find no row, and the refund would be sent.
-        Workflow.await(() -> acceptsInProgress == 0 && (inputAnswer == null || inputAnswer.isCompleted()));
+        // Wait for requests that are still being stored. A cancel that overtook one would find no row, and the refund
+        // would be sent.
+        Workflow.await(() -> acceptsInProgress == 0 && (inputAcceptance == null || inputAcceptance.isCompleted()));
         CancelAnswer answer = localStep("cancel " + RefundRequestValidator.describe(keyOnlyRequest()))
                 .cancel(keyOnlyRequest().signed(signature));
         if (answer instanceof CancelAnswer.Cancelled done) {
             view.update(done.status(), "claim");
             woken = true;
         }
-        callerWaits = ClientResults.callMayFollow(answer);
+        callerAwaitsResponse = ClientResults.callMayFollow(answer);
         return answer;
     }
 
@@ -130,8 +135,8 @@ final class RunMessages {
      */
     boolean prepareClaim() {
         Workflow.await(Workflow::isEveryHandlerFinished);
-        boolean waits = callerWaits;
-        callerWaits = false;
+        boolean waits = callerAwaitsResponse;
+        callerAwaitsResponse = false;
         woken = false;
         return waits;
     }

@@ -36,7 +36,7 @@ final class CallerRequests {
     }
 
     Registration register(NewPayment payment, BiFunction<PaymentRequest, ValidPaymentRequest, RegisterResult> send) {
-        PaymentRequest paymentRequest = PaymentRequestValidator.toWireForm(request(payment));
+        PaymentRequest paymentRequest = PaymentRequestValidator.toWireForm(toPaymentRequest(payment));
         PaymentRequestValidator.ParseResult parsed = PaymentRequestValidator.parse(paymentRequest);
         if (parsed instanceof PaymentRequestValidator.Refused malformed) {
             return new Registration.Refused(malformed.code().word(), malformed.message());
@@ -58,7 +58,7 @@ final class CallerRequests {
                 refund.paymentId(),
                 refund.amount(),
                 new ValidRefundRequest.Extras(refund.reason(), refund.metadata(), refund.bulk()),
-                refund.payment() == null ? null : request(refund.payment()));
+                refund.payment() == null ? null : toPaymentRequest(refund.payment()));
         AcceptResult result = send.apply(signer.signAndEncrypt(RefundRequestValidator.toWireForm(request)), request);
         return switch (result.answer()) {
             case AcceptResult.ACCEPTED -> new Acceptance.Accepted();
@@ -69,7 +69,7 @@ final class CallerRequests {
         };
     }
 
-    private ValidPaymentRequest request(NewPayment payment) {
+    private ValidPaymentRequest toPaymentRequest(NewPayment payment) {
         return new ValidPaymentRequest(
                 caller,
                 payment.paymentId(),
@@ -101,13 +101,13 @@ final class CallerRequests {
         return new StatusRequest(caller.value(), key, nonce, waitMs, signer.signStatus(unsigned));
     }
 
-    String decrypt(String answer, StatusRequest question) {
-        return signer.decrypt(answer, String.valueOf(question.signature()))
+    String decrypt(String answer, StatusRequest request) {
+        return signer.decrypt(answer, String.valueOf(request.signature()))
                 .orElseThrow(() -> new NoAnswerException("the status was not written by the refund service", null));
     }
 
-    boolean isGenuine(String summary, StatusRequest question) {
-        String expected = signer.signAnswer(RequestSigner.documentOf(summary), String.valueOf(question.signature()));
+    boolean isGenuine(String summary, StatusRequest request) {
+        String expected = signer.signAnswer(RequestSigner.documentOf(summary), String.valueOf(request.signature()));
         return MessageDigest.isEqual(
                 expected.getBytes(StandardCharsets.UTF_8), summary.getBytes(StandardCharsets.UTF_8));
     }

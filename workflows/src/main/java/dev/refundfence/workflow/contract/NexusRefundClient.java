@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NexusRefundClient implements RefundClient {
 
-    private static final int TRIES = 2;
-    private static final long LONGEST_WAIT_MS = Duration.ofDays(1).toMillis();
-    private static final long LONGEST_PAUSE_SECONDS = 300;
+    private static final int MAX_STATUS_TRIES = 2;
+    private static final long MAX_AWAIT_MS = Duration.ofDays(1).toMillis();
+    private static final long MAX_RETRY_PAUSE_SECONDS = 300;
 
     private final RefundService service;
-    private final RefundService waits;
+    private final RefundService serviceForAwait;
     private final CallerRequests requests;
 
     /**
@@ -49,12 +49,13 @@ public final class NexusRefundClient implements RefundClient {
     public NexusRefundClient(String endpoint, String caller, String secret) {
         var options = NexusServiceOptions.newBuilder().setEndpoint(endpoint);
         this.service = Workflow.newNexusServiceStub(RefundService.class, options.build());
-        // The service ignores the cancellation of a wait, so a cancelled workflow must not wait for its effect.
-        // A second stub, because Temporal's SDK 1.38 throws a NullPointerException for options of a single operation.
+        // The service ignores a cancellation of the operation await, so ABANDON lets a cancelled workflow go on at
+        // once. That takes a second stub, because Temporal's SDK 1.38 throws a NullPointerException for options of a
+        // single operation.
         options.setOperationOptions(NexusOperationOptions.newBuilder()
                 .setCancellationType(NexusOperationCancellationType.ABANDON)
                 .build());
-        this.waits = Workflow.newNexusServiceStub(RefundService.class, options.build());
+        this.serviceForAwait = Workflow.newNexusServiceStub(RefundService.class, options.build());
         this.requests = new CallerRequests(caller, secret);
     }
 
@@ -67,8 +68,8 @@ public final class NexusRefundClient implements RefundClient {
     // The client repeats the call itself. If the service's handler failed instead, Nexus would retry it too,
     // but would also open its circuit breaker for all other calls.
     private RegisterResult registerUntilAnswered(PaymentRequest request) {
-        for (long seconds = 1; ; seconds = Math.min(2 * seconds, LONGEST_PAUSE_SECONDS)) {
-            RegisterResult result = call(() -> service.register(request));
+        for (long seconds = 1; ; seconds = Math.min(2 * seconds, MAX_RETRY_PAUSE_SECONDS)) {
+            RegisterResult result = callService(() -> service.register(request));
             if (!RefusalCode.PROVIDER_UNAVAILABLE.word().equals(result.code())) {
                 return result;
             }
@@ -78,13 +79,13 @@ public final class NexusRefundClient implements RefundClient {
 
     @Override
     public Acceptance request(NewRefund refund) {
-        return requests.request(refund, (request, parsed) -> call(() -> service.request(request)));
+        return requests.request(refund, (request, parsed) -> callService(() -> service.request(request)));
     }
 
     @Override
     public Optional<Refund> status(String key) {
-        StatusRequest request = question(key, 0);
-        return read(request, () -> service.status(request));
+        StatusRequest request = newStatusRequest(key, 0);
+        return readVerifiedStatus(request, () -> service.status(request));
     }
 
     @Override
@@ -92,7 +93,7 @@ public final class NexusRefundClient implements RefundClient {
         return requests.cancel(
                 key,
                 (refund, signature) ->
-                        call(() -> service.cancel(RefundRuns.keyOnly(refund).signed(signature))));
+                        callService(() -> service.cancel(RefundRuns.keyOnly(refund).signed(signature))));
     }
 
     @Override
@@ -100,8 +101,8 @@ public final class NexusRefundClient implements RefundClient {
         long start = Workflow.currentTimeMillis();
         Duration left = atMost;
         do {
-            StatusRequest question = question(key, left.toDays() > 0 ? LONGEST_WAIT_MS : left.toMillis());
-            Refund refund = read(question, () -> waits.await(question))
+            StatusRequest request = newStatusRequest(key, left.toDays() > 0 ? MAX_AWAIT_MS : left.toMillis());
+            Refund refund = readVerifiedStatus(request, () -> serviceForAwait.await(request))
                     .orElseThrow(() -> new NoSuchElementException("there is no refund " + key));
             if (refund.state().isClosed()) {
                 return refund;
@@ -111,23 +112,27 @@ public final class NexusRefundClient implements RefundClient {
         throw new TimeoutException("refund " + key + " is still open, and goes on");
     }
 
-    private StatusRequest question(String key, long waitMs) {
+    private StatusRequest newStatusRequest(String key, long waitMs) {
         return requests.statusRequest(key, Workflow.randomUUID().toString(), waitMs);
     }
 
-    /** Asks again if the answer's signature is wrong. That also happens if the secret is replaced during a wait. */
-    private Optional<Refund> read(StatusRequest question, Supplier<@Nullable String> operation) {
-        for (int tries = 0; tries < TRIES; tries++) {
-            String summary = call(operation);
-            // The check is a side effect, so that a replay with a newer secret takes the same branch.
-            if (summary == null || Workflow.sideEffect(Boolean.class, () -> requests.isGenuine(summary, question))) {
+    /**
+     * Runs a status or await operation and verifies the answer's signature. Tries once more if that is wrong, which also happens if the
+     * caller's secret is replaced during a wait.
+     */
+    private Optional<Refund> readVerifiedStatus(StatusRequest request, Supplier<@Nullable String> operation) {
+        for (int tries = 0; tries < MAX_STATUS_TRIES; tries++) {
+            String summary = callService(operation);
+            // Workflow.sideEffect records the check's result, so that a replay with a newer secret takes the same
+            // branch.
+            if (summary == null || Workflow.sideEffect(Boolean.class, () -> requests.isGenuine(summary, request))) {
                 return requests.parseStatus(summary, RequestSigner::documentOf);
             }
         }
         throw new NoAnswerException("the status was not written by the refund service", null);
     }
 
-    private static <T extends @Nullable Object> T call(Supplier<T> operation) {
+    private static <T extends @Nullable Object> T callService(Supplier<T> operation) {
         try {
             return operation.get();
         } catch (NexusOperationFailure failed) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param providerPaymentId the provider's id of the payment
  * @param capturedMinor integer minor units, more than zero; null, like {@code currency}, if the provider is to be asked
  * @param currency upper-case ISO 4217 code
- * @param earlierRefunds what other systems have refunded of it; null means nothing
+ * @param earlierRefunds refunds of this payment that other systems have already made; null means none
  * @param signature see {@link RequestSigner}; {@link TemporalRefundClient} adds it; null if unsigned
  */
 @JsonIgnoreProperties(ignoreUnknown = true)

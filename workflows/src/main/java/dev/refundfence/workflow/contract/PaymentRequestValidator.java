@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
 public final class PaymentRequestValidator {
 
     // The lengths are the columns' widths. Only characters that are safe in logs and terminals are allowed.
-    private static final Pattern PROVIDER = Pattern.compile("[a-z0-9-]{1,32}");
-    private static final Pattern ACCOUNT = Pattern.compile("[\\x21-\\x7e]{1,128}");
-    private static final Pattern PROVIDERS_ID = Pattern.compile("[\\x21-\\x7e]{1,255}");
+    private static final Pattern PROVIDER_NAME_PATTERN = Pattern.compile("[a-z0-9-]{1,32}");
+    private static final Pattern ACCOUNT_PATTERN = Pattern.compile("[\\x21-\\x7e]{1,128}");
+    private static final Pattern PROVIDER_ID_PATTERN = Pattern.compile("[\\x21-\\x7e]{1,255}");
 
-    /** The most earlier refunds of one payment. The payment stays locked while they are stored. */
+    /** How many refunds a registration may declare as already made. It is limited because the payment is locked while they are stored. */
     public static final int MAX_EARLIER_REFUNDS = 500;
 
-    // An earlier date of a refund is a mistake, such as a zero timestamp or a wrong unit.
-    private static final Instant EARLIEST_REFUND = Instant.parse("2000-01-01T00:00:00Z");
+    // A refund date before this one is a mistake, such as a zero timestamp or a wrong unit.
+    private static final Instant EARLIEST_REFUND_DATE = Instant.parse("2000-01-01T00:00:00Z");
 
     private PaymentRequestValidator() {}
 
@@ -48,7 +48,7 @@ public final class PaymentRequestValidator {
         if (error == null && request.earlierRefunds() != null) {
             error = checkEarlierRefunds(request.earlierRefunds());
         }
-        return error != null ? error : new Parsed(request(request));
+        return error != null ? error : new Parsed(toValidRequest(request));
     }
 
     /** Converts a validated registration back to its unsigned wire form. */
@@ -66,7 +66,7 @@ public final class PaymentRequestValidator {
                 null);
     }
 
-    private static ValidPaymentRequest request(PaymentRequest request) {
+    private static ValidPaymentRequest toValidRequest(PaymentRequest request) {
         return new ValidPaymentRequest(
                 new Caller(request.caller()),
                 request.paymentId(),
@@ -86,15 +86,15 @@ public final class PaymentRequestValidator {
             return bodyInvalid("payment_id must be " + OperationKey.RULE);
         }
         if (isMissing(request.provider())
-                || !PROVIDER.matcher(request.provider()).matches()) {
+                || !PROVIDER_NAME_PATTERN.matcher(request.provider()).matches()) {
             return bodyInvalid("provider must be the name of a configured provider, 1 to 32 characters of a-z 0-9 -");
         }
         String account = request.providerAccount();
-        if (account != null && !ACCOUNT.matcher(account).matches()) {
+        if (account != null && !ACCOUNT_PATTERN.matcher(account).matches()) {
             return bodyInvalid("provider_account must be 1 to 128 visible ASCII characters, or be left out");
         }
         if (isMissing(request.providerPaymentId())
-                || !PROVIDERS_ID.matcher(request.providerPaymentId()).matches()) {
+                || !PROVIDER_ID_PATTERN.matcher(request.providerPaymentId()).matches()) {
             return bodyInvalid("provider_payment_id must be 1 to 255 visible ASCII characters");
         }
         return null;
@@ -144,14 +144,15 @@ public final class PaymentRequestValidator {
         if (refund.amountMinor() <= 0 || refund.amountMinor() > Money.MAX_MINOR) {
             return ".amount_minor must be 1 to " + Money.MAX_MINOR + " minor units; it is " + refund.amountMinor();
         }
-        if (refund.refundedAt() != null && refund.refundedAt().isBefore(EARLIEST_REFUND)) {
+        if (refund.refundedAt() != null && refund.refundedAt().isBefore(EARLIEST_REFUND_DATE)) {
             return ".refunded_at must be after the year 1999, or be left out";
         }
         if (key != null && !OperationKey.isValid(key)) {
             return ".operation_key must be " + OperationKey.RULE + ", or be left out";
         }
-        // No provider's id has a colon. It is reserved for the names that we give to refunds without an id.
-        if (id != null && (!PROVIDERS_ID.matcher(id).matches() || id.contains(":"))) {
+        // Refuse a colon: no provider's refund id has one, and we use it in the ids that we make up for refunds without
+        // one.
+        if (id != null && (!PROVIDER_ID_PATTERN.matcher(id).matches() || id.contains(":"))) {
             return ".provider_refund_id must be 1 to 255 visible ASCII characters without a colon, or be left out";
         }
         if (key != null && !keys.add(key)) {

@@ -43,7 +43,7 @@ public interface PaymentWorkflow {
         /** The payment was stored by this request. */
         public static final String REGISTERED = "registered";
 
-        /** The payment was registered before. A higher amount and further earlier refunds have been added to it. */
+        /** The payment was registered before. If the request had a higher amount, or declared more past refunds, they were stored. */
         public static final String SAME = "same";
 
         /** Nothing was stored. */

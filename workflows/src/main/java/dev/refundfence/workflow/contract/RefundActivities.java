@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The steps of a refund, run as local activities. Temporal may run any of them twice or late, so each is idempotent or
- * checks the {@link Fence}.
+ * The steps of a refund, run as local activities. Temporal may run any of them twice or late, so each is idempotent, or does nothing unless
+ * its {@link Fence} (a fencing token) belongs to the refund's newest claim.
  *
- * <p>The steps complete, reschedule, fail and manualReview all run the same transaction, {@code FencedWrites.write},
- * which decides from the stored evidence. Their names only show the expected decision in Temporal's UI.
+ * <p>The steps complete, reschedule, fail and manualReview all run the same transaction, {@code FencedWrites.write}, which decides the
+ * refund's next state from the provider's stored replies and webhooks. Their names only show the expected decision in Temporal's UI.
  */
 @ActivityInterface
 public interface RefundActivities {
@@ -31,14 +31,15 @@ public interface RefundActivities {
 
     /** Cancels a refund that was never sent. The request has only its key and a signature. */
     @ActivityMethod(name = "cancel")
-    CancelAnswer cancel(RefundRequest stored);
+    CancelAnswer cancel(RefundRequest keyOnlyRequest);
 
-    /** Terminates the calling run with {@link RefundStarts#CANCEL_REFUSED}, and starts the refund's next one. */
+    /** After somebody has cancelled the workflow, which must not stop the refund: terminates the calling run and starts a new one. */
     @ActivityMethod(name = "replaceRun")
     void replaceRun();
 
     /**
-     * Claims the refund for one call, if that is due and has its turn. {@code claimId}: random, the same in retries.
+     * Takes the exclusive right to make one provider call for the refund, if a call is due and the provider's rate limit has room.
+     * {@code claimId} is random, and the same in retries.
      */
     @ActivityMethod(name = "claim")
     ClaimAnswer claim(RefundKey key, UUID claimId);
@@ -67,13 +68,14 @@ public interface RefundActivities {
     @ActivityMethod(name = "manualReview")
     WriteAnswer manualReview(Fence fence);
 
-    /** The time-outs of a call. */
+    /** The time-outs of a provider call. */
     final class CallLimits {
         /** A call must begin this soon after its claim, so that a stalled worker cannot exceed the rate limit with a burst. */
         public static final Duration BEGIN_WITHIN = Duration.ofSeconds(5);
 
         /**
-         * The time-out of a call's activity. The call ends within the lease, and storing its reply may take 20 s more.
+         * The time-out of a provider call's activity: the {@code lease} (the claim's duration, within which the call ends) plus time to
+         * store the reply, and at least a minute.
          */
         public static Duration startToClose(Duration lease) {
             return Collections.max(List.of(Duration.ofSeconds(60), lease.plusSeconds(25)));

@@ -17,11 +17,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The workers' data converter: plain JSON that is readable in the UI. What a caller sends and receives has no sealed
- * types, so it can keep Temporal's default converter.
+ * The workers' data converter: plain JSON that is readable in the UI. What a caller sends and receives has no sealed types, so callers can
+ * keep Temporal's default converter.
  *
- * <p>Unknown properties are ignored, because records may gain fields while a refund waits for weeks. The records that
- * clients read are also annotated for this, because Temporal's default converter rejects unknown properties.
+ * <p>Unknown properties are ignored, because records may gain fields while a refund waits for weeks. The records that clients read are also
+ * annotated for this, because Temporal's default converter rejects unknown properties.
  */
 public final class RefundDataConverter {
 
@@ -29,7 +29,7 @@ public final class RefundDataConverter {
 
     /** A new converter, for the client options of workers. Thread-safe, as all of Temporal's converters are. */
     public static DataConverter create() {
-        return DefaultDataConverter.newDefaultInstance().withPayloadConverterOverrides(new Json());
+        return DefaultDataConverter.newDefaultInstance().withPayloadConverterOverrides(new LenientJsonConverter());
     }
 
     static ObjectMapper mapper() {
@@ -49,8 +49,8 @@ public final class RefundDataConverter {
     }
 
     /** Reads a malformed request as null, which the workflow refuses. An exception would block the run for ever. */
-    private static final class Json extends JacksonJsonPayloadConverter {
-        Json() {
+    private static final class LenientJsonConverter extends JacksonJsonPayloadConverter {
+        LenientJsonConverter() {
             super(mapper());
         }
 

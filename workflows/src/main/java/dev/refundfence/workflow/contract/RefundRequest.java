@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A caller's refund request as it crosses Temporal, not yet validated. Acceptance validates it, so a malformed request
+ * A caller's refund request as it crosses Temporal, not yet validated. The activity that accepts it validates it, so a malformed request
  * gives a refusal and never a failed workflow. Everything but reason and metadata is readable in the Temporal UI.
  *
  * @param caller the caller's name; {@code a-z 0-9 -}, at most 64 characters
@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param reason the caller's free text; null if none
  * @param metadata the caller's labels; null means none
  * @param bulk whether the refund is one of many that can wait, so that single refunds overtake it
- * @param payment the payment, to be registered first; null if it is registered already. It has this request's caller
- *     and payment id, and no signature of its own
+ * @param payment the payment, to be registered first; null if it is registered already. It has this request's caller and payment id, and no
+ *     signature of its own
  * @param signature see {@link RequestSigner}; {@link TemporalRefundClient} adds it; null if unsigned
- * @param encryptedText reason and metadata on their way through Temporal; {@link TemporalRefundClient} sets it; else
- *     null
+ * @param encryptedText reason and metadata, encrypted so that Temporal's history does not show them; {@link TemporalRefundClient} sets it;
+ *     null if there are none
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RefundRequest(

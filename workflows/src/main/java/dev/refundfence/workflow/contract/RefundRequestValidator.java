@@ -23,15 +23,15 @@ public final class RefundRequestValidator {
     /** The result of {@link #parse}. */
     public sealed interface ParseResult {}
 
-    /** Well formed. Acceptance still checks it against the payment. */
+    /** Well formed. Whether it fits its payment is checked later, when it is stored. */
     public record Parsed(ValidRefundRequest request) implements ParseResult {}
 
     /** Malformed, and refused without being stored. {@code message} names the field and the fix. */
     public record Refused(RefusalCode code, String message) implements ParseResult {}
 
     /**
-     * Checks the fields in the order of {@link RefusalCode} and returns the first error. Never throws. Acceptance checks the
-     * amount later, because a key conflict or an unknown payment takes precedence.
+     * Checks the fields in the order of {@link RefusalCode} and returns the first error. Never throws. The amount is checked only when the
+     * refund is stored, because a reused key or an unknown payment must be reported first.
      */
     public static ParseResult parse(RefundRequest request) {
         Refused error = checkKey(request);
@@ -43,7 +43,7 @@ public final class RefundRequestValidator {
         }
         PaymentRequest payment = request.payment();
         if (payment == null) {
-            return new Parsed(request(request, null));
+            return new Parsed(toValidRequest(request, null));
         }
         if (!request.caller().equals(payment.caller()) || !request.paymentId().equals(payment.paymentId())) {
             return bodyInvalid("payment must have the caller and the payment_id of its refund");
@@ -51,7 +51,7 @@ public final class RefundRequestValidator {
         PaymentRequestValidator.ParseResult parsed = PaymentRequestValidator.parse(payment);
         return parsed instanceof PaymentRequestValidator.Refused wrong
                 ? new Refused(wrong.code(), "payment: " + wrong.message())
-                : new Parsed(request(request, ((PaymentRequestValidator.Parsed) parsed).request()));
+                : new Parsed(toValidRequest(request, ((PaymentRequestValidator.Parsed) parsed).request()));
     }
 
     /** Converts a validated request back to its unsigned wire form. */
@@ -73,9 +73,9 @@ public final class RefundRequestValidator {
 
     /** The key of a request made by {@link RefundRequest#keyOnly}; null for a full request, and for a malformed key. */
     public static @Nullable RefundKey keyIfKeyOnly(RefundRequest request) {
-        boolean onlyNames =
+        boolean isKeyOnly =
                 request.signed(null).equals(RefundRequest.keyOnly(request.caller(), request.operationKey()));
-        return onlyNames && checkKey(request) == null ? key(request) : null;
+        return isKeyOnly && checkKey(request) == null ? key(request) : null;
     }
 
     /** Describes even a malformed request: {@code 12.50 EUR of pay-1001}, or its key if it has nothing else. */
@@ -92,7 +92,7 @@ public final class RefundRequestValidator {
                 : new Money(request.amountMinor(), request.currency()).toString();
     }
 
-    private static ValidRefundRequest request(RefundRequest request, @Nullable ValidPaymentRequest payment) {
+    private static ValidRefundRequest toValidRequest(RefundRequest request, @Nullable ValidPaymentRequest payment) {
         return new ValidRefundRequest(
                 key(request),
                 request.paymentId(),

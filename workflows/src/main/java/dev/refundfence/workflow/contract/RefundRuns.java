@@ -35,10 +35,10 @@ import org.jspecify.annotations.Nullable;
 final class RefundRuns {
 
     // Retries of an update that hit a closing run. Closing takes milliseconds, so more failures have another cause.
-    private static final int TRIES = 8;
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
-    private static final Duration BETWEEN_RUNS = Duration.ofSeconds(1);
-    private static final Duration CONNECT_PAUSE = Duration.ofMillis(100);
+    private static final int MAX_UPDATE_TRIES = 8;
+    private static final Duration RETRY_BASE_PAUSE = Duration.ofMillis(10);
+    private static final Duration PAUSE_AFTER_FAILED_WAIT = Duration.ofSeconds(1);
+    private static final Duration RECONNECT_PAUSE = Duration.ofMillis(100);
 
     private final WorkflowClient client;
     private final Duration timeout;
@@ -53,20 +53,20 @@ final class RefundRuns {
         return sendUpdate(id -> {
             RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, options);
             return WorkflowClient.startUpdateWithStart(
-                    refund::accept, request, update(id), new WithStartWorkflowOperation<>(refund::run, request));
+                    refund::accept, request, updateOptions(id), new WithStartWorkflowOperation<>(refund::run, request));
         });
     }
 
     CancelResult cancel(RefundKey key, String signature) {
-        RefundRequest stored = keyOnly(key);
+        RefundRequest keyOnlyRequest = keyOnly(key);
         return sendUpdate(id -> {
-            RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, stored));
+            RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, keyOnlyRequest));
             return WorkflowClient.startUpdateWithStart(
-                    refund::cancel, signature, update(id), new WithStartWorkflowOperation<>(refund::run, stored));
+                    refund::cancel, signature, updateOptions(id), new WithStartWorkflowOperation<>(refund::run, keyOnlyRequest));
         });
     }
 
-    /** See {@link StatusWorkflow#status}. */
+    /** Runs a {@link StatusWorkflow}, and returns the refund's encrypted JSON; null if the request's signature is wrong. */
     @Nullable
     String status(StatusWorkflow.StatusRequest request, RefundKey key) {
         WorkflowOptions options = WorkflowOptions.newBuilder()
@@ -76,19 +76,19 @@ final class RefundRuns {
                 .setWorkflowExecutionTimeout(timeout.plusSeconds(1))
                 .setStaticSummary("STATUS of " + key)
                 .build();
-        return runOnce(client.newWorkflowStub(StatusWorkflow.class, options), request, String.class);
+        return runWorkflow(client.newWorkflowStub(StatusWorkflow.class, options), request, String.class);
     }
 
     /** Waits until the refund's run has ended, or for {@code atMost}. Starts a run if none is open. */
     void awaitEnd(RefundKey key, Duration atMost) {
-        RefundRequest stored = keyOnly(key);
-        RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, stored));
+        RefundRequest keyOnlyRequest = keyOnly(key);
+        RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, keyOnlyRequest));
         Deadline deadline = Deadline.of(atMost);
         try {
-            var unused = startAndAwait(WorkflowStub.fromTyped(refund), stored, RefundResult.class, deadline);
+            var unused = startAndAwait(WorkflowStub.fromTyped(refund), keyOnlyRequest, RefundResult.class, deadline);
         } catch (TimeoutException | WorkflowException | StatusRuntimeException notEnded) {
-            // Not rethrown: the client reads the refund's status next, and that read reports a lasting failure.
-            deadline.pause(BETWEEN_RUNS);
+            // Not rethrown: the client asks for the refund's status next, which throws if the failure persists.
+            deadline.pause(PAUSE_AFTER_FAILED_WAIT);
         }
     }
 
@@ -101,10 +101,10 @@ final class RefundRuns {
                                 request.captured(),
                                 "at " + request.providerRef().provider()) + " as " + request.paymentId())
                 .build();
-        return runOnce(client.newWorkflowStub(PaymentWorkflow.class, options), paymentRequest, RegisterResult.class);
+        return runWorkflow(client.newWorkflowStub(PaymentWorkflow.class, options), paymentRequest, RegisterResult.class);
     }
 
-    private <R> R runOnce(Object workflow, Object request, Class<R> type) {
+    private <R> R runWorkflow(Object workflow, Object request, Class<R> type) {
         try {
             return startAndAwait(WorkflowStub.fromTyped(workflow), request, type, Deadline.of(timeout));
         } catch (TimeoutException | WorkflowException | StatusRuntimeException e) {
@@ -128,20 +128,20 @@ final class RefundRuns {
                 return whenConnected(
                         deadline, () -> request.apply(id).getResult(deadline.leftNanos(), TimeUnit.NANOSECONDS));
             } catch (WorkflowException e) {
-                if (tries == TRIES || !hitClosingRun(e)) {
+                if (tries == MAX_UPDATE_TRIES || !hitClosingRun(e)) {
                     throw noAnswer(e);
                 }
             } catch (TimeoutException | StatusRuntimeException e) {
                 throw noAnswer(e);
             }
-            deadline.pause(FIRST_PAUSE.multipliedBy(1L << tries));
+            deadline.pause(RETRY_BASE_PAUSE.multipliedBy(1L << tries));
         }
     }
 
     private <R> R whenConnected(Deadline deadline, Supplier<R> request) throws TimeoutException {
         return deadline.run(() -> {
             while (!deadline.isOver() && isUnreachable()) {
-                deadline.pause(CONNECT_PAUSE);
+                deadline.pause(RECONNECT_PAUSE);
             }
             return request.get();
         });
@@ -178,7 +178,7 @@ final class RefundRuns {
         return closedWhileWaiting || code == Status.Code.NOT_FOUND || code == Status.Code.FAILED_PRECONDITION;
     }
 
-    private static <R> UpdateOptions<R> update(String id) {
+    private static <R> UpdateOptions<R> updateOptions(String id) {
         return UpdateOptions.<R>newBuilder()
                 .setUpdateId(id)
                 // Wait only for ACCEPTED here: a wait for COMPLETED would not end while the database is unavailable.

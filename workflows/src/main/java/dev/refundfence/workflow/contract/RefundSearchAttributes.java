@@ -9,7 +9,7 @@ public final class RefundSearchAttributes {
     /** The state, such as {@code manual_review}. */
     public static final SearchAttributeKey<String> STATE = SearchAttributeKey.forKeyword("RefundState");
 
-    /** {@code send} or {@code reconcile}. */
+    /** The refund's next provider call: {@code send}, or {@code reconcile} (look up what became of a send). */
     public static final SearchAttributeKey<String> NEXT_ACTION = SearchAttributeKey.forKeyword("RefundNextAction");
 
     /** The provider's name. */
@@ -24,7 +24,7 @@ public final class RefundSearchAttributes {
     /** Why the refund is in review. */
     public static final SearchAttributeKey<String> REVIEW_REASON = SearchAttributeKey.forKeyword("RefundReviewReason");
 
-    /** The refund's attempt (the number of its newest claim), as the workflow last read it. */
+    /** How often workers have claimed the refund for a provider call, as the workflow last read it. */
     public static final SearchAttributeKey<Long> ATTEMPT = SearchAttributeKey.forLong("RefundAttempt");
 
     /** The amount in minor units. */

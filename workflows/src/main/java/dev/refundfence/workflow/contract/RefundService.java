@@ -30,11 +30,11 @@ public interface RefundService {
 
     /** Cancels a refund. The request has only its key and a signature: see {@link RefundRequest#keyOnly}. */
     @Operation
-    CancelResult cancel(RefundRequest stored);
+    CancelResult cancel(RefundRequest keyOnlyRequest);
 
     /**
-     * Waits until the refund has closed: see {@link AwaitWorkflow}. A request to cancel this operation is ignored, so
-     * cancel it with the type {@code ABANDON}.
+     * Waits until the refund has closed: see {@link AwaitWorkflow}. A request to cancel this operation is ignored, so call it with the
+     * Nexus cancellation type {@code ABANDON}.
      */
     @Operation
     @Nullable

@@ -12,7 +12,7 @@ import io.temporal.client.WorkflowTargetOptions;
 import io.temporal.common.SearchAttributes;
 import java.util.Map;
 
-/** Starts and wakes a refund's workflow, for {@link TemporalRefundClient} and the dispatcher. */
+/** Starts and wakes a refund's workflow, for {@link TemporalRefundClient} and the application's dispatcher, which finds due refunds. */
 public final class RefundStarts {
 
     /** What Temporal's UI shows after somebody has cancelled the workflow instead of the refund. */
@@ -20,14 +20,14 @@ public final class RefundStarts {
             "Cancel refused: cancelling a workflow does not stop its refund. ./refunds cancel KEY does, until it is sent.";
 
     // The keys of the workflow's memo, which the UI can show even while no worker runs.
-    private static final String MEMO_REFUND = "refund";
-    private static final String MEMO_NOW = "now";
+    private static final String MEMO_KEY_LABEL = "refund";
+    private static final String MEMO_KEY_STATUS = "now";
 
     private RefundStarts() {}
 
     /**
-     * Options that join the open run or start one. Duplicates of a closed run are allowed: a workflow id is unique only within
-     * Temporal's retention, so the database row decides whether a refund is done.
+     * Options that join the open run or start one. A closed run's workflow id may be reused: Temporal forgets ids after its retention, so
+     * only the database row can tell whether a refund is done.
      */
     public static WorkflowOptions options(ValidRefundRequest request) {
         return options(request, RefundView.UNACCEPTED);
@@ -42,8 +42,8 @@ public final class RefundStarts {
     }
 
     /** Like {@link #options(ValidRefundRequest)}, for {@link RefundRequest#keyOnly}, whose payment and amount are not known yet. */
-    static WorkflowOptions options(RefundKey key, RefundRequest stored) {
-        return options(key, stored, attributes(key, RefundView.UNACCEPTED).build());
+    static WorkflowOptions options(RefundKey key, RefundRequest keyOnlyRequest) {
+        return options(key, keyOnlyRequest, attributes(key, RefundView.UNACCEPTED).build());
     }
 
     private static WorkflowOptions options(RefundKey key, RefundRequest request, SearchAttributes attributes) {
@@ -59,7 +59,7 @@ public final class RefundStarts {
                 .build();
     }
 
-    /** Signals the open run, or starts one, because the row may have changed or be due. */
+    /** Signals the open run, or starts one, so that it reads the refund again, which may have changed or become due. */
     public static void wake(WorkflowClient client, ValidRefundRequest request) {
         RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, options(request, RefundView.STORED));
         BatchRequest signalWithStart = client.newSignalWithStartRequest();
@@ -105,9 +105,9 @@ public final class RefundStarts {
                         .build())
                 .terminate(CANCEL_REFUSED);
         RefundKey key = WorkflowIds.keyOf(workflowId);
-        RefundRequest stored = RefundRuns.keyOnly(key);
+        RefundRequest keyOnlyRequest = RefundRuns.keyOnly(key);
         var unused =
-                WorkflowClient.start(client.newWorkflowStub(RefundWorkflow.class, options(key, stored))::run, stored);
+                WorkflowClient.start(client.newWorkflowStub(RefundWorkflow.class, options(key, keyOnlyRequest))::run, keyOnlyRequest);
     }
 
     /** The refund's label in the UI: {@code REFUND 15.00 TWD of pay-1001}. */
@@ -117,7 +117,7 @@ public final class RefundStarts {
 
     /** The memo: the refund's label and its current status. */
     public static Map<String, Object> memo(String summary, String now) {
-        return Map.of(MEMO_REFUND, summary, MEMO_NOW, now);
+        return Map.of(MEMO_KEY_LABEL, summary, MEMO_KEY_STATUS, now);
     }
 
     private static SearchAttributes.Builder attributes(RefundKey key, String state) {

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of the query {@code status}: the row as the workflow last read it.
+ * The result of the query {@code status}: the refund as its workflow last read it from the database.
  *
- * @param state the state; {@code unaccepted} until acceptance has finished, {@code refused} if nothing was stored
- * @param nextAction what comes next; null when nothing does
- * @param attempt the number of the newest claim that this run knows of
+ * @param state the state; {@code unaccepted} until the request is stored or refused, {@code refused} if nothing was stored
+ * @param nextAction {@code send} or {@code reconcile} (look up at the provider); null once the refund has ended
+ * @param attempt how often workers have claimed the refund for a provider call
  * @param reason why it waits, is in review or failed; null if none
  * @param providerRefundId the provider's id; null while none is known
  */
@@ -20,9 +20,9 @@ public record RefundView(
         @Nullable String reason,
         @Nullable String providerRefundId) {
 
-    /** The state before acceptance has finished. */
+    /** The state while the request is neither stored nor refused yet. */
     public static final String UNACCEPTED = "unaccepted";
 
-    /** The state of a run that was started for a stored refund and has not yet waited or ended. */
+    /** The state that a run shows at first if it was started for a refund that is already in the database. */
     public static final String STORED = "stored";
 }

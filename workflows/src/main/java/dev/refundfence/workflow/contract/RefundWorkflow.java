@@ -27,14 +27,14 @@ public interface RefundWorkflow {
     AcceptResult accept(RefundRequest request);
 
     /**
-     * Cancels the refund if no send has begun, with the same write as over HTTP. May be sent as update-with-start.
+     * Cancels the refund unless sending it to the provider has begun, exactly as the HTTP API does. May be sent as update-with-start.
      *
      * @param signature see {@link RequestSigner#signCancel}; null if unsigned
      */
     @UpdateMethod(name = "cancel", description = "Takes the refund back if no send of it was ever begun.")
     CancelResult cancel(@Nullable String signature);
 
-    /** Ends the current wait, because the row may have changed or be due. */
+    /** Makes a waiting run read its refund from the database again, because the refund may have changed or become due. */
     @SignalMethod(name = "wake", description = "Stop waiting and look at the row. Harmless at any time.")
     void wake();
 
@@ -70,7 +70,7 @@ public interface RefundWorkflow {
         /** The request is refused, and {@code code} says why. */
         public static final String REFUSED = "refused";
 
-        /** This result for an identical request that shared the update: "accepted" becomes "already_accepted". */
+        /** The result for a second, identical request that waited for this one's answer: "accepted" becomes "already_accepted". */
         AcceptResult asRepeat() {
             return answer.equals(ACCEPTED) ? new AcceptResult(ALREADY_ACCEPTED, state, code, message) : this;
         }
@@ -91,13 +91,13 @@ public interface RefundWorkflow {
         /** Nothing was sent and nothing will be. */
         public static final String CANCELLED = "cancelled";
 
-        /** A send has begun. */
+        /** Too late: a request to pay the refund may have reached the provider. */
         public static final String ALREADY_BEGUN = "already_begun";
 
-        /** The refund is claimed or in review. */
+        /** A worker is processing the refund, or it is in manual review. Try again later. */
         public static final String IN_PROGRESS = "in_progress";
 
-        /** The refund is already closed in another state. */
+        /** The refund has already ended, and not by a cancellation. */
         public static final String CLOSED = "closed";
 
         /** There is no such refund. */

@@ -37,7 +37,7 @@ public final class RequestSigner {
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .configure(JsonWriteFeature.WRITE_HEX_UPPER_CASE.mappedFeature(), false);
 
-    private record Text(@Nullable String reason, @Nullable Map<String, String> metadata) {}
+    private record ReasonAndMetadata(@Nullable String reason, @Nullable Map<String, String> metadata) {}
 
     private final SigningSecret secret;
 
@@ -48,12 +48,12 @@ public final class RequestSigner {
 
     /** The signature that requests this refund. {@code request} has its reason and metadata in plain text. */
     public String signRefund(RefundRequest request) {
-        return sign("refund", withoutSignature(request));
+        return sign("refund", jsonWithoutSignature(request));
     }
 
     /** The signature that registers this payment. */
     public String signPayment(PaymentRequest request) {
-        return sign("payment", withoutSignature(request));
+        return sign("payment", jsonWithoutSignature(request));
     }
 
     /** The signature that cancels this refund. */
@@ -62,10 +62,10 @@ public final class RequestSigner {
     }
 
     /**
-     * The signature that asks for a refund's status. The request's nonce makes it unique, so an old answer is useless.
+     * Signs a status request. Its nonce makes the signature unique, so an answer to an earlier request cannot be passed off as this one's.
      */
     public String signStatus(StatusRequest request) {
-        return sign("status", withoutSignature(request));
+        return sign("status", jsonWithoutSignature(request));
     }
 
     /** The signed answer to the status request with that signature: a MAC, a colon, and the refund's JSON. */
@@ -83,7 +83,7 @@ public final class RequestSigner {
         String signature = signRefund(request);
         RefundRequest signed = request.signed(signature);
         return signed.hasText()
-                ? signed.withText(null, null, encrypt(json(new Text(request.reason(), request.metadata())), signature))
+                ? signed.withText(null, null, encrypt(json(new ReasonAndMetadata(request.reason(), request.metadata())), signature))
                 : signed;
     }
 
@@ -92,7 +92,7 @@ public final class RequestSigner {
         String json = decrypt(String.valueOf(request.encryptedText()), String.valueOf(request.signature()))
                 .orElse("null");
         try {
-            return Optional.ofNullable(JSON.readValue(json, Text.class))
+            return Optional.ofNullable(JSON.readValue(json, ReasonAndMetadata.class))
                     .map(text -> request.withText(text.reason(), text.metadata(), null));
         } catch (IOException unreadable) {
             return Optional.empty();
@@ -141,7 +141,7 @@ public final class RequestSigner {
         return cipher;
     }
 
-    private static String withoutSignature(Record request) {
+    private static String jsonWithoutSignature(Record request) {
         Map<?, ?> fields = JSON.convertValue(request, Map.class);
         fields.remove("signature");
         return json(fields);
@@ -155,8 +155,8 @@ public final class RequestSigner {
         }
     }
 
-    // The fields cannot run into each other, because neither JSON nor a valid key contains a line feed. The first line
-    // keeps this signature from being valid for an HTTP request.
+    // Joining with line feeds is unambiguous, because neither JSON nor a valid key contains one. The fixed first line
+    // keeps this signature from being valid for an HTTP request, which uses the same secret.
     private String sign(String... fields) {
         String text = "refund-fence request v1\n" + String.join("\n", fields);
         return HexFormat.of().formatHex(secret.sign(text));

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public interface StatusWorkflow {
 
     /**
-     * Returns the body of {@code GET /v1/refunds/{key}}, or an empty text if there is no such refund, after
+     * Returns the body of {@code GET /v1/refunds/{key}}, or an empty text if there is no such refund, either one encrypted by
      * {@link RequestSigner#encrypt}. Null if the request is malformed or its signature is wrong.
      */
     @WorkflowMethod
@@ -26,7 +26,7 @@ public interface StatusWorkflow {
     @ActivityInterface
     interface StatusActivity {
 
-        /** As {@link StatusWorkflow#status}. */
+        /** Returns the refund's encrypted JSON, as {@link StatusWorkflow#status} describes. */
         @ActivityMethod(name = "status")
         @Nullable
         String status(StatusRequest request);
@@ -44,8 +44,8 @@ public interface StatusWorkflow {
      * A caller's request for a refund's status, not yet validated.
      *
      * @param nonce random, and new for each request
-     * @param waitMs how long {@link AwaitWorkflow} waits, in milliseconds; more than a day counts as a day. Other
-     *     readers ignore it
+     * @param waitMs how long {@link AwaitWorkflow} waits, in milliseconds; more than a day counts as a day. A plain status request ignores
+     *     it
      * @param signature see {@link RequestSigner#signStatus}
      */
     @JsonIgnoreProperties(ignoreUnknown = true)

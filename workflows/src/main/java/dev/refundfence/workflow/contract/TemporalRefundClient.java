@@ -22,13 +22,13 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A {@link RefundClient} through Temporal: a request starts the refund's workflow. It retries while Temporal is unavailable or busy,
- * and when a run closes during a request. It throws {@link NoAnswerException} after its time-out, or at once if Temporal refuses
- * (unknown namespace, no permission).
+ * A {@link RefundClient} through Temporal: a request starts the refund's workflow. It retries while Temporal is unavailable or busy, and
+ * when a run closes during a request. It throws {@link NoAnswerException} after its time-out, or at once if Temporal refuses (unknown
+ * namespace, no permission).
  *
- * <p><b>Results come from MySQL</b>, so they are available after Temporal has deleted a refund's runs. Each {@link #status} is a short
- * run of its own. Every request reaches the database, or joins an identical one of this client that is under way. So a repeat stores a
- * refund that a failover has lost.
+ * <p><b>Results come from MySQL</b>, so they are available after Temporal has deleted a refund's runs. Each {@link #status} is a short run
+ * of its own. Every request reaches the database, or joins an identical one of this client that is under way. So if a database failover has
+ * lost a refund, repeating its request stores it again.
  *
  * <p><b>During a call to the provider</b>, a cancel or a repeated request for that refund may wait until the call ends.
  *
@@ -68,14 +68,14 @@ public final class TemporalRefundClient implements RefundClient {
 
     @Override
     public Acceptance request(NewRefund refund) {
-        return requests.request(refund, this::acceptOnce);
+        return requests.request(refund, this::acceptOrJoinIdentical);
     }
 
     @Override
     public Optional<Refund> status(String key) {
-        StatusRequest question = requests.statusRequest(key, UUID.randomUUID().toString(), 0);
+        StatusRequest request = requests.statusRequest(key, UUID.randomUUID().toString(), 0);
         return requests.parseStatus(
-                runs.status(question, requests.key(key)), answer -> requests.decrypt(answer, question));
+                runs.status(request, requests.key(key)), answer -> requests.decrypt(answer, request));
     }
 
     /** Waits for the end of the refund's run, and starts one if it has none. */
@@ -90,7 +90,7 @@ public final class TemporalRefundClient implements RefundClient {
     }
 
     // Temporal admits ten updates at a time for one run, so identical requests that overlap share one.
-    private AcceptResult acceptOnce(RefundRequest refundRequest, ValidRefundRequest request) {
+    private AcceptResult acceptOrJoinIdentical(RefundRequest refundRequest, ValidRefundRequest request) {
         // The signature covers every field, so only identical requests have the same one.
         String signature = Objects.requireNonNull(refundRequest.signature());
         var own = new CompletableFuture<AcceptResult>();

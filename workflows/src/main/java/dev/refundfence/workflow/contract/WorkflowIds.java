@@ -10,14 +10,14 @@ import java.util.UUID;
 /** Converts between refund keys and workflow ids. */
 public final class WorkflowIds {
 
-    private static final String PREFIX = "refund/";
+    private static final String REFUND_PREFIX = "refund/";
 
     private WorkflowIds() {}
 
     /**
-     * A refund's workflow id, {@code refund/<caller>/<operation key>}, where neither part can hold a slash. Temporal on
-     * MySQL ignores the case of ids, so a key with capitals is followed by {@code ~} and their positions as a
-     * hexadecimal bit mask: {@code refund/shop/Order-7~1}.
+     * A refund's workflow id, {@code refund/<caller>/<operation key>}, where neither part can hold a slash. Temporal on MySQL ignores the
+     * case of ids, so a key with capitals is followed by {@code ~} and their positions as a hexadecimal bit mask. In
+     * {@code refund/shop/Order-7~1}, the 1 marks the first character.
      */
     public static String forRefund(RefundKey key) {
         String text = key.operationKey().value();
@@ -25,7 +25,7 @@ public final class WorkflowIds {
         for (int i = 0; i < text.length(); i++) {
             capitals = Character.isUpperCase(text.charAt(i)) ? capitals.setBit(i) : capitals;
         }
-        return PREFIX + key.caller() + "/" + text + (capitals.signum() == 0 ? "" : "~" + capitals.toString(16));
+        return REFUND_PREFIX + key.caller() + "/" + text + (capitals.signum() == 0 ? "" : "~" + capitals.toString(16));
     }
 
     /** A new id for a registration's workflow. Its last part is random, so that every repeat reaches the database. */
@@ -41,7 +41,7 @@ public final class WorkflowIds {
     /** The refund of a workflow id. Throws {@link IllegalArgumentException} for any other id. */
     public static RefundKey keyOf(String workflowId) {
         String[] parts = workflowId.split("/", -1);
-        if (parts.length != 3 || !workflowId.startsWith(PREFIX)) {
+        if (parts.length != 3 || !workflowId.startsWith(REFUND_PREFIX)) {
             throw new IllegalArgumentException("not a refund's workflow id: " + workflowId);
         }
         return new RefundKey(new Caller(parts[1]), new OperationKey(parts[2].replaceFirst("~[0-9a-f]+$", "")));
