@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Decides whether enough look-ups have found nothing to say that the provider has no such refund. Only look-ups count
- * that began after the latest send must have become visible, so each send restarts the count.
+ * Decides whether enough look-ups have found nothing to say that the provider has no such refund. A look-up is counted only if it began
+ * when our latest refund request must already have been visible, so each resend restarts the count.
  */
 final class AbsenceCheck {
 
@@ -22,29 +22,29 @@ final class AbsenceCheck {
         this.notFoundAt = facts.notFoundAfter(visibleFrom);
     }
 
-    /** Whether as many look-ups have found nothing, over as long a span, as the provider's contract requires. */
+    /** Whether as many look-ups have found nothing, over as long a span, as this provider needs before its "not found" is trusted. */
     boolean isConfirmed() {
         return promise.findsWithoutId()
                 && notFoundAt.size() >= promise.notFoundTimes()
-                && spread().compareTo(promise.notFoundSpan()) >= 0;
+                && timeSpannedByNotFounds().compareTo(promise.notFoundSpan()) >= 0;
     }
 
-    /** The wait until the next look-up: not before the send can be visible, and with the remaining look-ups spread over the span. */
+    /** The wait until the next look-up: until our request must be visible, and so that the missing look-ups fill the required time span. */
     Duration untilNext(Instant now) {
-        Duration invisible = Duration.between(now, visibleFrom);
-        return Backoff.longer(Backoff.FIRST, Backoff.longer(invisible, spacing()));
+        Duration untilVisible = Duration.between(now, visibleFrom);
+        return Backoff.longer(Backoff.FIRST, Backoff.longer(untilVisible, gapBetweenLookUps()));
     }
 
-    private Duration spacing() {
+    private Duration gapBetweenLookUps() {
         if (notFoundAt.isEmpty()) {
-            // No not-found has counted yet, so the next look-up is the start of the span and needs no spacing.
+            // No look-up is counted yet. The next one starts the required time span, so it need not wait.
             return Duration.ZERO;
         }
         int missing = Math.max(1, promise.notFoundTimes() - notFoundAt.size());
-        return promise.notFoundSpan().minus(spread()).dividedBy(missing);
+        return promise.notFoundSpan().minus(timeSpannedByNotFounds()).dividedBy(missing);
     }
 
-    private Duration spread() {
+    private Duration timeSpannedByNotFounds() {
         return notFoundAt.isEmpty() ? Duration.ZERO : Duration.between(notFoundAt.getFirst(), notFoundAt.getLast());
     }
 }

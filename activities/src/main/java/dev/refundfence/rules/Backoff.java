@@ -4,7 +4,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Capped exponential backoff. There is no jitter, because the dispatcher already spreads refunds that are due together. */
+/** Capped exponential backoff. There is no jitter, because the rate limiter already spreads refunds that are due together. */
 public final class Backoff {
 
     // The first wait: about as long as a lost packet or a provider's restart takes.
@@ -17,19 +17,19 @@ public final class Backoff {
     private static final Duration LONGEST_RETRY_AFTER = Duration.ofHours(1);
 
     // 2^9 seconds already exceed LONGEST; more doublings could overflow.
-    private static final int MOST_DOUBLINGS = 9;
+    private static final int MAX_DOUBLINGS = 9;
 
     private Backoff() {}
 
     /** The wait after {@code tries} failed tries, counted from 1. */
     static Duration afterTries(int tries) {
-        int doublings = Math.clamp(tries - 1L, 0, MOST_DOUBLINGS);
+        int doublings = Math.clamp(tries - 1L, 0, MAX_DOUBLINGS);
         return shorter(FIRST.multipliedBy(1L << doublings), LONGEST);
     }
 
     /** A wait equal to the elapsed time, from a second to an hour: for retries that become ever less likely to help. */
-    static Duration equalToElapsed(Duration passed) {
-        return longer(FIRST, shorter(passed, LONGEST_RETRY_AFTER));
+    static Duration equalToElapsed(Duration elapsed) {
+        return longer(FIRST, shorter(elapsed, LONGEST_RETRY_AFTER));
     }
 
     static Duration longer(Duration a, Duration b) {

@@ -8,10 +8,10 @@ import dev.refundfence.refund.Fence;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one send or look-up ended, as it is stored.
+ * How one provider call ended, as it is stored: a send (our request to pay a refund) or a look-up of its outcome.
  *
  * @param key the refund; not its row id, which can belong to another refund after a database restore
- * @param fence the claim that made the call
+ * @param fence the fencing token of the worker that made the call
  * @param kind a send or a look-up
  * @param outcome what the provider's adapter concluded from the reply
  * @param reply the provider's reply; null if there was none, as after a time-out

@@ -15,7 +15,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the cases of one payment: the questions about its money that operators must decide. Pure. */
+/**
+ * Finds the cases of one payment: the questions about its money that operators must decide. An outflow is money that went back to the
+ * customer, such as a refund or a chargeback. Pure.
+ */
 record CaseRules(PaymentBooks books) {
 
     List<Case> cases() {
@@ -29,9 +32,9 @@ record CaseRules(PaymentBooks books) {
             }
         }
         for (Outflow outflow : books.outflows()) {
-            boolean proposed = outflow.kind() == Kind.TRANSFER && outflow.state() == Outflow.State.REPORTED;
-            if (proposed || outflow.status().isOverdue()) {
-                CaseReason reason = proposed ? CaseReason.TRANSFER_UNAPPROVED : CaseReason.HINT_UNPROVEN;
+            boolean isUnapprovedTransfer = outflow.kind() == Kind.TRANSFER && outflow.state() == Outflow.State.REPORTED;
+            if (isUnapprovedTransfer || outflow.status().isOverdue()) {
+                CaseReason reason = isUnapprovedTransfer ? CaseReason.TRANSFER_UNAPPROVED : CaseReason.HINT_UNPROVEN;
                 cases.add(new Case(reason, outflow.paysRefundId(), outflow.id(), books.countedMinor(outflow), ""));
             }
         }
@@ -46,27 +49,27 @@ record CaseRules(PaymentBooks books) {
             cases.add(
                     new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, excess + " " + payoutsFingerprint(null)));
         } else {
-            new Payouts(books).findDoublePayments(payouts()).forEach(repeat -> cases.add(paidTwice(repeat)));
+            new Payouts(books).findDoublePayments(payouts()).forEach(repeat -> cases.add(paidTwiceCase(repeat)));
         }
         return cases;
     }
 
     /**
-     * A text that changes whenever the confirmed money changes that may have paid the refund's debt. A case that
-     * operators have accepted opens again when its fingerprint changes. For example, they accept a double payout while
-     * one of the two is pending, and that one then arrives.
+     * A text that changes whenever the confirmed money changes that may have paid what the refund asks for. A case that operators have
+     * accepted opens again when its fingerprint changes. For example, they accept two payouts for one refund while one is pending, and that
+     * one then arrives.
      */
     private String payoutsFingerprint(@Nullable Refund refund) {
         return Stream.of(
-                        refund == null ? Stream.<Outflow>of() : confirmedFor(refund).stream(),
+                        refund == null ? Stream.<Outflow>of() : confirmedOutflowsOf(refund).stream(),
                         books.outflowsForFingerprint(),
-                        books.outflows().stream().filter(outflow -> debtsClosedBy(outflow) > 0))
+                        books.outflows().stream().filter(outflow -> sumOfRefundsPaidBy(outflow) > 0))
                 .flatMap(Function.identity())
                 .filter(Outflow::isConfirmed)
                 .distinct()
                 .sorted(Comparator.comparingLong(Outflow::id))
                 .map(paid -> paid.id() + " " + paid.amount() + " " + paid.paysRefundId() + " " + paid.isPending() + " "
-                        + debtsClosedBy(paid))
+                        + sumOfRefundsPaidBy(paid))
                 .toList()
                 .toString();
     }
@@ -88,13 +91,13 @@ record CaseRules(PaymentBooks books) {
     }
 
     /**
-     * The confirmed outflows that are checked for double payment. Left out are an open dispute, which may still be won,
-     * the money of a refund that is still open, and the earlier refunds that the caller has declared.
+     * The confirmed outflows that are checked for double payment. Left out are an open dispute, which may still be won, the money of a
+     * refund that is still open, and the refunds that the shop has declared as made earlier by another system.
      */
     private List<Payout> payouts() {
         Map<Long, List<Refund>> paid = new HashMap<>();
         for (Refund refund : books.refunds()) {
-            confirmedFor(refund)
+            confirmedOutflowsOf(refund)
                     .forEach(outflow -> paid.computeIfAbsent(outflow.id(), id -> new ArrayList<>())
                             .add(refund));
         }
@@ -111,7 +114,7 @@ record CaseRules(PaymentBooks books) {
      * The case names the newest refund that the repeated payouts belong to. Its fingerprint lists those payouts, so a
      * further payout opens the case again after operators have accepted it.
      */
-    private Case paidTwice(Payouts.DoublePayment repeat) {
+    private Case paidTwiceCase(Payouts.DoublePayment repeat) {
         Refund newest = repeat.others().stream()
                 .flatMap(payout -> payout.refunds().stream())
                 .max(Comparator.comparingLong(Refund::id))
@@ -130,7 +133,7 @@ record CaseRules(PaymentBooks books) {
         if (!refund.state().isClosed()) {
             return null;
         }
-        List<Outflow> paid = confirmedFor(refund);
+        List<Outflow> paid = confirmedOutflowsOf(refund);
         if (paid.isEmpty()) {
             return refund.isReportedAsPaid() ? CaseReason.NOT_PAID_AFTER_ALL : null;
         }
@@ -153,7 +156,7 @@ record CaseRules(PaymentBooks books) {
         if (!refund.paidAnotherWay() || (own && only.kind() == Kind.REFUND)) {
             return CaseReason.SUCCEEDED_AFTER_FAILED;
         }
-        return own || (coversItsDebts(only) && !only.isPending()) ? null : CaseReason.NOT_PAID_AFTER_ALL;
+        return own || (coversItsRefunds(only) && !only.isPending()) ? null : CaseReason.NOT_PAID_AFTER_ALL;
     }
 
     long shortfall(Refund refund, List<Outflow> others) {
@@ -166,7 +169,7 @@ record CaseRules(PaymentBooks books) {
                 ? booking.moved().minor()
                 : refund.amountMinor();
         long paid = Stream.concat(
-                        confirmedFor(refund).stream(),
+                        confirmedOutflowsOf(refund).stream(),
                         others.stream().filter(other -> other.isConfirmed() && books.hasKnownAmount(other)))
                 .distinct()
                 .mapToLong(outflow -> Math.min(books.countedMinor(outflow), reportedPaid))
@@ -175,7 +178,8 @@ record CaseRules(PaymentBooks books) {
     }
 
     /**
-     * Whether the booked id may be mistyped: the provider never confirmed it, and names another id for the same refund.
+     * Whether the refund id from an operator or a file may be mistyped: the provider never confirmed it, and names another id for the same
+     * refund.
      */
     private boolean mayBeMistyped(Outflow booked) {
         return booked.status().proven() == null
@@ -187,22 +191,22 @@ record CaseRules(PaymentBooks books) {
     }
 
     /** Whether the outflow's amount is known, and covers all the refunds that it is said to have paid. */
-    private boolean coversItsDebts(Outflow outflow) {
-        return books.hasKnownAmount(outflow) && books.countedMinor(outflow) >= debtsClosedBy(outflow);
+    private boolean coversItsRefunds(Outflow outflow) {
+        return books.hasKnownAmount(outflow) && books.countedMinor(outflow) >= sumOfRefundsPaidBy(outflow);
     }
 
     /** How much of these outflows is left for the refund, after the other refunds that they are said to have paid. */
     private long amountLeftFor(Refund refund, List<Outflow> paid) {
         return paid.stream()
                 .mapToLong(outflow ->
-                        books.countedMinor(outflow) - Math.max(0, debtsClosedBy(outflow) - refund.amountMinor()))
+                        books.countedMinor(outflow) - Math.max(0, sumOfRefundsPaidBy(outflow) - refund.amountMinor()))
                 .map(left -> Math.max(0, left))
                 .sum();
     }
 
     /** The sum of the refunds that this outflow is said to have paid. */
-    private long debtsClosedBy(Outflow outflow) {
-        long debts = books.answers().stream()
+    private long sumOfRefundsPaidBy(Outflow outflow) {
+        long declaredPaidMinor = books.answers().stream()
                 .filter(answer -> answer.isSameDebt() && Objects.equals(answer.outflowId(), outflow.id()))
                 .map(answer -> books.refund(answer.refundId()))
                 .filter(Refund::paidAnotherWay)
@@ -211,21 +215,21 @@ record CaseRules(PaymentBooks books) {
                 .sum();
         Refund own = outflow.paysRefundId() == null ? null : books.find(outflow.paysRefundId());
         if (own == null || !(outflow.kind() == Kind.TRANSFER ? own.isReportedAsPaid() : books.isBooked(outflow))) {
-            return debts;
+            return declaredPaidMinor;
         }
-        // The outflow has also paid its own refund. That adds to the debts, unless operators said that its own refund
-        // and the one that they closed with it are the same debt.
-        boolean isFurtherDebt = (outflow.kind() == Kind.REFUND && !own.wasSentAs(outflow, books.countedMinor(outflow)))
+        // The outflow has also paid the refund that it belongs to. Add that refund's amount, unless operators said that
+        // it is a duplicate of the refund which they declared paid by this outflow.
+        boolean isOwedSeparately = (outflow.kind() == Kind.REFUND && !own.wasSentAs(outflow, books.countedMinor(outflow)))
                 || books.answers().stream()
                         .anyMatch(answer -> answer.isSameDebt()
                                 && Objects.equals(answer.outflowId(), outflow.id())
                                 && answer.refundId() != own.id()
                                 && !answer.isAboutRefund(own));
-        return isFurtherDebt ? debts + own.amountMinor() : debts;
+        return isOwedSeparately ? declaredPaidMinor + own.amountMinor() : declaredPaidMinor;
     }
 
-    /** The refund's own confirmed outflows, and those that two operators have named as having paid its debt. */
-    private List<Outflow> confirmedFor(Refund refund) {
+    /** The refund's own confirmed outflows, and those that two operators have named as having already paid the customer for it. */
+    private List<Outflow> confirmedOutflowsOf(Refund refund) {
         Stream<Outflow> others = books.answers().stream()
                 .filter(answer -> refund.isReportedAsPaid() && answer.isSameDebt() && answer.refundId() == refund.id())
                 .flatMap(answer ->

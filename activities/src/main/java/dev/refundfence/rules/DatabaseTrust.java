@@ -6,14 +6,15 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a database failover or restore may have lost about one refund (docs/explanation/failover.md). Sends, cancels and
- * operators' decisions all consult it. Immutable. Times are the database's.
+ * What a database failover or restore may have lost about one refund (docs/explanation/failover.md). A <em>lost send</em> is a refund
+ * request to the provider whose record the database has lost. Sends, cancels and operators' decisions all check this first. Immutable.
+ * Times are the database's.
  *
  * @param hasWebhookGap whether the provider's webhooks may have been lost, and operators have not accepted that yet
  * @param doubt null unless a send of the refund may have been lost
- * @param lostKeys null unless the refund was sent, and a lost send may have used one of its keys
- * @param lostRequestsSince null unless this refund may be the caller's repeat of a request that the database lost; else the
- *     earliest time of such a lost request
+ * @param lostKeys null unless the refund was sent, and a lost send may have used one of its idempotency keys
+ * @param lostRequestsSince null unless this refund may be the shop's repeat of a request that the database lost; else the earliest time of
+ *     such a lost request
  */
 public record DatabaseTrust(
         LossCheck check,
@@ -29,11 +30,11 @@ public record DatabaseTrust(
         OVERDUE,
         /** The database server has restarted, and another instance may still find that one of its commits is lost. */
         RESTARTED,
-        /** Commits may be lost, and no operator has yet accepted (adopted) the database as it is. */
+        /** Commits may be lost, and no operator has yet accepted the database as it is. */
         FAILED
     }
 
-    /** Whether the database may lack commits, and no operator has adopted it since. */
+    /** Whether the database may lack commits, and no operator has accepted it as it is. */
     public boolean mayBeBehind() {
         return check == LossCheck.RESTARTED || check == LossCheck.FAILED;
     }
@@ -49,26 +50,26 @@ public record DatabaseTrust(
     }
 
     /**
-     * Whether sends and transfers must wait, because a lost webhook may have reported money that a read of the payment
-     * would not show. That holds where payments are not read, and at the providers without keys, whose reads show
-     * refunds but no chargebacks.
+     * Whether refunds and bank transfers must wait, because a lost webhook may have reported money that we cannot find out about otherwise.
+     * That is so where payments cannot be fetched, and at providers without idempotency keys, which show refunds but no chargebacks.
      */
     public boolean waitsForLostWebhooks(ProviderContract contract) {
         return hasWebhookGap && (!contract.capabilities().readsPayment() || contract.looksUpByDifference());
     }
 
-    /** Whether the provider may have forgotten a key under which a lost send has paid the refund, and cannot show that payout. */
+    /**
+     * Whether the provider may have forgotten an idempotency key under which a lost send has paid the refund, and cannot show that payout.
+     */
     public boolean mayLostKeyHaveExpired(ProviderContract contract, Instant now) {
         return lostKeys != null && !contract.showsOutflows() && lostKeys.mayHaveExpired(contract.resendWindow(), now);
     }
 
     /**
-     * The times that say how old the key of a lost send can be.
+     * The times that say how old the idempotency key of a lost send can be.
      *
-     * <p>For example, Adyen refuses 45.00 for a low balance on day 0, and pays it on day 1 under the next key. A
-     * restore loses that send. A send of the same key on day 9 would be the first in our records, but Adyen would pay
-     * again. Any number of renewals may be lost, so no key of the refund counts as younger than the loss, even after
-     * operators have checked the refund.
+     * <p>For example, Adyen refuses 45.00 for a low balance on day 0, and pays it on day 1 under the next key. A restore loses that send. A
+     * send of the same key on day 9 would be the first in our records, but Adyen would pay again. Any number of changes of key may be lost,
+     * so every key of the refund is taken to be at least as old as the loss, even after operators have checked the refund.
      *
      * @param lossFrom the start of the period whose commits may be lost; null if it is unknown
      * @param firstSentAt the refund's first recorded send, under any key

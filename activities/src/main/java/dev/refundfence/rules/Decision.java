@@ -7,7 +7,7 @@ import dev.refundfence.refund.OperatorText;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** What to do with a refund, given all its evidence. It has no effect until it is written under a valid claim. */
+/** What to do with a refund, given all that its provider has reported. Only the worker that holds the refund's lease can apply it. */
 public sealed interface Decision {
 
     /** One line for operators. */
@@ -38,15 +38,15 @@ public sealed interface Decision {
     record Complete(String providerRefundId) implements Decision {}
 
     /**
-     * Release the claim and call again later.
+     * Release the refund's lease and call the provider again later.
      *
-     * @param next what the next claim is for
+     * @param next whether the next call sends the refund or looks it up
      * @param after how long to wait, by the database's clock
      * @param why the reason, for operators
      */
     record Reschedule(NextAction next, Duration after, Explanation why) implements Decision {}
 
-    /** No money moved and none will: book the failure and release the reservation. {@code code} is the provider's. */
+    /** No money moved and none will: record the failure and release the reserved amount. {@code code} is the provider's. */
     record Fail(String code) implements Decision {}
 
     /** Put the refund into manual review, where an operator decides. */
@@ -56,7 +56,7 @@ public sealed interface Decision {
      * The explanation of a reschedule or a review.
      *
      * @param text for operators
-     * @param providerRefundId the id from a pending reply, to be stored with the job; null if none
+     * @param providerRefundId the id from a pending reply, to be stored with the refund; null if none
      */
     record Explanation(String text, @Nullable String providerRefundId) {
 

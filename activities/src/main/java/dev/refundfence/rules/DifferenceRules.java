@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for a provider that takes no key, and shows only how much of a payment is refunded
+ * The rules for a provider that takes no idempotency key, and shows only how much of a payment is refunded
  * (docs/explanation/providers-without-keys.md). Pure. Amounts are minor units.
  *
- * <p>For example, the total was 0 before we sent 500, the reply was lost, and now it is 500. That may be our refund, or
- * one from the dashboard while our request was lost too. So the rise is booked as our refund only if nothing of the
- * payment is left to refund, or the merchant has declared that nobody else refunds.
+ * <p>For example, the refunded total was 0 before we sent a refund of 500, the reply was lost, and now the total is 500. That may be our
+ * refund, or one from the dashboard while our request was lost too. So we record our refund as paid only if nothing of the payment is left
+ * to refund, or the merchant has declared that nobody else refunds.
  */
 public final class DifferenceRules {
 
@@ -25,7 +25,7 @@ public final class DifferenceRules {
 
     /** The refunded total that the provider should show: the sum of all confirmed refunds in our records. */
     public static long expectedTotal(PaymentBooks books) {
-        return books.summed().refunded() + books.sum(DifferenceRules::isInTotal);
+        return books.summed().refunded() + books.sum(DifferenceRules::isConfirmedRefund);
     }
 
     /**
@@ -33,7 +33,7 @@ public final class DifferenceRules {
      */
     public static Map<String, Long> unknownRefunds(RefundedTotal total, PaymentBooks books) {
         Set<String> known = books.outflows().stream()
-                .filter(DifferenceRules::isInTotal)
+                .filter(DifferenceRules::isConfirmedRefund)
                 .map(Outflow::reference)
                 .collect(Collectors.toSet());
         return total.listed().entrySet().stream()
@@ -41,7 +41,7 @@ public final class DifferenceRules {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    private static boolean isInTotal(Outflow outflow) {
+    private static boolean isConfirmedRefund(Outflow outflow) {
         return outflow.kind() == Outflow.Kind.REFUND && outflow.isConfirmed();
     }
 
@@ -50,7 +50,7 @@ public final class DifferenceRules {
      * not if it has a refund from outside, or operators have closed a refund whose send may still be carried out.
      */
     public static boolean hasOnlyOurRefunds(PaymentBooks books) {
-        return !mayGetALateRequest(books)
+        return !mayUnpaidSendStillArrive(books)
                 && books.outflows().stream()
                         .filter(outflow -> outflow.kind() == Outflow.Kind.REFUND)
                         .noneMatch(outflow -> outflow.paysRefundId() == null
@@ -59,7 +59,7 @@ public final class DifferenceRules {
     }
 
     /** Whether a person has ended a refund of the payment as unpaid whose request the provider never refused. */
-    private static boolean mayGetALateRequest(PaymentBooks books) {
+    private static boolean mayUnpaidSendStillArrive(PaymentBooks books) {
         return books.refunds().stream()
                 .anyMatch(refund -> refund.endedUnpaid() && refund.sent() && !refund.noSendExecuted());
     }
@@ -71,7 +71,7 @@ public final class DifferenceRules {
      * @param accepted the provider's reply that the refund is pending; null if there is none
      * @param wasPending whether any look-up since the send has shown a pending refund
      * @param canNoLongerArrive whether the send can no longer arrive, and would show in the total by now
-     * @param localId the id under which the refund is booked if the provider gives none
+     * @param localId the id under which the refund is recorded if the provider gives none
      */
     public record Send(
             long baselineMinor,
@@ -82,18 +82,17 @@ public final class DifferenceRules {
             String localId) {}
 
     /**
-     * The payment as it was read after the send.
+     * The payment as the provider shows it after our refund request.
      *
      * @param unknownRefunds the listed refunds that our records lack
-     * @param isOnlyRefunder whether the merchant has declared itself the only refunder, and none of our records
-     *     contradicts that
+     * @param isOnlyRefunder whether the merchant has declared itself the only refunder, and none of our records contradicts that
      */
     public record PaymentAfterSend(
             RefundedTotal total, long capturedMinor, Map<String, Long> unknownRefunds, boolean isOnlyRefunder) {
 
         /**
-         * The id under which to book our send: that of the only new refund, if it has this amount. {@code otherwise} if
-         * the provider lists no refunds. Null if the list has no such single match.
+         * The id under which to record our refund: that of the only new refund, if it has this amount. {@code otherwise} if the provider
+         * lists no refunds. Null if the list has no such single match.
          */
         public @Nullable String bookingId(long amountMinor, String otherwise) {
             if (total.listed().isEmpty()) {
@@ -108,37 +107,37 @@ public final class DifferenceRules {
     /** Infers the send's outcome from the payment's total. No outcome, not even a not-found, leads to a resend. */
     public static ProviderOutcome inferOutcome(Send send, PaymentAfterSend read) {
         RefundedTotal total = read.total();
-        String named = send.accepted() == null ? null : send.accepted().providerRefundId();
-        if (named != null) {
-            Long listed = total.listed().get(named);
+        String providerRefundId = send.accepted() == null ? null : send.accepted().providerRefundId();
+        if (providerRefundId != null) {
+            Long listed = total.listed().get(providerRefundId);
             if (listed == null) {
-                return unclear(send);
+                return unclearOutcome(send);
             }
             return listed == send.amountMinor()
-                    ? new ProviderOutcome.Succeeded(named)
-                    : new ProviderOutcome.Mismatch("amount " + listed + " minor units (" + named + ")");
+                    ? new ProviderOutcome.Succeeded(providerRefundId)
+                    : new ProviderOutcome.Mismatch("amount " + listed + " minor units (" + providerRefundId + ")");
         }
         long rise = total.minor() - send.baselineMinor();
         if (total.capture() != RefundedTotal.Capture.DONE || (rise != 0 && rise != send.amountMinor())) {
-            return unclear(send);
+            return unclearOutcome(send);
         }
-        // Book nothing yet, because a pending refund can still be cancelled in the provider's dashboard.
+        // Do not report a success yet, because a pending refund can still be cancelled in the provider's dashboard.
         if (total.pending()) {
             return new ProviderOutcome.Pending(null, "a refund of the payment is on its way");
         }
         if (rise == 0) {
             return send.accepted() == null && !send.wasPending()
                     ? new ProviderOutcome.NotFound("the payment's total")
-                    : unclear(send);
+                    : unclearOutcome(send);
         }
         // If the payment is now refunded in full, the customer cannot be owed more, whoever made the last refund.
         boolean isOurs = send.accepted() != null || total.minor() == read.capturedMinor() || read.isOnlyRefunder();
         String id = read.bookingId(send.amountMinor(), send.localId());
-        return isOurs && id != null ? new ProviderOutcome.Succeeded(id) : unclear(send);
+        return isOurs && id != null ? new ProviderOutcome.Succeeded(id) : unclearOutcome(send);
     }
 
     // Manual review begins only when our own send can no longer change the total. Until then, look up again.
-    private static ProviderOutcome unclear(Send send) {
+    private static ProviderOutcome unclearOutcome(Send send) {
         return send.canNoLongerArrive() ? UNCLEAR : new ProviderOutcome.Unknown("the total does not tell yet");
     }
 }

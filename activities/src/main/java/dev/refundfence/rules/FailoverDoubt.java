@@ -5,13 +5,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A database failover or restore may have lost a send of this refund (docs/explanation/failover.md). The rules treat
- * that like a send that began at {@code until} and got no answer. Times are the database's.
+ * A database failover or restore may have lost the record that we sent this refund to its provider (docs/explanation/failover.md). The
+ * rules treat that like a send that began at {@code until} and got no answer. Times are the database's.
  *
  * @param from no lost send began earlier; null if that is unknown
  * @param until no lost send began later
- * @param needsOperatorDecision whether only operators can allow a send: the refund is so old that a cancel or a decision may be
- *     lost too, or its payment's id was corrected, so that a look-up can miss a lost send
+ * @param needsOperatorDecision whether only operators can allow a send: the refund is so old that a cancel or a decision may be lost too,
+ *     or its payment's id was corrected, so that a look-up can miss a lost send
  */
 public record FailoverDoubt(@Nullable Instant from, Instant until, boolean needsOperatorDecision) {
 
@@ -20,7 +20,7 @@ public record FailoverDoubt(@Nullable Instant from, Instant until, boolean needs
         return until.plus(contract.sendVisibleWithin());
     }
 
-    /** Whether sending is safe: no cancel or decision can be lost, and the provider still knows a lost send's key. */
+    /** Whether sending is safe: no operator must decide first, and the provider still remembers the idempotency key of a lost send. */
     boolean isCoveredByKey(ProviderContract contract, Instant now) {
         return !needsOperatorDecision && from != null && now.isBefore(from.plus(contract.resendWindow()));
     }

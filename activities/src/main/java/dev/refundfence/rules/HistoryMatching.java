@@ -15,16 +15,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Matches the earlier refunds that a caller declares with the refunds that we already know, so that none counts twice.
- * For example, a shop declares 15.00 of 3 June without an id, and Stripe lists re_1 of 15.00 of 4 June. They are one
- * refund. If the match is uncertain they count as two, which only lowers what is refundable. Pure.
+ * Matches the refunds that a shop declares as made by another system with those that we already know, so that none is deducted twice. For
+ * example, it declares 15.00 of 3 June without an id, and Stripe lists re_1 of 15.00 of 4 June. They are one refund. If the match is
+ * uncertain they count as two, which only lowers what is refundable. Pure.
  */
 public final class HistoryMatching {
 
-    /**
-     * How far the two dates may differ: the caller may have noted a Friday's request, and the provider Monday's payout.
-     */
-    private static final Duration DATE_MARGIN = Duration.ofDays(3);
+    /** How far the two dates may differ: the shop may have noted a Friday's request, and the provider Monday's payout. */
+    private static final Duration MAX_DATE_DIFFERENCE = Duration.ofDays(3);
 
     private HistoryMatching() {}
 
@@ -36,8 +34,8 @@ public final class HistoryMatching {
      * @param amount null if unknown
      * @param madeBy a time by which the provider had made it; null if unknown
      * @param operationKey the key of our refund that it belongs to; null if none
-     * @param shouldBeDeclared whether the caller's declaration should contain it, because it was declared before, or the
-     *     provider lists all refunds
+     * @param shouldBeDeclared whether the shop's declaration should contain it, because it was declared before, or the provider lists all
+     *     refunds
      */
     public record KnownRefund(
             String reference,
@@ -53,7 +51,7 @@ public final class HistoryMatching {
      */
     public static Map<Integer, KnownRefund> match(
             List<EarlierRefund> declared, String currency, Collection<KnownRefund> known) {
-        List<BiPredicate<EarlierRefund, KnownRefund>> surestFirst = List.of(
+        List<BiPredicate<EarlierRefund, KnownRefund>> rulesSurestFirst = List.of(
                 (refund, other) -> other.reference().equals(refund.providerRefundId()),
                 (refund, other) -> mayBeTheSame(refund, other, currency)
                         && (other.counts() || other.shouldBeDeclared())
@@ -62,28 +60,28 @@ public final class HistoryMatching {
                 (refund, other) -> mayBeTheSame(refund, other, currency)
                         && other.counts()
                         && other.operationKey() == null
-                        && fitsByDate(refund, other),
+                        && datesMayMatch(refund, other),
                 (refund, other) -> mayBeTheSame(refund, other, currency)
                         && other.shouldBeDeclared()
                         && other.counts()
                         && refund.operationKey() == null
-                        && fitsByDate(refund, other));
+                        && datesMayMatch(refund, other));
         // A declared refund with a date has fewer candidates than one without, so it is matched first.
-        List<Integer> datedFirst = IntStream.range(0, declared.size())
+        List<Integer> indexesDatedFirst = IntStream.range(0, declared.size())
                 .boxed()
                 .sorted(Comparator.comparing(
                         (Integer i) -> declared.get(i).refundedAt(), Comparator.nullsLast(Comparator.naturalOrder())))
                 .toList();
-        List<KnownRefund> free = new ArrayList<>(known);
-        free.sort(Comparator.comparing(KnownRefund::madeBy, Comparator.nullsLast(Comparator.naturalOrder())));
+        List<KnownRefund> unmatched = new ArrayList<>(known);
+        unmatched.sort(Comparator.comparing(KnownRefund::madeBy, Comparator.nullsLast(Comparator.naturalOrder())));
         Map<Integer, KnownRefund> matches = new HashMap<>();
-        for (BiPredicate<EarlierRefund, KnownRefund> rule : surestFirst) {
-            for (int i : datedFirst) {
-                free.stream()
+        for (BiPredicate<EarlierRefund, KnownRefund> rule : rulesSurestFirst) {
+            for (int i : indexesDatedFirst) {
+                unmatched.stream()
                         .filter(other -> !matches.containsKey(i) && rule.test(declared.get(i), other))
                         .findFirst()
                         .ifPresent(other -> matches.put(i, other));
-                free.remove(matches.get(i));
+                unmatched.remove(matches.get(i));
             }
         }
         return matches;
@@ -94,10 +92,10 @@ public final class HistoryMatching {
                 && (refund.providerRefundId() == null || !other.hasId());
     }
 
-    private static boolean fitsByDate(EarlierRefund refund, KnownRefund other) {
+    private static boolean datesMayMatch(EarlierRefund refund, KnownRefund other) {
         if (refund.refundedAt() == null || other.madeBy() == null) {
             return other.shouldBeDeclared();
         }
-        return Duration.between(refund.refundedAt(), other.madeBy()).abs().compareTo(DATE_MARGIN) <= 0;
+        return Duration.between(refund.refundedAt(), other.madeBy()).abs().compareTo(MAX_DATE_DIFFERENCE) <= 0;
     }
 }

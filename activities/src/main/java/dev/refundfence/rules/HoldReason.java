@@ -11,9 +11,9 @@ public enum HoldReason implements Worded {
     DISPUTED("the payment is disputed; it is sent if the dispute is won, and fails if it is lost"),
     /** An operator must approve the refund. */
     APPROVAL("it is sent when an operator has approved it"),
-    /** Another refund of the payment is in flight, and the provider has no keys to tell two refunds apart. */
+    /** Another refund of the payment is in flight, and the provider has no idempotency keys to tell two refunds apart. */
     TURN("it is sent when the payment's other refund has ended, because this provider cannot tell two apart"),
-    /** A database failover may have lost webhooks about money that a read of the payment would not show. */
+    /** A database failover may have lost webhooks about chargebacks or refunds that fetching the payment would not show. */
     WEBHOOK_GAP("reports about its payment may have been lost; it goes on when two operators have accepted that gap");
 
     private final String explanation;

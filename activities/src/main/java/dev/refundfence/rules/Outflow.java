@@ -9,19 +9,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One movement of money from a payment back to its customer, whoever caused it: a refund, a chargeback or a bank
- * transfer (docs/explanation/outflows.md). An outflow <em>counts</em> while it lowers the payment's balance. Times are
- * the database's.
+ * One movement of money from a payment back to its customer, whoever caused it: a refund, a chargeback or a bank transfer
+ * (docs/explanation/outflows.md). The <em>caller</em> is the service that requests refunds, such as a shop. Times are the database's.
  *
  * @param reference the provider's id of the refund or dispute, or our own name for a transfer
  * @param paysRefundId the row id of our refund that this money belongs to; null if none
  * @param assigned whether we did not send it, and an operator or the caller has said that it pays that refund
  * @param amount as reported; null if unknown
- * @param watched whether it is looked up again even after the provider has confirmed it. Set when operators have
- *     decided on it or relied on it, when a list of refunds has lacked it, or when it was booked at a provider without
- *     keys
+ * @param watched whether we keep polling the provider for it even after its confirmation. Set when operators have decided on it or relied
+ *     on it, when the provider's list of refunds has lacked it, or when its success was inferred from a refunded total
  * @param createdNoLaterThan a time by which the provider had made it, rounded down to its precision; null if unknown
- * @param countedAt since when it counts, with this amount; null if it never did
+ * @param countedAt since when it lowers the balance by this amount; null if it never did
  * @param confirmedAt when it was last confirmed, or {@linkplain #hasArrivedSince arrived}; null if never
  */
 public record Outflow(
@@ -39,10 +37,10 @@ public record Outflow(
         @Nullable Instant confirmedAt) {
 
     /**
-     * How much older than a request the provider's date of a refund must be. It allows for clock differences, and for a
-     * customer who asks the shop and its support on the same day.
+     * A refund that we hear of late is older than a request only if the provider dates it this much earlier. The margin allows for clock
+     * differences, and for a customer who asks the shop and its support on the same day.
      */
-    private static final Duration DATE_MARGIN = Duration.ofDays(1);
+    private static final Duration PROVIDER_DATE_MARGIN = Duration.ofDays(1);
 
     /**
      * The reference of an {@link Kind#UNEXPLAINED} outflow. {@code cause}: a dispute's id, an event's type, or null.
@@ -64,7 +62,7 @@ public record Outflow(
         DISPUTE,
         /** A payout in another way, such as a bank transfer. */
         TRANSFER,
-        /** Money that the provider says has left, without naming the refund or dispute. See {@code PaymentHint}. */
+        /** Money that the provider says has left, without naming the refund or dispute. */
         UNEXPLAINED
     }
 
@@ -82,12 +80,12 @@ public record Outflow(
     public enum Source implements Worded {
         SEND,
         LOOKUP,
-        /** Our send got no answer, and the payment's total has risen by its amount. */
+        /** Our refund request got no answer, and the provider's refunded total has risen by its amount. */
         INFERRED,
-        /** A rise of the payment's total at a provider without keys. It may be the sum of several refunds. */
+        /** A rise of the refunded total at a provider without idempotency keys. It may be the sum of several refunds. */
         TOTAL,
         EVENT,
-        /** A webhook that says that a bank has taken money, without the amount. A dispute must explain it. */
+        /** A webhook that says that a bank has taken money back, but not how much. We expect to find a dispute for it. */
         BANK,
         /** A webhook that says that the payment was never collected. */
         UNCOLLECTED,
@@ -98,7 +96,7 @@ public record Outflow(
         HISTORY,
         OPERATOR;
 
-        /** Whether the source is a settlement file or an operator, so that look-ups which find nothing refute it. */
+        /** Whether a settlement file or an operator reported it, so that we drop the report if the provider repeatedly cannot find it. */
         public boolean isRefutable() {
             return this == SETTLEMENT || this == OPERATOR;
         }
@@ -123,12 +121,12 @@ public record Outflow(
         return source == Source.TOTAL && amount != null && amount.minor() > minor;
     }
 
-    /** How the reference of every transfer begins. */
+    /** The start of the {@code reference} of every bank transfer. */
     public static final String TRANSFER_PREFIX = "resolution-";
 
-    /** The reference of the bank transfer that an operator's proposal with this id has recorded. */
-    public static String transferReference(long proposal) {
-        return TRANSFER_PREFIX + proposal;
+    /** The reference of the bank transfer that an operator has recorded, from the id of that proposed decision. */
+    public static String transferReference(long proposalId) {
+        return TRANSFER_PREFIX + proposalId;
     }
 
     public State state() {
@@ -161,7 +159,7 @@ public record Outflow(
      */
     boolean predates(Instant request) {
         return learntAt().isBefore(request)
-                || (kind == Kind.REFUND && isBefore(createdNoLaterThan, request.minus(DATE_MARGIN)));
+                || (kind == Kind.REFUND && isBefore(createdNoLaterThan, request.minus(PROVIDER_DATE_MARGIN)));
     }
 
     /** Whether we had heard of it, or the provider had made it, before that time. */
@@ -171,32 +169,32 @@ public record Outflow(
 
     /** Whether it has failed or was dismissed, but a webhook that no look-up has checked yet says otherwise. */
     public boolean isReversedButContradicted() {
-        OutflowStatus.OpenHint doubt = status.openHint();
-        return !counts() && doubt != null && !doubt.refutable() && status.hasContradictingHint();
+        OutflowStatus.OpenHint hint = status.openHint();
+        return !counts() && hint != null && !hint.refutable() && status.hasContradictingHint();
     }
 
     /** Whether it is confirmed, but a report that no look-up has checked yet gives another status than "succeeded". */
     public boolean mayHaveComeBack() {
-        OutflowStatus.OpenHint doubt = status.openHint();
-        return isConfirmed() && doubt != null && doubt.reportedStatus() != ReportedRefund.Status.SUCCEEDED;
+        OutflowStatus.OpenHint hint = status.openHint();
+        return isConfirmed() && hint != null && hint.reportedStatus() != ReportedRefund.Status.SUCCEEDED;
     }
 
     /** Whether it is a lost dispute, and a settlement file shows a further chargeback that is not checked yet. */
     boolean mayHaveGrown() {
-        OutflowStatus.OpenHint doubt = status.openHint();
+        OutflowStatus.OpenHint hint = status.openHint();
         return kind == Kind.DISPUTE
                 && isConfirmed()
-                && doubt != null
-                && doubt.reportedStatus() == ReportedRefund.Status.UNKNOWN;
+                && hint != null
+                && hint.reportedStatus() == ReportedRefund.Status.UNKNOWN;
     }
 
     /**
-     * Whether the provider now confirms success, and did not in the earlier version {@code before}: that was pending,
-     * or was a refund that the provider had not confirmed or had contradicted by a webhook.
+     * Whether the provider confirms success now, but did not in {@code before}, an earlier version of this outflow. That version was
+     * pending, or was a refund that the provider had not confirmed or had contradicted by a webhook.
      */
     public boolean hasArrivedSince(Outflow before) {
-        OutflowStatus.OpenHint doubt = before.status.openHint();
-        boolean wasContradicted = doubt != null && !doubt.refutable() && before.mayHaveComeBack() && !mayHaveComeBack();
+        OutflowStatus.OpenHint hint = before.status.openHint();
+        boolean wasContradicted = hint != null && !hint.refutable() && before.mayHaveComeBack() && !mayHaveComeBack();
         return status.proven() == ReportedRefund.Status.SUCCEEDED
                 && (before.isPending() || (kind == Kind.REFUND && (wasContradicted || before.status.proven() == null)));
     }
@@ -216,7 +214,7 @@ public record Outflow(
                 || (kind != Kind.TRANSFER && watched && (counts() || isDismissedAgainstProof() || isDismissedUnproven));
     }
 
-    /** A text that changes when the money or its unchecked reports change, so that an outdated decision is noticed. */
+    /** A text that changes when the money or its unchecked reports change, to detect that an operator decided on outdated data. */
     public String fingerprint() {
         return moneyFingerprint() + " " + status.hasContradictingHint();
     }

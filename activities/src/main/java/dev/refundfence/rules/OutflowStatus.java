@@ -12,16 +12,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known about one outflow (a refund, chargeback or transfer), and how reports and operators change that. A
- * <em>proof</em> is a report that we trust, such as the reply to our own call. A <em>hint</em>, such as most webhooks
- * or a file's line, must be checked by a look-up. All methods are pure, and {@code now} is database time.
+ * What is known about one outflow (a refund, chargeback or transfer), and how reports and operators change that. A <em>proof</em> is a
+ * report that we trust, such as the reply to our own call. A <em>hint</em>, such as most webhooks or a file's line, must be checked by a
+ * look-up at the provider. All methods are pure, and {@code now} is database time.
  *
- * <p>For example, a webhook says that a confirmed refund has failed. That is a hint, so the refund still lowers the
- * balance. A look-up then proves the failure, which reverses the outflow. If no look-up answers for a day, the hint is
- * overdue, and operators get a case.
+ * <p>For example, a webhook says that a confirmed refund has failed. That is a hint, so the refund still lowers the balance. A look-up then
+ * proves the failure, which reverses the outflow. If no look-up answers for a day, the hint is overdue, and operators must decide.
  *
  * @param proven the status in the provider's latest proof; null if there is none
- * @param overruled whether operators have set the state, or have closed a refund with it
+ * @param overruled whether operators have set the state, or have named this outflow as the money that paid a refund
  * @param openHint the hint that no proof has answered; null if there is none
  */
 public record OutflowStatus(
@@ -36,33 +35,34 @@ public record OutflowStatus(
     /**
      * A hint that no look-up has confirmed or refuted yet.
      *
-     * @param refutable whether it came from an operator or a file, so that look-ups which deny it can end it
+     * @param refutable whether it came from an operator or a file, so that it is dropped once enough look-ups contradict it
      * @param denials how many look-ups have contradicted it
      * @param overdue whether look-ups have not settled it, so that operators must decide
      */
     public record OpenHint(Status reportedStatus, boolean refutable, Instant since, int denials, boolean overdue) {
 
-        // Hints arrive in any order, and a look-up may lag behind a failure. So no later hint replaces a hint of a
-        // failure.
-        private OpenHint mergedWith(Status also, boolean alsoRefutable) {
-            if (reportedStatus == Status.FAILED && also != Status.FAILED) {
+        // Hints arrive in any order, and a look-up may not show a failure yet. So a hint of a failure is never replaced
+        // by a later hint.
+        private OpenHint mergedWith(Status newStatus, boolean newIsRefutable) {
+            if (reportedStatus == Status.FAILED && newStatus != Status.FAILED) {
                 return this;
             }
             // Keep the earlier hint's status. If it became "succeeded", even a proof of success that is older than the
             // earlier hint would end the checking.
-            if (also == Status.SUCCEEDED) {
-                return new OpenHint(reportedStatus, alsoRefutable && refutable, since, 0, overdue);
+            if (newStatus == Status.SUCCEEDED) {
+                return new OpenHint(reportedStatus, newIsRefutable && refutable, since, 0, overdue);
             }
-            return new OpenHint(also, alsoRefutable && (refutable || reportedStatus != also), since, 0, overdue);
+            return new OpenHint(newStatus, newIsRefutable && (refutable || reportedStatus != newStatus), since, 0, overdue);
         }
 
-        private OpenHint afterDenial(LookupPromise promise, Instant now) {
+        private OpenHint afterContradictingLookUp(LookupPromise promise, Instant now) {
             return now.isBefore(since.plus(promise.visibilityDelay()))
                     ? this
                     : new OpenHint(reportedStatus, refutable, since, denials + 1, overdue);
         }
 
-        // Refuting a hint takes as many denials, over as long a span, as the contract requires for a not-found.
+        // A hint is refuted by as many contradicting look-ups, over as long a time, as this provider needs before its
+        // "not found" is trusted.
         private boolean isRefuted(LookupPromise promise, Instant now) {
             return denials >= promise.notFoundTimes()
                     && !now.isBefore(since.plus(promise.visibilityDelay()).plus(promise.notFoundSpan()));
@@ -81,7 +81,7 @@ public record OutflowStatus(
         return openHint != null && !(state == State.REVERSED && openHint.reportedStatus() == Status.FAILED);
     }
 
-    /** Whether a contradicting hint is overdue, so that operators get a case. */
+    /** Whether a contradicting hint has stayed unsettled for so long that operators must decide. */
     public boolean isOverdue() {
         return openHint != null && openHint.overdue() && hasContradictingHint();
     }
@@ -94,30 +94,30 @@ public record OutflowStatus(
     /**
      * The status after a hint. A hint can make an outflow lower the balance, but can never reverse it.
      *
-     * <p>The provider's own webhook even revives an outflow that operators have dismissed, if the provider had proven
-     * nothing before, or now reports a success. The money may have come back, and left again.
+     * <p>The provider's own webhook even makes an outflow that operators have dismissed lower the balance again, if there was no proof
+     * before, or it now reports a success. The money may have come back, and left again.
      *
      * @param failureIsFinal false if the provider may execute a failed refund again
      */
-    public OutflowStatus afterHint(Status says, boolean refutable, boolean failureIsFinal, Instant now) {
+    public OutflowStatus afterHint(Status reported, boolean refutable, boolean failureIsFinal, Instant now) {
         // A hint of "pending" after a proof is always checked. A refund whose bank transfer bounces goes from succeeded
         // to pending again, and we may have missed the success in between.
-        boolean agrees = says == Status.FAILED
+        boolean agrees = reported == Status.FAILED
                 ? state == State.REVERSED && (overruled || proven == Status.FAILED)
-                : state == State.CONFIRMED && says != Status.UNKNOWN && !(says == Status.PENDING && proven != null);
+                : state == State.CONFIRMED && reported != Status.UNKNOWN && !(reported == Status.PENDING && proven != null);
         if (agrees) {
             return this;
         }
-        boolean isNews = proven == null || (proven != Status.FAILED && says == Status.SUCCEEDED);
+        boolean isNews = proven == null || (proven != Status.FAILED && reported == Status.SUCCEEDED);
         boolean revives = state == State.REVERSED
-                && says != Status.FAILED
+                && reported != Status.FAILED
                 && (!overruled || (isNews && !refutable))
-                && (proven != Status.FAILED || (!failureIsFinal && says != Status.UNKNOWN));
+                && (proven != Status.FAILED || (!failureIsFinal && reported != Status.UNKNOWN));
         return new OutflowStatus(
                 revives ? State.REPORTED : state,
                 proven,
                 overruled && !revives,
-                openHint == null ? new OpenHint(says, refutable, now, 0, false) : openHint.mergedWith(says, refutable));
+                openHint == null ? new OpenHint(reported, refutable, now, 0, false) : openHint.mergedWith(reported, refutable));
     }
 
     /**
@@ -131,35 +131,36 @@ public record OutflowStatus(
     }
 
     /**
-     * The status after a proof. A failure beats a success in any order, unless the provider retries failed refunds.
+     * The status after a proof. A proven failure overrides a proven success, whichever arrives first, unless the provider retries failed
+     * refunds.
      *
-     * @param current whether this proof is known to be newer than all others
+     * @param isNewest whether this proof is known to be newer than all others
      */
-    public OutflowStatus afterProof(Status shown, boolean current, boolean failureIsFinal, Instant now) {
+    public OutflowStatus afterProof(Status shown, boolean isNewest, boolean failureIsFinal, Instant now) {
         boolean failed = shown == Status.FAILED;
         boolean contradicts = failed ? state != State.REVERSED : proven == Status.FAILED;
-        if (shown == Status.UNKNOWN || (contradicts && !current && !failureIsFinal)) {
+        if (shown == Status.UNKNOWN || (contradicts && !isNewest && !failureIsFinal)) {
             return afterHint(shown, false, failureIsFinal, now);
         }
         if ((!failed && proven == Status.FAILED && failureIsFinal)
-                || (shown == Status.PENDING && proven == Status.SUCCEEDED && !current)) {
+                || (shown == Status.PENDING && proven == Status.SUCCEEDED && !isNewest)) {
             return this;
         }
-        boolean overrulingStands = overruled && shown == proven;
+        boolean operatorsDecisionStands = overruled && shown == proven;
         boolean hintMayBeNewer = !failed
                 && openHint != null
                 && (openHint.reportedStatus() == Status.FAILED
                         || openHint.reportedStatus() == Status.UNKNOWN
                         || (openHint.reportedStatus() == Status.PENDING && shown == Status.SUCCEEDED));
         // Operators dismissed the outflow before its first proof came. They may have seen the money come back since, so
-        // the outflow counts, and their dismissal becomes a hint of a failure that look-ups check.
+        // the outflow lowers the balance, and their dismissal becomes a hint of a failure that look-ups check.
         if (overruled && state == State.REVERSED && proven == null && !failed) {
             return new OutflowStatus(State.CONFIRMED, shown, false, new OpenHint(Status.FAILED, true, now, 0, false));
         }
         return new OutflowStatus(
-                overrulingStands ? state : failed ? State.REVERSED : State.CONFIRMED,
+                operatorsDecisionStands ? state : failed ? State.REVERSED : State.CONFIRMED,
                 shown,
-                overrulingStands,
+                operatorsDecisionStands,
                 hintMayBeNewer ? openHint : null);
     }
 
@@ -168,8 +169,8 @@ public record OutflowStatus(
         if (shown == Status.UNKNOWN) {
             return afterUnansweredLookUp(contract, now);
         }
-        // Example: the provider answers "failed", and a look-up then shows "succeeded". Once that look-up cannot be
-        // a stale one, the money counts, although the provider has promised that its failures are final.
+        // Example: the provider answers "failed", and a look-up then shows "succeeded". Once that look-up cannot be a
+        // stale one, we treat the money as paid, although the provider has promised that its failures are final.
         if (failureIsFinal && proven == Status.FAILED && shown != Status.FAILED) {
             boolean mayBeStale = openHint == null
                     || now.isBefore(openHint.since().plus(contract.lookup().visibilityDelay()));
@@ -185,7 +186,7 @@ public record OutflowStatus(
                 || after.state == State.REVERSED) {
             return after.with(null);
         }
-        OpenHint denied = open.afterDenial(contract.lookup(), now);
+        OpenHint denied = open.afterContradictingLookUp(contract.lookup(), now);
         return denied.refutable() && denied.isRefuted(contract.lookup(), now)
                 ? after.with(null)
                 : after.with(denied).afterUnansweredLookUp(contract, now);
@@ -201,7 +202,7 @@ public record OutflowStatus(
         if (openHint == null || !refutable || proven != null) {
             return afterUnansweredLookUp(contract, now);
         }
-        OpenHint denied = openHint.afterDenial(contract.lookup(), now);
+        OpenHint denied = openHint.afterContradictingLookUp(contract.lookup(), now);
         if (!denied.isRefuted(contract.lookup(), now)) {
             return with(denied);
         }
@@ -212,9 +213,9 @@ public record OutflowStatus(
     }
 
     /**
-     * The status after a look-up has found an entry that is probably no refund, such as the released rest of a partial
-     * capture at Stripe. The outflow is forgotten, unless a proof or two operators have confirmed it. Operators'
-     * confirmation becomes a case if it has an open hint, or the entry is of another payment.
+     * The status after a look-up has found an entry that is probably no refund, such as the released rest of a partial capture at Stripe.
+     * The outflow is forgotten, unless a proof or two operators have confirmed it. Operators must review their confirmation if the outflow
+     * has an open hint, or the entry is of another payment.
      */
     public OutflowStatus afterNotARefund(boolean ofAnotherPayment, Instant now) {
         if (proven == Status.PENDING || proven == Status.SUCCEEDED) {
@@ -234,12 +235,12 @@ public record OutflowStatus(
         if (openHint == null || openHint.overdue()) {
             return this;
         }
-        // Drop a hint that is nearly always just outdated: one against a final failure, if it cannot be checked or is
-        // from a person or a file, and a "pending" after a success that cannot be checked.
-        boolean canAsk = !contract.lookup().ways().isEmpty();
-        boolean hasFailed = state == State.REVERSED && proven == Status.FAILED && contract.isFailureFinal();
-        if ((hasFailed && (openHint.refutable() || !canAsk))
-                || (state == State.CONFIRMED && isPendingAgain() && !canAsk)) {
+        // Drop two kinds of hint that are nearly always just outdated: one that contradicts a final failure and cannot
+        // be checked or is from a person or a file; and a "pending" after a success that cannot be checked.
+        boolean canLookUp = !contract.lookup().ways().isEmpty();
+        boolean hasFailedForGood = state == State.REVERSED && proven == Status.FAILED && contract.isFailureFinal();
+        if ((hasFailedForGood && (openHint.refutable() || !canLookUp))
+                || (state == State.CONFIRMED && isReportedPendingAfterSuccess() && !canLookUp)) {
             return with(null);
         }
         if (now.isBefore(openHint.since().plus(contract.timeLimits().unknownFor()))) {
@@ -253,13 +254,13 @@ public record OutflowStatus(
                 && contract.lookup().findsAnyRefund()) {
             return this;
         }
-        boolean changesNoSum = state == State.CONFIRMED
+        boolean cannotChangeBalance = state == State.CONFIRMED
                 && (openHint.reportedStatus() == Status.SUCCEEDED || openHint.reportedStatus() == Status.PENDING)
-                && !isPendingAgain();
-        return with(changesNoSum ? null : openHint.asOverdueHint());
+                && !isReportedPendingAfterSuccess();
+        return with(cannotChangeBalance ? null : openHint.asOverdueHint());
     }
 
-    /** A copy whose open hint is a case for operators at once. A look-up can still settle the hint. */
+    /** A copy whose open hint is overdue at once, so that operators are asked to decide. A look-up can still settle the hint. */
     public OutflowStatus withOverdueHint() {
         return with(openHint == null ? null : openHint.asOverdueHint());
     }
@@ -270,15 +271,14 @@ public record OutflowStatus(
     }
 
     /**
-     * The latest proof; null if it is a failure that a later hint has outdated, by reviving the outflow or as a case.
+     * The status in the latest proof; null if that is a failure which a later hint has outdated: the outflow lowers the balance again, or
+     * the hint is overdue.
      */
     private @Nullable Status currentProof() {
         return proven == Status.FAILED && (state == State.REPORTED || isOverdue()) ? null : proven;
     }
 
-    /**
-     * The status after operators have booked a refund as this outflow. An unconfirmed id gets a hint, to be looked up.
-     */
+    /** The status after operators have named this outflow as a refund's payout. If it was unconfirmed, a hint has its id looked up. */
     public OutflowStatus afterOperatorBooking(Instant now) {
         if (state == State.CONFIRMED) {
             return new OutflowStatus(state, proven, true, openHint);
@@ -300,7 +300,8 @@ public record OutflowStatus(
     public Duration nextLookUpDelay(Instant countedAt, ProviderContract contract, Instant now) {
         TimeLimits limits = contract.timeLimits();
         Duration age = Duration.between(openHint == null ? countedAt : openHint.since(), now);
-        // At a provider without keys, check a booked refund when its send must be visible, and then ever more rarely.
+        // Where success was inferred from the refunded total, check again once our request must show in that total, and
+        // then ever more rarely.
         if (contract.looksUpByDifference() && !needsLookUp()) {
             return Backoff.longer(contract.sendVisibleWithin(), age);
         }
@@ -314,7 +315,7 @@ public record OutflowStatus(
                 Collections.min(List.of(age, limits.polling().getLast())));
     }
 
-    private boolean isPendingAgain() {
+    private boolean isReportedPendingAfterSuccess() {
         return openHint != null && openHint.reportedStatus() == Status.PENDING && proven == Status.SUCCEEDED;
     }
 

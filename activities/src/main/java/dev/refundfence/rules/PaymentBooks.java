@@ -20,26 +20,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One payment's refunds and outflows (the money that has gone back to the customer), and what follows from them: its
- * balance, its cases for operators, and the money that may already have paid a refund's debt
- * (docs/explanation/outflows.md). A <em>debt</em> is what the customer is owed, such as 30.00 for returned goods;
- * several requests may be for one debt. Pure and immutable. Amounts are minor units of the payment's currency.
+ * One payment's refunds and outflows (the money that has gone back to the customer), and what follows from them: its balance, the questions
+ * that operators must decide (cases), and the money that may already have paid a refund's debt (docs/explanation/outflows.md). A
+ * <em>debt</em> is what the customer is owed, such as 30.00 for returned goods; several requests may be for one debt. The <em>caller</em>
+ * is the service that requests refunds, such as a shop. A refund is <em>booked</em> when we record it as paid. Pure and immutable. Amounts
+ * are minor units of the payment's currency.
  *
- * <p>To save reading, the books of a {@linkplain #isPlain() plain} payment may have some refunds only as a sum. For
- * example, a payment with 2,000 succeeded refunds of 1.00 and one that is being sent has that one refund, and 2,000.00
- * as {@link SummedRefunds}.
+ * <p>To load fewer rows, a payment {@linkplain #isPlain() with only ordinary refunds} may have some of them only as a sum. For example, of
+ * 2,000 succeeded refunds of 1.00 and one that is being sent, only that one is loaded, and 2,000.00 are {@link SummedRefunds}.
  */
 public final class PaymentBooks {
 
     /**
      * One refund request of the payment, and what became of it.
      *
-     * @param newestIdShownToApprover the id of the payment's newest other refund that its approver was shown, or 0; null if nobody
-     *     has approved it
+     * @param newestIdShownToApprover the id of the payment's newest other refund that its approver was shown, or 0; null if nobody has
+     *     approved it
      * @param byOperator whether an operator asked for it, so that its caller may not know of it
      * @param sent whether a send was begun
      * @param noSendExecuted whether each of its sends is known not to have been carried out; false if there was none
-     * @param wasSentWithoutKey whether it was sent to a provider without keys
+     * @param wasSentWithoutKey whether it was sent to a provider that takes no idempotency keys
      * @param lastUnansweredAt when its latest send began that has got no answer; null if there is none
      * @param refused whether it was refused at acceptance, so that it was never owed
      * @param endedUnpaid whether it was accepted, and we have ever told its caller that the provider did not pay it
@@ -68,7 +68,7 @@ public final class PaymentBooks {
             return batch == null ? acceptedAt : batch.uploadedAt();
         }
 
-        /** Whether both are lines of one batch. Whoever uploaded and approved it saw both, so they are two debts. */
+        /** Whether both are lines of one uploaded file. Its uploader and approver saw both, so neither is a duplicate of the other. */
         boolean isOfSameBatchAs(Refund other) {
             return batch != null && batch.equals(other.batch());
         }
@@ -79,14 +79,14 @@ public final class PaymentBooks {
         }
 
         /**
-         * At a provider without keys, one refund of a payment at a time has the turn, so that a rise of the payment's total can be read
-         * as its outcome. It has the turn from its send until it ends or that send is refused, also through a takeover or a review.
+         * Whether it was sent to a provider without idempotency keys, is still open, and may have been carried out. The payment's other
+         * refunds must then wait, so that a rise of the provider's refunded total can be taken for this refund's outcome.
          */
         public boolean hasTurn() {
             return wasSentWithoutKey && !noSendExecuted && !state.isClosed();
         }
 
-        /** Whether it has ended unpaid at a provider without keys, although its send may have reached that provider. */
+        /** Whether we have closed it as unpaid, although its send may have reached a provider without idempotency keys. */
         public boolean mayBePaidLate() {
             return wasSentWithoutKey && !noSendExecuted && state.isClosed() && booking == null;
         }
@@ -104,21 +104,21 @@ public final class PaymentBooks {
                     && countedMinor == amountMinor;
         }
 
-        /** Whether {@code other} may be another request for its debt: a later one, or any if one of the two is an operator's. */
+        /** Whether {@code other} may request this refund's money again: it is newer, or an operator requested either of them. */
         boolean mayBeRepeatedBy(Refund other) {
             return other.id() != id && (other.id() > id || byOperator || other.byOperator());
         }
 
         /**
-         * Whether the refund is unpaid, so that somebody may request the same debt under a new key. An operator's
-         * request that was refused or cancelled does not count.
+         * Whether the request was refused or ended unpaid, so that somebody may request the same money under a new operation key. False for
+         * an operator's request that was refused or cancelled.
          */
         boolean mayBeAskedAgain() {
             return (endedUnpaid || refused) && !(byOperator && (refused || state == RefundState.CANCELLED));
         }
     }
 
-    /** A refund's batch. Its debt was asked for at the upload, which may be days before the refund was accepted. */
+    /** The uploaded file that a refund is a line of. The upload may be days before the refund was accepted. */
     public record InBatch(long id, Instant uploadedAt) {}
 
     /** The provider's id and amount under which a refund was recorded as paid, and when. */
@@ -137,7 +137,7 @@ public final class PaymentBooks {
             @Nullable Long otherRefundId,
             boolean isSameDebt,
             Instant at) {
-        /** Whether the answer is about this outflow, and was given after the outflow last began to count. */
+        /** Whether the answer is about this outflow, and was given after we last learnt that its money is gone. */
         boolean isAboutOutflow(Outflow outflow) {
             return Objects.equals(outflowId, outflow.id()) && !at.isBefore(outflow.learntAt());
         }
@@ -151,7 +151,7 @@ public final class PaymentBooks {
      * The payment's balance.
      *
      * @param reserved the requested amounts of its open refunds
-     * @param refunded the outflows that its succeeded refunds were booked as
+     * @param refunded the confirmed money that its succeeded refunds have paid
      * @param outside all other money that lowers the balance, such as dashboard refunds and chargebacks
      * @param reported the part of {@code outside} that is only reported, and not confirmed
      * @param excess by how much reserved, refunded and outside together exceed the captured amount
@@ -165,7 +165,7 @@ public final class PaymentBooks {
         public static final SummedRefunds NONE = new SummedRefunds(0, 0);
     }
 
-    /** A question for operators. Its last field changes with the money behind it, which reopens an accepted case. */
+    /** A question for operators. If they accept the situation, it is raised again only when {@code fingerprint} changes. */
     public record Case(
             CaseReason reason,
             @Nullable Long refundId,
@@ -174,9 +174,9 @@ public final class PaymentBooks {
             String fingerprint) {}
 
     /**
-     * An outflow with what the desk and the APIs show beside it.
+     * An outflow with the details that the operators' pages and the APIs show beside it.
      *
-     * @param countedMinor what it takes from the balance unless a reservation covers it; zero if it is reversed
+     * @param countedMinor by how much it lowers the balance, unless its refund has already reserved that; zero if it is reversed
      * @param operationKey the key of the refund that it pays; null if none
      */
     public record OutflowEntry(
@@ -188,9 +188,7 @@ public final class PaymentBooks {
         }
     }
 
-    /**
-     * Whether a report contradicts our records, so that no money may leave until the payment is read at its provider.
-     */
+    /** Whether a report contradicts our records, so that no money may leave until we have fetched the payment from its provider. */
     public enum ReadState {
         NOT_NEEDED,
         AWAITED,
@@ -205,12 +203,12 @@ public final class PaymentBooks {
     private final List<Outflow> outflows;
     private final List<SameDebtAnswer> answers;
     private final SummedRefunds summed;
-    private final Map<Long, List<Outflow>> countingByRefund = new HashMap<>();
+    private final Map<Long, List<Outflow>> unreversedOutflowsByRefundId = new HashMap<>();
 
     /**
      * Takes copies. Each list must have its oldest element first.
      *
-     * @param firstRefusedAt when a request of the caller was first refused, stored or not; null if none was
+     * @param firstRefusedAt when we first refused one of the caller's requests for this payment, even without storing it; null if none was
      */
     public PaymentBooks(
             Money captured,
@@ -229,7 +227,7 @@ public final class PaymentBooks {
         refunds.forEach(refund -> this.refunds.put(refund.id(), refund));
         for (Outflow outflow : outflows) {
             if (outflow.counts() && outflow.paysRefundId() != null) {
-                countingByRefund
+                unreversedOutflowsByRefundId
                         .computeIfAbsent(outflow.paysRefundId(), id -> new ArrayList<>())
                         .add(outflow);
             }
@@ -252,7 +250,7 @@ public final class PaymentBooks {
         return new PaymentBooks(captured, firstRefusedAt, refunds(), changed, answers, summed, readState);
     }
 
-    /** A copy whose {@link SummedRefunds} part is the payment's stored balance, less the refunds that these books have. */
+    /** A copy whose {@link SummedRefunds} are these stored totals of the payment, less the refunds that are loaded. */
     public PaymentBooks withStoredBalance(long reserved, long refunded) {
         Sums own = sums();
         var rest = new SummedRefunds(reserved - own.reserved(), refunded - own.refunded());
@@ -288,7 +286,7 @@ public final class PaymentBooks {
         return answers;
     }
 
-    /** When this refund's debt may first have been requested: by it, or by an earlier refused or unpaid request. */
+    /** When this refund's money may first have been requested: by this refund, or by an earlier refused or unpaid request. */
     Instant firstRequestedAt(Refund refund) {
         return Stream.concat(
                         Stream.ofNullable(firstRefusedAt),
@@ -311,7 +309,7 @@ public final class PaymentBooks {
 
     /** The outflows that belong to this refund and are not reversed. */
     public List<Outflow> outflowsOf(Refund refund) {
-        return List.copyOf(countingByRefund.getOrDefault(refund.id(), List.of()));
+        return List.copyOf(unreversedOutflowsByRefundId.getOrDefault(refund.id(), List.of()));
     }
 
     /**
@@ -330,10 +328,8 @@ public final class PaymentBooks {
         return outflow.amount() != null && outflow.amount().currency().equals(captured.currency());
     }
 
-    /**
-     * Whether the outflow is just our own send: its refund's only one, and not for a debt that may be asked for again.
-     */
-    private boolean isPlain(Outflow outflow) {
+    /** Whether the outflow is exactly what we sent for a refund, is that refund's only outflow, and replaces no unpaid request. */
+    private boolean isOrdinarySend(Outflow outflow) {
         Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null
                 && refund.explains(outflow, countedMinor(outflow))
@@ -343,8 +339,8 @@ public final class PaymentBooks {
     }
 
     /**
-     * Whether it is an operator's refund on a payment with an unpaid request. The operator may have meant to replace
-     * that request, which the caller may repeat too.
+     * Whether an operator requested the refund while the payment has an unpaid request. The operator may have meant to replace that
+     * request, which the caller may repeat too.
      */
     boolean mayReplaceAnother(Refund refund) {
         return refund.byOperator()
@@ -353,7 +349,7 @@ public final class PaymentBooks {
                                 .anyMatch(other -> other.id() != refund.id() && other.mayBeAskedAgain()));
     }
 
-    /** Whether any request for the payment is unpaid, so that somebody may pay its debt in another way. */
+    /** Whether any request for the payment is unpaid, so that somebody may pay the customer in another way. */
     public boolean hasUnpaidRequest() {
         return firstRefusedAt != null || refunds.values().stream().anyMatch(Refund::mayBeAskedAgain);
     }
@@ -391,7 +387,7 @@ public final class PaymentBooks {
                 outflow, outflow.counts() ? countedMinor(outflow) : 0, refund == null ? null : refund.operationKey());
     }
 
-    /** The payment's balance. A refund takes the sum of its outflows, and at least its own amount while it is open. */
+    /** The payment's balance. Each refund lowers it by the sum of its outflows, and by at least its own amount while it is open. */
     public Sums sums() {
         long reserved = openRefunds().mapToLong(Refund::amountMinor).sum();
         long refunded = sum(outflow -> outflow.isConfirmed() && isBooked(outflow));
@@ -405,8 +401,8 @@ public final class PaymentBooks {
     }
 
     /**
-     * Whether the payment is the ordinary case: only the caller's own refunds have taken money, each as it was sent and
-     * confirmed by the provider, and no case is open. Its refunds need not be compared with each other.
+     * Whether only the caller's own refunds have taken money from the payment, each as it was sent and confirmed by the provider, and
+     * operators have nothing to decide. The refunds then need not be checked against each other for duplicates.
      */
     public boolean isPlain() {
         return readState == ReadState.NOT_NEEDED
@@ -414,7 +410,7 @@ public final class PaymentBooks {
                 && refunds.values().stream().noneMatch(Refund::paidAnotherWay)
                 && outflows.stream()
                         .noneMatch(outflow -> outflow.counts()
-                                ? !isPlain(outflow) || isByOperator(outflow) || lacksProof(outflow)
+                                ? !isOrdinarySend(outflow) || isByOperator(outflow) || isUnprovenOrContradicted(outflow)
                                 : outflow.isDismissedAgainstProof() || outflow.isReversedButContradicted())
                 // A negative sum shows that the stored balance is wrong.
                 && summed.reserved() >= 0
@@ -422,20 +418,18 @@ public final class PaymentBooks {
                 && cases().isEmpty();
     }
 
-    /**
-     * Whether the payment has no refund but those that the caller declared as earlier ones. Needs all refunds loaded.
-     */
+    /** Whether no refund was requested here: the caller has at most declared refunds by another system. Needs all refunds loaded. */
     public boolean hasOnlyHistory() {
-        return firstRefusedAt == null && refunds.values().stream().allMatch(this::isHistory);
+        return firstRefusedAt == null && refunds.values().stream().allMatch(this::isDeclared);
     }
 
     /** Whether we have begun to send any refund of the payment. Needs all refunds loaded. */
     public boolean hasSent() {
-        return refunds.values().stream().anyMatch(refund -> refund.sent() && !isHistory(refund));
+        return refunds.values().stream().anyMatch(refund -> refund.sent() && !isDeclared(refund));
     }
 
     /** Whether another system has made this refund, and the caller has only declared it. */
-    private boolean isHistory(Refund refund) {
+    private boolean isDeclared(Refund refund) {
         return outflowsOf(refund).stream().anyMatch(Outflow::isHistory);
     }
 
@@ -454,7 +448,7 @@ public final class PaymentBooks {
                 || outflows.stream().anyMatch(outflow -> outflow.paysRefundId() == null);
     }
 
-    /** Whether any refund {@linkplain Refund#hasTurn has the turn}. */
+    /** Whether any refund {@linkplain Refund#hasTurn is in flight at a provider without idempotency keys}, so that others must wait. */
     public boolean isTurnTaken() {
         return openRefunds().anyMatch(Refund::hasTurn);
     }
@@ -464,24 +458,24 @@ public final class PaymentBooks {
     }
 
     /**
-     * Whether an unanswered send of another, unpaid refund may be carried out too late for a read of the payment to show it. The failure
-     * that ended such a refund may be that of a refund which somebody made by hand under our key, so our own request can still arrive.
+     * Whether another refund, which we closed as unpaid, has an unanswered send that may still be paid without the provider showing it yet.
+     * The failure that closed that refund may be that of a refund which somebody made by hand under our idempotency key.
      *
-     * @param askedAt a database time before the payment was read
+     * @param askedAt a database time before we fetched the payment from its provider
      */
     public boolean mayUnansweredSendArrive(Refund refund, ProviderContract contract, Instant askedAt) {
-        Instant shownIfBegunBy = askedAt.minus(contract.sendVisibleWithin());
+        Instant visibleIfSentBy = askedAt.minus(contract.sendVisibleWithin());
         return refunds.values().stream()
                 .filter(other -> other.endedUnpaid() && other.id() != refund.id())
                 .flatMap(other -> Stream.ofNullable(other.lastUnansweredAt()))
-                .anyMatch(shownIfBegunBy::isBefore);
+                .anyMatch(visibleIfSentBy::isBefore);
     }
 
     /**
-     * Whether a confirmed or booked outflow lacks the provider's proof, or a report contradicts it. An outflow that is
-     * only reported is left out, because a webhook often overtakes the reply to our send.
+     * Whether we treat the outflow as paid although the provider has not confirmed it, or a report contradicts it. False for an outflow
+     * that is only reported, because a webhook often overtakes the reply to our send.
      */
-    private boolean lacksProof(Outflow outflow) {
+    private boolean isUnprovenOrContradicted(Outflow outflow) {
         OutflowStatus status = outflow.status();
         return (outflow.isConfirmed() || isBooked(outflow))
                 && (status.hasContradictingHint() || status.proven() == null);
@@ -507,8 +501,8 @@ public final class PaymentBooks {
     }
 
     /**
-     * The sum of the refunds that the provider has confirmed and that no report contradicts. It is compared with the
-     * provider's total, where an unconfirmed refund that is false could hide a real one of the same amount.
+     * The sum of the refunds that the provider has confirmed and that no report contradicts, for comparison with the provider's refunded
+     * total. Unconfirmed refunds are left out, because a false one could hide an unknown real one of the same amount.
      */
     public long refundedAtProvider() {
         return summed.refunded()
@@ -554,8 +548,8 @@ public final class PaymentBooks {
     }
 
     /**
-     * The outflows that a look-up must confirm or refute before more money may leave. They include a failed refund that
-     * may have been paid after all, a succeeded refund that may have come back, and a chargeback that may have grown.
+     * The outflows that the provider must confirm or refute before more money may leave. They include a failed refund that may have been
+     * paid after all, a succeeded refund that may have come back, and a chargeback that may have grown.
      */
     public List<Outflow> awaitedOutflows() {
         return Stream.concat(
@@ -567,7 +561,7 @@ public final class PaymentBooks {
                 .toList();
     }
 
-    /** The other money that may have paid this refund's debt, or may be about to. */
+    /** The payment's other outflows and refunds that may have paid the customer what this refund asks for, or may be about to. */
     public Suspects suspects(Refund refund) {
         return new Suspects(this, refund);
     }
@@ -592,16 +586,19 @@ public final class PaymentBooks {
         return new CaseRules(this).shortfall(refund, others);
     }
 
-    /** The outflows whose change reopens an accepted case: all that count, except the caller's own untouched sends. */
+    /**
+     * The outflows whose change makes operators decide an accepted case again: all that are not reversed, except the caller's ordinary
+     * refunds that are no longer polled.
+     */
     Stream<Outflow> outflowsForFingerprint() {
         return outflows.stream()
                 .filter(outflow ->
-                        outflow.counts() && (!isPlain(outflow) || isByOperator(outflow) || outflow.watched()));
+                        outflow.counts() && (!isOrdinarySend(outflow) || isByOperator(outflow) || outflow.watched()));
     }
 
     /** The outflows that lower the balance and are not just our own sends, such as dashboard refunds. */
     public Stream<Outflow> nonPlainOutflows() {
-        return outflows.stream().filter(outflow -> outflow.counts() && !isPlain(outflow));
+        return outflows.stream().filter(outflow -> outflow.counts() && !isOrdinarySend(outflow));
     }
 
     private Stream<Refund> openRefunds() {

@@ -12,20 +12,20 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * Finds the pairs of a payment's payouts that may have paid the customer twice for the same debt. Any two are such a
- * pair, unless {@link #areTwoDebts} has a reason against it, so an unforeseen situation reaches an operator. The
- * reasons are listed under "Paid twice" in docs/explanation/outflows.md. Pure.
+ * Finds the pairs of a payment's payouts that may have paid the customer twice for the same debt, such as one returned item. Any two are
+ * such a pair, unless {@link #areOwedSeparately} has a reason against it, so an unforeseen situation reaches an operator. The reasons
+ * are listed under "Paid twice" in docs/explanation/outflows.md. Pure.
  */
 record Payouts(PaymentBooks books) {
 
     /**
      * A confirmed outflow, with the refunds that it is said to have paid.
      *
-     * @param refunds the refund that it pays, and those that operators have closed with it; the oldest first
+     * @param refunds the refund that it pays, and those that operators have declared paid by it; the oldest first
      */
     record Payout(Outflow outflow, List<Refund> refunds) {}
 
-    /** A payout that is not our own send, and the payouts whose debt it may have paid again; at least one. */
+    /** A payout that we did not send, and the other payouts (at least one) that may have paid the customer for the same thing. */
     record DoublePayment(Outflow outflow, List<Payout> others) {}
 
     /**
@@ -41,12 +41,13 @@ record Payouts(PaymentBooks books) {
         List<DoublePayment> repeats = new ArrayList<>();
         for (int i = 0; i < ordered.size(); i++) {
             Payout payout = ordered.get(i);
-            // Two sends of ours are two debts, because SendRules has looked for other money before each of them left.
+            // Two refunds that we sent are never a double payment: SendRules checked each for duplicates before it
+            // left.
             if (!isOurSend(payout)) {
-                // CaseRules reports two payouts for one refund as a case of that refund, so they are skipped here.
+                // Skip two payouts for the same refund, because CaseRules already reports those to operators.
                 List<Payout> of = ordered.subList(0, i).stream()
                         .filter(other -> Collections.disjoint(payout.refunds(), other.refunds()))
-                        .filter(other -> !areTwoDebts(payout, other))
+                        .filter(other -> !areOwedSeparately(payout, other))
                         .toList();
                 if (!of.isEmpty()) {
                     repeats.add(new DoublePayment(payout.outflow(), of));
@@ -56,12 +57,12 @@ record Payouts(PaymentBooks books) {
         return repeats;
     }
 
-    private boolean areTwoDebts(Payout payout, Payout other) {
-        if (wasAnsweredBothOwed(payout, other) || wasAnsweredBothOwed(other, payout)) {
+    private boolean areOwedSeparately(Payout payout, Payout other) {
+        if (operatorsSaidBothOwed(payout, other) || operatorsSaidBothOwed(other, payout)) {
             return true;
         }
         if (isOurSend(other)) {
-            return wasKnownToSend(payout, other) || (followsArrival(payout, other) && isForAnotherDebt(payout, other));
+            return wasKnownToRequester(payout, other) || (leftAfterSendSucceeded(payout, other) && looksDeliberate(payout, other));
         }
         Kind kind = payout.outflow().kind();
         return kind == other.outflow().kind()
@@ -82,17 +83,17 @@ record Payouts(PaymentBooks books) {
     }
 
     /** Whether two operators have said that this payout's refunds are owed in addition to the other payout. */
-    private boolean wasAnsweredBothOwed(Payout payout, Payout other) {
-        return isOnlyFor(
+    private boolean operatorsSaidBothOwed(Payout payout, Payout other) {
+        return paysOnlyRefundsMatching(
                 payout,
                 refund -> books.isAlsoOwed(refund, answer -> answer.isAboutOutflow(other.outflow()))
-                        || isOnlyFor(other, its -> books.isAlsoOwed(refund, answer -> answer.isAboutRefund(its))));
+                        || paysOnlyRefundsMatching(other, its -> books.isAlsoOwed(refund, answer -> answer.isAboutRefund(its))));
     }
 
     /**
      * Whether all the payout's money is for refunds that pass the test. Money beyond their amounts may be for anything.
      */
-    private boolean isOnlyFor(Payout payout, Predicate<Refund> test) {
+    private boolean paysOnlyRefundsMatching(Payout payout, Predicate<Refund> test) {
         List<Refund> refunds = isOurSend(payout) ? List.of(refundOf(payout)) : payout.refunds();
         return !refunds.isEmpty()
                 && books.countedMinor(payout.outflow())
@@ -101,14 +102,14 @@ record Payouts(PaymentBooks books) {
     }
 
     /**
-     * Whether the payout is older than any request for the debt of our send, so that the requester could know of it.
+     * Whether {@code payout} is older than any request for the money that we paid by {@code send}, so that the requester could know of it.
      */
-    private boolean wasKnownToSend(Payout payout, Payout send) {
+    private boolean wasKnownToRequester(Payout payout, Payout send) {
         Refund sent = refundOf(send);
         Instant firstAsked = books.firstRequestedAt(sent);
         Outflow outflow = payout.outflow();
-        // A payout that we heard of late counts as known if the provider dates it earlier, and it would not have
-        // stopped our send.
+        // A payout that we heard of late is taken as known to the requester if the provider dates it before the
+        // request, and it is not one that would have stopped our refund as a possible duplicate.
         boolean isKnown = outflow.learntAt().isBefore(firstAsked)
                 || (outflow.predates(firstAsked)
                         && !books.suspects(sent).outflowsBlockingSend().contains(outflow));
@@ -120,7 +121,7 @@ record Payouts(PaymentBooks books) {
     }
 
     /** Whether the payout was made after our send had succeeded, so that whoever made it could see our refund. */
-    private boolean followsArrival(Payout payout, Payout send) {
+    private boolean leftAfterSendSucceeded(Payout payout, Payout send) {
         Outflow outflow = payout.outflow();
         return send.outflow().status().proven() == ReportedRefund.Status.SUCCEEDED
                 && !outflow.leftBefore(
@@ -133,7 +134,7 @@ record Payouts(PaymentBooks books) {
      * another request. Being later is not enough, because a dispute takes weeks, a transfer may be recorded late, and
      * our send may have been pending again unnoticed.
      */
-    private boolean isForAnotherDebt(Payout payout, Payout send) {
+    private boolean looksDeliberate(Payout payout, Payout send) {
         Refund sent = refundOf(send);
         Outflow outflow = payout.outflow();
         // Support may know that an earlier request failed, but not that our send has made up for it, and so pay again.

@@ -16,18 +16,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The claims and provider calls of one refund, as {@link RefundPolicy} needs them. An <em>open send</em> is one that
- * may have reached the provider. All times are database time.
+ * The claims and provider calls of one refund, as {@link RefundPolicy} needs them. A worker takes a <em>claim</em> for each call: a
+ * <em>send</em>, which asks the provider to pay, or a <em>look-up</em> of its outcome. An <em>open send</em> is one that may have reached
+ * the provider. All times are database time.
  *
  * @param action what the current claim is for
- * @param firstSentAt when the first send under the present provider key began; null if none has
- * @param calls all claims under that key, oldest first; the last is the current one, with its call's outcome already
- *     recorded
- * @param pauseChangedAt when sends to the provider, or those of the refund's batch, were last paused or resumed; null
- *     if never
+ * @param firstSentAt when the first send under the present idempotency key began; null if none has
+ * @param calls all claims under that key, oldest first; the last is the current one, with its call's outcome already recorded
+ * @param pauseChangedAt when sends to the provider, or those of the refund's batch, were last paused or resumed; null if never
  * @param trust what a database failover may have lost about the refund
  * @param lockedUntil when the provider's latest lock-out of our account ends; null if it never had one
- * @param waitBefore the refund's wait before the current claim; null if it had none
+ * @param waitBefore why and since when calls did not reach the provider, before the current claim; null if they did
  */
 public record RefundFacts(
         NextAction action,
@@ -42,7 +41,7 @@ public record RefundFacts(
         calls = List.copyOf(calls);
     }
 
-    /** Null unless a send of the refund may have been lost. */
+    /** Null unless a database failover may have lost the record of a send of this refund. */
     public @Nullable FailoverDoubt doubt() {
         return trust.doubt();
     }
@@ -54,7 +53,7 @@ public record RefundFacts(
                 : Wait.afterCall(waitBefore, calls.getLast(), !openSends().isEmpty());
     }
 
-    /** The claims of the present wait that did not reach the provider, oldest first. */
+    /** The claims that have not reached the provider since {@link #currentWait} began, oldest first. */
     List<Call> stoppedCalls() {
         Wait wait = currentWait();
         return calls.stream()
@@ -63,7 +62,7 @@ public record RefundFacts(
                 .toList();
     }
 
-    /** Whether a send was declined, and since then no read of the payment has shown a cause or led to a review. */
+    /** Whether a send was declined, and no later check has found a cause, such as a missing capture, or has sent the refund to review. */
     public boolean isRefusalUnexplained() {
         List<Call> since = latestCallsWhile(call -> !call.isDeclined());
         return since.size() < calls.size()
@@ -146,14 +145,14 @@ public record RefundFacts(
     /** Whether the current claim is a look-up that began after {@code time} and reported a failure. */
     public boolean isFailureReportedAfter(Instant time) {
         return !calls.isEmpty()
-                && calls.getLast().isLookUp(Call.FAILED)
+                && calls.getLast().isLookUpWithOutcome(Call.FAILED)
                 && calls.getLast().begunAt().isAfter(time);
     }
 
     /** The start times of the look-ups that began after {@code time} and found nothing, oldest first. */
     List<Instant> notFoundAfter(Instant time) {
         return calls.stream()
-                .filter(call -> call.isLookUp(Call.NOT_FOUND))
+                .filter(call -> call.isLookUpWithOutcome(Call.NOT_FOUND))
                 .map(Call::begunAt)
                 .filter(time::isBefore)
                 .sorted()
@@ -181,8 +180,8 @@ public record RefundFacts(
     }
 
     /**
-     * Whether a send may have moved money. A declined send counts too if the provider stores refusals under the key.
-     * See the guards every-send-was-refused and stored-refusal-is-final in docs/reference/fencing-guards.md.
+     * Whether a send may have moved money. Also true for a declined send if the provider stores refusals under the idempotency key. See the
+     * guards every-send-was-refused and stored-refusal-is-final in docs/reference/fencing-guards.md.
      */
     public boolean maySendHaveMovedMoney(ProviderContract contract) {
         return !(contract.key().resend().storesRefusals() ? openSends() : undeclinedSends()).isEmpty();
@@ -193,7 +192,7 @@ public record RefundFacts(
      * although the refund has failed since.
      */
     public boolean maySuccessBeReplayed() {
-        return undeclinedSends().size() > 1 && !calls.getLast().isLookUp(Call.SUCCEEDED);
+        return undeclinedSends().size() > 1 && !calls.getLast().isLookUpWithOutcome(Call.SUCCEEDED);
     }
 
     /** Whether a send at {@code now} could be a second refund, because the key may have expired when it arrives. */
@@ -221,7 +220,7 @@ public record RefundFacts(
                 .or(() -> Optional.ofNullable(firstSentAt))
                 .or(() -> calls.stream()
                         .map(Call::claimedAt)
-                        .filter(this::isAfterLoss)
+                        .filter(this::isAfterLostCommits)
                         .findFirst());
     }
 
@@ -238,11 +237,11 @@ public record RefundFacts(
                                 && !Call.NOT_FOUND.equals(call.outcome()))
                         .stream()
                         .map(Call::claimedAt)
-                        .filter(this::isAfterLoss)
+                        .filter(this::isAfterLostCommits)
                         .findFirst();
     }
 
-    private boolean isAfterLoss(Instant time) {
+    private boolean isAfterLostCommits(Instant time) {
         FailoverDoubt doubt = doubt();
         return doubt == null || !time.isBefore(doubt.until());
     }
@@ -303,7 +302,7 @@ public record RefundFacts(
             return DECLINED.equals(outcome);
         }
 
-        private boolean isLookUp(String word) {
+        private boolean isLookUpWithOutcome(String word) {
             return kind == NextAction.RECONCILE && word.equals(outcome);
         }
 

@@ -25,18 +25,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what happens to an open refund after a call. It is a pure function that runs under the row lock, in the
- * transaction that writes its decision. What it cannot decide goes to manual review, never to {@code fail} or another
- * send.
+ * Decides what happens to an open refund after a provider call: a <em>send</em>, which asks the provider to pay, or a <em>look-up</em> of
+ * its outcome. A worker takes a <em>claim</em> on the refund for each call. <em>The key</em> is our idempotency key at the provider. This
+ * is a pure function that runs under the row lock, in the transaction that writes its decision. What it cannot decide goes to manual
+ * review, never to {@code fail} or another send.
  *
- * <p>An unknown outcome is looked up with {@link Backoff} until {@link ProviderContract.TimeLimits#unknownFor} has
- * passed since the first send: one day for the shipped providers. {@code docs/reference/refund-policy.md} lists every
- * rule.
+ * <p>An unknown outcome is looked up with {@link Backoff} until {@link ProviderContract.TimeLimits#unknownFor} has passed since the first
+ * send: one day for the shipped providers. {@code docs/reference/refund-policy.md} lists every rule.
  */
 public final class RefundPolicy {
 
     /** How long a refund waits for its payment's capture. Providers capture once a day, and this covers a weekend. */
-    private static final Duration CAPTURE_WITHIN = Duration.ofDays(3);
+    private static final Duration MAX_WAIT_FOR_CAPTURE = Duration.ofDays(3);
 
     private final RefundFacts facts;
     private final ProviderContract contract;
@@ -53,18 +53,19 @@ public final class RefundPolicy {
     /**
      * Decides on {@code outcome}. Never throws.
      *
-     * @param facts the refund's history, including the current claim
-     * @param outcome the combined result of all evidence
+     * @param facts the refund's calls so far, including the current one
+     * @param outcome the combined result of all that the provider has reported about the refund
      * @param now database time
      */
     public static Decision decide(RefundFacts facts, ProviderOutcome outcome, ProviderContract contract, Instant now) {
         RefundPolicy policy = new RefundPolicy(facts, contract, now);
         Decision decision = policy.decideOn(outcome);
-        return decision instanceof ManualReview review ? policy.afterLastLookUp(review) : decision;
+        return decision instanceof ManualReview review ? policy.postponeReviewForLastLookUp(review) : decision;
     }
 
     /**
-     * After a database failover: whether look-ups have ruled out a lost send, and no cancel or decision can be lost.
+     * After a database failover: whether look-ups have ruled out a send that the database lost, and the refund is too new for a cancel or
+     * an operator's decision to be lost.
      */
     public static boolean endsDoubt(RefundFacts facts, ProviderContract contract) {
         FailoverDoubt doubt = facts.doubt();
@@ -80,7 +81,7 @@ public final class RefundPolicy {
 
     private Decision decideOn(ProviderOutcome outcome) {
         return switch (outcome) {
-            // A matching success is final, even if other sends are open.
+            // A success that matches the request is final, even if other sends are still unanswered.
             case Succeeded succeeded -> new Complete(succeeded.providerRefundId());
             case Pending pending -> onPending(pending);
             case Failed failed -> onFailed(failed);
@@ -88,14 +89,14 @@ public final class RefundPolicy {
             case NotSent notSent -> onNotSent(notSent);
             case Unknown unknown -> onUnknown(unknown);
             case NotFound notFound -> onNotFound(notFound);
-            // Booking the wrong candidate could pay this refund twice or not at all.
+            // The look-up cannot tell which refund is ours, and a wrong guess could pay twice or not at all.
             case Ambiguous ambiguous ->
                 contract.looksUpByDifference()
                         ? review(
                                 ReviewReason.DIFFERENCE_UNCLEAR,
                                 "the payment's total does not tell whether our send was paid")
                         : review(ReviewReason.AMBIGUOUS_LOOKUP, "the look-up found " + ambiguous.candidates());
-            // Money moved or will move, but not as requested: an operator must decide what to book.
+            // Money moved or will move, but not as requested: an operator must decide what to record.
             case Mismatch mismatch -> review(ReviewReason.AMOUNT_MISMATCH, "not as requested: " + mismatch.what());
         };
     }
@@ -114,17 +115,17 @@ public final class RefundPolicy {
     }
 
     private Decision onFailed(Failed failed) {
-        // With one open send, that send failed. With several, a provider that executes failed refunds again may still
-        // pay when another arrives, so wait until none can arrive any more.
+        // If only one send may have reached the provider, that one failed. If several may have, a provider that
+        // executes failed refunds again may still pay when another arrives, so wait until none can arrive any more.
         boolean hasOtherSend = facts.openSends().size() > 1 || facts.doubt() != null;
-        if (!hasOtherSend || contract.key().resend().keepsFailedRefundsFailed() || isFailureFinal()) {
+        if (!hasOtherSend || contract.key().resend().keepsFailedRefundsFailed() || isFailureNewerThanAllSends()) {
             return onFinalFailure(failed);
         }
         String text = "failed (" + failed.code() + "), but another send may have arrived since";
         if (isUnknownForTooLong()) {
             return review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
-        return reconcile(Backoff.longer(remainingInFlight(), lookUpBackoff()), text);
+        return reconcile(Backoff.longer(timeLeftForSendToArrive(), lookUpBackoff()), text);
     }
 
     private Decision onFinalFailure(Failed failed) {
@@ -140,9 +141,9 @@ public final class RefundPolicy {
         // From the review, an operator can have the refund sent under a new key, so no send of ours may still be
         // under way. Unless the provider has accepted one of our sends, the failure may be that of a refund which
         // somebody made by hand under our key, and our own request may still be carried out.
-        if (!facts.hasAcceptedSend() && !remainingInFlight().isNegative()) {
+        if (!facts.hasAcceptedSend() && !timeLeftForSendToArrive().isNegative()) {
             return reconcile(
-                    Backoff.longer(remainingInFlight(), lookUpBackoff()), text + ", but a send may still arrive");
+                    Backoff.longer(timeLeftForSendToArrive(), lookUpBackoff()), text + ", but a send may still arrive");
         }
         return review(reason, text + "; our request paid nothing");
     }
@@ -159,7 +160,7 @@ public final class RefundPolicy {
             return afterLostCommits;
         }
         if (!facts.everySendWasDeclined()) {
-            return mayAskByResend(declined)
+            return mayResendToLearnOutcome(declined)
                             && resend(text + ", and another send got no answer") instanceof Reschedule again
                     ? again
                     : onDeclinedAfterUnknown(text);
@@ -168,8 +169,8 @@ public final class RefundPolicy {
         if (reason == null) {
             return new Fail(declined.code());
         }
-        // A provider without keys has declined for an unclear reason. The next claim reads the payment. If that shows a
-        // cause, such as a missing capture, it waits and sends again; otherwise the refund goes to review.
+        // A provider without keys has declined for an unclear reason, so the next attempt first fetches the payment. If
+        // that shows a cause, such as a missing capture, it waits and sends again; otherwise the refund goes to review.
         if (contract.looksUpByDifference()
                 && reason == ReviewReason.REFUSAL_UNCLEAR
                 && facts.action() == NextAction.SEND) {
@@ -207,13 +208,13 @@ public final class RefundPolicy {
                     ReviewReason.LOST_COMMITS, text + "; the database may have lost a cancel, a decision or a send");
         }
         String why = text + "; a send that the database has lost may not show yet";
-        // The combined outcome may be an old decline while every look-up fails, so time the failing look-ups
-        // themselves.
-        Optional<Instant> askingSince = facts.latestInconclusiveLookUps().stream()
+        // Measure the time limit from the first failing look-up. The refund's outcome may remain an old decline while
+        // every look-up fails.
+        Optional<Instant> lookUpsFailingSince = facts.latestInconclusiveLookUps().stream()
                 .map(RefundFacts.Call::claimedAt)
                 .filter(doubt.visibleFrom(contract)::isBefore)
                 .findFirst();
-        return hasExpired(contract.timeLimits().unknownFor(), askingSince)
+        return hasExpired(contract.timeLimits().unknownFor(), lookUpsFailingSince)
                 ? review(ReviewReason.OUTCOME_UNKNOWN, why)
                 : reconcile(Backoff.longer(absence.untilNext(now), lookUpBackoff()), why);
     }
@@ -223,7 +224,7 @@ public final class RefundPolicy {
      * refuses 45.00 for a low balance, and the reply to the send after the top-up is lost. The resend gets the stored reply, or makes the
      * one refund. Two refusals in a row show that the provider stores none, so a third send would settle nothing.
      */
-    private boolean mayAskByResend(Declined declined) {
+    private boolean mayResendToLearnOutcome(Declined declined) {
         return declined.reviewReason() != null
                 && facts.action() == NextAction.RECONCILE
                 && absence.isConfirmed()
@@ -262,23 +263,24 @@ public final class RefundPolicy {
         StopReason reason = notSent.reason();
         Wait before = facts.currentWait();
         Wait wait = before == null ? new Wait(reason, now) : before.afterCall(reason, now);
-        // Example: a refund waits for a capture, and at the limit the provider is unreachable. The capture may have
-        // come meanwhile, so the outage gets its own time for retries.
+        // Example: a refund waits for a capture, and at its time limit the provider is unreachable. The capture may
+        // have come meanwhile, so the outage gets its own time for retries.
         Duration grace =
                 reason == wait.cause() ? Duration.ZERO : contract.timeLimits().unknownFor();
-        // Operators accept lost webhooks once for all refunds, so no single refund goes to review for them.
+        // Webhooks that a failover may have lost never send a refund to review: operators accept that risk once, for
+        // all refunds.
         if (reason != StopReason.WEBHOOK_GAP
-                && !timeLeft(wait).plus(grace).isPositive()
+                && !timeUntilReview(wait).plus(grace).isPositive()
                 && !isFirstStopForNewCause(reason, wait)) {
-            return giveUp(wait, why);
+            return reviewAfterTimeLimit(wait, why);
         }
         int tries = facts.stoppedCalls().size();
         Duration pause = switch (reason) {
-            // No backoff is needed: the next claim is itself held or refused for as long as one of these causes lasts.
+            // No backoff is needed: the refund cannot be claimed for a call while one of these causes lasts.
             case TURN_TAKEN, WEBHOOK_GAP, LOCKED_OUT -> Duration.ZERO;
             case DAILY_BATCH -> contract.account().timeUntilBatchEnds(now, contract.longestCall());
             case NOT_CAPTURED, OTHER_REFUND_PENDING ->
-                Backoff.shorter(timeLeft(wait), contract.timeLimits().pollDelay(Math.max(0, tries - 1)));
+                Backoff.shorter(timeUntilReview(wait), contract.timeLimits().pollDelay(Math.max(0, tries - 1)));
             case TOTAL_DIFFERS -> backoff(tries);
             default -> Backoff.atLeastRetryAfter(Backoff.afterTries(tries), notSent);
         };
@@ -286,29 +288,28 @@ public final class RefundPolicy {
     }
 
     /**
-     * Whether the wait's time limit has passed, but this is the first stopped call since, and it has a new cause. For
-     * example, a refund waits a whole day for a false webhook to be refuted, and its send then gets one 429. That send
-     * is tried once more instead of going to review.
+     * Whether this is the first call that was stopped after the wait's time limit, and its cause is new. For example, a refund waits a
+     * whole day for a false webhook to be refuted, and its send then gets one 429. That send is tried once more instead of going to review.
      */
     private boolean isFirstStopForNewCause(StopReason reason, Wait wait) {
         Wait before = facts.waitBefore();
-        return before != null && before.cause() != reason && reason == wait.cause() && stopsAfterLimit(wait) == 1;
+        return before != null && before.cause() != reason && reason == wait.cause() && countStopsAfterTimeLimit(wait) == 1;
     }
 
-    private long stopsAfterLimit(Wait wait) {
-        Instant limit = now.plus(timeLeft(wait));
+    private long countStopsAfterTimeLimit(Wait wait) {
+        Instant limit = now.plus(timeUntilReview(wait));
         return facts.stoppedCalls().stream()
                 .filter(call -> !call.claimedAt().isBefore(limit))
                 .count();
     }
 
-    // The time until the wait's limit. The limit restarts at the latest pause or resume, because nothing is sent during
-    // a pause.
-    private Duration timeLeft(Wait wait) {
+    // The time until the waiting refund goes to review. The limit restarts whenever sending is paused or resumed,
+    // because nothing is sent during a pause.
+    private Duration timeUntilReview(Wait wait) {
         ProviderContract.TimeLimits limits = contract.timeLimits();
         boolean isLongWait = SendRules.consequence(wait.cause()).effect() == SendRules.Effect.WAIT;
         Duration limit = wait.cause() == StopReason.NOT_CAPTURED
-                ? CAPTURE_WITHIN
+                ? MAX_WAIT_FOR_CAPTURE
                 : isLongWait ? limits.pendingFor() : limits.unknownFor();
         Instant changed = facts.pauseChangedAt();
         Instant since = changed != null && changed.isAfter(wait.since()) ? changed : wait.since();
@@ -316,7 +317,7 @@ public final class RefundPolicy {
     }
 
     // The current call was not made. But if an earlier send may have been executed, the review must say so.
-    private Decision giveUp(Wait wait, Explanation why) {
+    private Decision reviewAfterTimeLimit(Wait wait, Explanation why) {
         return new ManualReview(
                 facts.undeclinedSends().isEmpty()
                         ? SendRules.consequence(wait.cause()).review()
@@ -344,7 +345,7 @@ public final class RefundPolicy {
 
     private Decision onInconclusiveLookUp(String text) {
         if (!contract.lookup().findsWithoutId() && facts.openSends().isEmpty()) {
-            // No send is open, and the provider has no look-up that could confirm it.
+            // No send can have reached the provider, and it has no look-up that could confirm that, so send now.
             return sendNow();
         }
         if (facts.hasDeclinedSend()) {
@@ -387,15 +388,15 @@ public final class RefundPolicy {
             // The refund may not be visible yet, and a resend now could pay twice.
             return reconcile(absence.untilNext(now), text + "; too early or too few look-ups to mean anything");
         }
-        // Absence is confirmed, but only the provider's guarantee about the key makes a resend safe.
+        // Enough look-ups have found nothing, but a resend is safe only while the provider still remembers the key.
         return isResendAllowedNow() ? resend(text) : review(ReviewReason.NO_RESEND_GUARANTEE, text);
     }
 
     /**
-     * Puts a review off until an unanswered send can no longer arrive, and has been looked up once more. Operators
-     * could not end the refund any earlier, and that look-up books the refund if the send has arrived after all.
+     * Puts a review off until an unanswered send can no longer arrive, and has been looked up once more. Operators could not end the refund
+     * any earlier, and that look-up completes the refund if the send has arrived after all.
      */
-    private Decision afterLastLookUp(ManualReview review) {
+    private Decision postponeReviewForLastLookUp(ManualReview review) {
         Duration wait = untilLastLookUp();
         // One try is enough, so that a look-up which is stopped again and again cannot put the review off for ever.
         boolean hasTried = facts.action() == NextAction.RECONCILE
@@ -411,20 +412,20 @@ public final class RefundPolicy {
     /** The time until an unanswered send can no longer arrive; null if no look-up after that is needed or possible. */
     private @Nullable Duration untilLastLookUp() {
         boolean isNeeded =
-                facts.doubt() == null && contract.lookup().findsWithoutId() && facts.lacksLookUp(this::arrivesBy);
+                facts.doubt() == null && contract.lookup().findsWithoutId() && facts.lacksLookUp(this::latestArrival);
         return isNeeded
-                ? Duration.between(now, arrivesBy(facts.lastUnansweredSendAt().orElseThrow()))
+                ? Duration.between(now, latestArrival(facts.lastUnansweredSendAt().orElseThrow()))
                 : null;
     }
 
-    /** Sends a refund of which no send can have reached the provider. The fence keeps older claims from sending. */
+    /** Sends a refund of which no send can have reached the provider. The fencing token keeps workers with older claims from sending. */
     private Decision sendNow() {
         String text = "no send can have reached the provider";
-        // A claim that never reaches its call is taken over, looked up and sent again. If that repeats, it needs
-        // backoff and a time limit, or it would loop unnoticed.
+        // If a worker stops before its call, another takes the refund over, looks it up and ends here. If that repeats,
+        // it needs backoff and a time limit, or it would loop unnoticed.
         Wait waiting = facts.currentWait();
-        if (waiting != null && stopsAfterLimit(waiting) > 0) {
-            return giveUp(waiting, Explanation.because(text + "; retried until the time limit"));
+        if (waiting != null && countStopsAfterTimeLimit(waiting) > 0) {
+            return reviewAfterTimeLimit(waiting, Explanation.because(text + "; retried until the time limit"));
         }
         int repeats = facts.stoppedCalls().size() - 1;
         Duration wait = repeats <= 0 ? Duration.ZERO : Backoff.afterTries(repeats);
@@ -433,12 +434,12 @@ public final class RefundPolicy {
 
     /** Sends again under the same key, because the first send is confirmed absent or cannot be looked up. */
     private Decision resend(String text) {
-        // Each resend restarts the look-ups, so this cycle needs its own end: the first resend after unknownFor is the
-        // last.
-        boolean wasLast = facts.lastSendBegunAt()
+        // Each resend restarts the look-ups, so this cycle needs its own end: the first resend after the time limit for
+        // unknown outcomes is the last.
+        boolean wasLastResend = facts.lastSendBegunAt()
                 .filter(begun -> hasExpired(contract.timeLimits().unknownFor(), facts.underWaySince(), begun))
                 .isPresent();
-        if (wasLast) {
+        if (wasLastResend) {
             return review(ReviewReason.OUTCOME_UNKNOWN, text + "; resent until the time limit");
         }
         // The first resend replaces a lost request. Later ones wait longer, because the provider may replay the same
@@ -461,24 +462,24 @@ public final class RefundPolicy {
     }
 
     /**
-     * Whether the failure was reported after every send's time in flight. An earlier report may be outdated by a send that
+     * Whether the failure was reported when no send could still arrive at the provider. An earlier report may be outdated by a send that
      * arrived later and paid (docs/reference/fencing-guards.md, failed-looks-again).
      */
-    private boolean isFailureFinal() {
+    private boolean isFailureNewerThanAllSends() {
         return facts.lastSendBegunAt()
-                .map(this::arrivesBy)
+                .map(this::latestArrival)
                 .filter(facts::isFailureReportedAfter)
                 .isPresent();
     }
 
     /** For how long the latest send may still arrive. Negative once it cannot; at exactly zero it still can. */
-    private Duration remainingInFlight() {
+    private Duration timeLeftForSendToArrive() {
         return facts.lastSendBegunAt()
-                .map(begun -> Duration.between(now, arrivesBy(begun)))
+                .map(begun -> Duration.between(now, latestArrival(begun)))
                 .orElse(Duration.ofNanos(-1));
     }
 
-    private Instant arrivesBy(Instant sent) {
+    private Instant latestArrival(Instant sent) {
         return sent.plus(contract.timeLimits().maxInFlight());
     }
 
@@ -496,8 +497,8 @@ public final class RefundPolicy {
     }
 
     /**
-     * When a time limit ends. It is extended, by at most {@code pending-for}, so that it ends neither while the
-     * provider has locked our account out nor in the hour after that.
+     * When a time limit ends. It is extended, by at most the time limit for pending refunds, so that it ends neither while the provider has
+     * locked our account out nor in the hour after that.
      */
     private Instant deadline(Duration limit, Instant start) {
         Instant usual = start.plus(limit);

@@ -54,8 +54,8 @@ public final class RefundTransitions {
             new Row(MANUAL_REVIEW, TransitionCause.PAID_ANOTHER_WAY, FAILED, PAID_ANOTHER_WAY),
             new Row(MANUAL_REVIEW, TransitionCause.ALREADY_PAID, FAILED, PAID_ANOTHER_WAY),
             new Row(SUCCEEDED, TransitionCause.RETURNED, RETURNED, "refund.returned"),
-            // Operators correct a closed refund whose money differs from what its caller was told. The caller gets a
-            // new event.
+            // Operators correct a closed refund whose real outcome differs from the one that we reported. A new event
+            // reports the correction.
             new Row(SUCCEEDED, TransitionCause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
             new Row(FAILED, TransitionCause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
             new Row(RETURNED, TransitionCause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),

@@ -25,11 +25,11 @@ public record SendFacts(
         Payment payment) {
 
     /**
-     * The claim under which the worker wants to call the provider.
+     * A worker's exclusive, time-limited right to make one provider call for the refund: a send, or a look-up of its outcome.
      *
      * @param beginBy the latest time at which its first request may begin
-     * @param hasUnreadEvidence whether the provider has reported something that no decision has evaluated yet; a
-     *     look-up is stopped only by a report that needs no confirmation
+     * @param hasUnreadEvidence whether the provider has reported something about the refund that we have not evaluated yet. If this claim
+     *     is for a look-up, only reports that need no confirmation are considered
      */
     public record Claim(
             NextAction kind, Instant claimedAt, Instant beginBy, Instant leaseUntil, boolean hasUnreadEvidence) {}
@@ -38,10 +38,9 @@ public record SendFacts(
      * The refund that is to be sent or looked up.
      *
      * @param lacksApproval whether it needs an approval and has none
-     * @param neededOperator whether it needed an approval, has been in review, or was in doubt after a failover
-     * @param overruled the reasons for which it was in review, and despite which operators have had it sent
-     * @param justDeclined whether its last send was declined for an unclear reason, and nothing has explained that
-     *     since
+     * @param neededOperator whether it needed an approval, has been in review, or had to be checked after a database failover
+     * @param overruled the reasons for which it was in review, and despite which operators have ordered it to be sent
+     * @param justDeclined whether its last send was declined for an unclear reason, and nothing has explained that since
      */
     public record Refund(
             long id,
@@ -61,7 +60,7 @@ public record SendFacts(
      * The refund's payment.
      *
      * @param refundWithoutPayment whether the provider has reported refunds without naming their payment, which may be this one
-     * @param read what the provider has just shown; {@link PaymentRead#NOT_READ} if it was not asked, or the payment has
+     * @param read the payment as just fetched from the provider; {@link PaymentRead#NOT_READ} if it was not asked, or the payment has
      *     changed since
      */
     public record Payment(
@@ -70,7 +69,7 @@ public record SendFacts(
     /** Whether the provider has reported a refund without naming its payment, so that it may be of this payment. */
     public enum RefundWithoutPayment {
         NONE,
-        /** There is such a refund, and a read of this payment would list it if it belongs here. */
+        /** There is such a refund, and fetching this payment from the provider would list it if it belongs here. */
         LISTED,
         /** There is such a refund, and the send must wait until a look-up of that refund names its payment. */
         AWAITED

@@ -52,93 +52,92 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers "why was this refund not sent?". {@link #TABLE} has every reason to stop a call, in the order of checking,
- * and {@link #consequence} says what each leads to. A refund that nothing here stops only waits for its due time, or
- * for its turn in the dispatcher's queue.
+ * Answers "why was this refund not sent?". {@link #TABLE} has every reason to stop a call, in the order of checking, and
+ * {@link #consequence} says what each leads to. A <em>send</em> asks the provider to pay, a <em>look-up</em> asks for its outcome, and a
+ * <em>read</em> fetches the payment from the provider. A worker takes a leased <em>claim</em> on the refund for each call. A refund that
+ * nothing here stops only waits for its due time, or for the rate limit.
  *
- * <p>For example, a shop asks for 30.00, and support has just refunded 30.00 in the provider's dashboard. While only a
- * webhook says so, the row {@code awaitedOutflow} makes the refund wait. Once the provider has confirmed that money,
- * the row {@code suspect} sends the refund to review. The refund's {@code pending_reason} quotes the row's note.
+ * <p>For example, a shop asks for 30.00, and support has just refunded 30.00 in the provider's dashboard. While only a webhook says so, the
+ * row {@code unconfirmedOutflowNote} makes the refund wait. Once the provider has confirmed that money, the row
+ * {@code possibleDuplicateNote} sends the refund to review. The refund's {@code pending_reason} quotes the row's note.
  *
- * <p>The column {@code waits_for} has the stop's name in lower case, or {@code held_} or {@code review_} and the cause.
- * It says {@code provider} if no rule has stopped the refund. If its attempt is still 0, the refund only waits for the
- * provider's rate limit.
+ * <p>The column {@code waits_for} has the stop's name in lower case, or {@code held_} or {@code review_} and the cause. It says
+ * {@code provider} if no rule has stopped the refund; while its {@code attempt} is still 0, it then only waits for the rate limit.
  *
- * <p>Pure. The {@link SendFacts} are read under the payment's lock, so no other transaction can change them before the
- * send is recorded.
+ * <p>Pure. The {@link SendFacts} are read under the payment's lock, so no other transaction can change them before the send is recorded.
  */
 public final class SendRules {
 
-    /** Once a refund has waited this long, support may have paid the customer by hand, so the payment is read first. */
+    /** Once a refund has waited this long, support may have paid the customer by hand, so we first fetch the payment from its provider. */
     public static final Duration LONG_WAIT = Duration.ofMinutes(10);
 
-    // Measured: a payment's second refund takes five requests at Stripe. At the ledger, a send after a long wait takes
-    // three, because the payment is read first.
+    // Measured HTTP requests: a payment's second refund takes five at Stripe. At our reference provider (the ledger), a
+    // send after a long wait takes three, because the payment is fetched first.
     private static final int REQUESTS_AFTER_EARLIER_REFUNDS = 5;
     private static final int REQUESTS_AFTER_A_LONG_WAIT = 3;
 
     /**
-     * The first row that applies stops the call. {@code anyCall} rows apply to sends and look-ups, and {@code send}
-     * rows to sends. {@code shown} rows apply once the payment has been read at its provider, and {@code total} rows if
-     * that read has the refunded total.
+     * The first row that applies stops the call. {@code anyCall} rows apply to sends and look-ups, and {@code send} rows to sends.
+     * {@code onRead} rows apply once the payment has been read at its provider, and {@code onTotal} rows if that read has the refunded
+     * total.
      */
     // spotless:off
     private static final List<Row> TABLE = List.of(
         // Whether the provider can be called now.
-        anyCall(LOOK_UP_FIRST,           SendRules::hasUnreadEvidence,  "new evidence has not been evaluated yet"),
-        anyCall(WRONG_ACCOUNT,           SendRules::isOfAnotherAccount, "this instance is not configured for the account"),
-        anyCall(LOCKED_OUT,              SendRules::isLockedOut,        "the provider has locked the account out"),
-        send(DAILY_BATCH,                SendRules::dailyBatch),
-        send(TURN_TAKEN,                 SendRules::waitsForItsTurn,    "another refund of the payment is in flight"),
-        send(PAUSED,                     SendRules::pause),
+        anyCall(LOOK_UP_FIRST,            SendRules::hasUnreadEvidence,       "new evidence has not been evaluated yet"),
+        anyCall(WRONG_ACCOUNT,            SendRules::isOfAnotherAccount,      "this instance is not configured for the account"),
+        anyCall(LOCKED_OUT,               SendRules::isLockedOut,             "the provider has locked the account out"),
+        send(DAILY_BATCH,                 SendRules::dailyBatchNote),
+        send(TURN_TAKEN,                  SendRules::isOtherRefundInFlight,   "another refund of the payment is in flight"),
+        send(PAUSED,                      SendRules::pauseNote),
 
-        // After a database failover. These come before any row that ends the refund, because a lost send may have paid
-        // it.
-        send(DATABASE_IN_DOUBT,          SendRules::isDatabaseInDoubt,  "the database may have lost commits"),
-        send(LOOK_UP_FIRST,              SendRules::canLookUpLostSend,  "the database may have lost a send"),
-        send(WEBHOOK_GAP,                SendRules::waitsForWebhooks,   "webhooks about the payment may have been lost"),
-        send(OTHER_MONEY_UNCONFIRMED,    SendRules::mayLostSendArrive,  "a lost send may still reach the provider"),
-        send(LOST_COMMITS,               SendRules::undecidableLoss),
-        send(BATCH_CANCELLED,            SendRules::isCancelledAfterSend, "its batch was cancelled"),
-        send(DATABASE_IN_DOUBT,          SendRules::isCancelRequested,  "it or its batch was cancelled"),
+        // After a database failover. These come before any row that ends the refund, because a send that the database
+        // has lost may have paid it.
+        send(DATABASE_IN_DOUBT,           SendRules::mayDatabaseLackCommits,  "the database may have lost commits"),
+        send(LOOK_UP_FIRST,               SendRules::canLookUpLostSend,       "the database may have lost a send"),
+        send(WEBHOOK_GAP,                 SendRules::isBlockedByWebhookGap,   "webhooks about the payment may have been lost"),
+        send(OTHER_MONEY_UNCONFIRMED,     SendRules::mayLostSendArrive,       "a lost send may still reach the provider"),
+        send(LOST_COMMITS,                SendRules::lostCommitsNote),
+        send(BATCH_CANCELLED,             SendRules::isCancelledAfterSend,    "its batch was cancelled"),
+        send(DATABASE_IN_DOUBT,           SendRules::isCancelRequested,       "it or its batch was cancelled"),
 
-        // What the read of the payment shows, if it makes the checks of our records pointless.
-        shown(PAYMENT_CURRENCY_DIFFERS,  SendRules::otherCurrency),
-        shown(LOOK_UP_FIRST,             SendRules::listsThisRefund,    "the provider already lists a refund with this key"),
+        // What the provider shows of the payment, where that makes the checks of our own records pointless.
+        onRead(PAYMENT_CURRENCY_DIFFERS,  SendRules::otherCurrencyNote),
+        onRead(LOOK_UP_FIRST,             SendRules::listsThisRefund,         "the provider already lists a refund with this key"),
 
         // Our own records of the payment.
-        send(DISPUTE_LOST,               SendRules::hasLostDispute,     "a dispute was lost after the refund was accepted"),
-        send(NOT_APPROVED,               SendRules::lacksApproval,      "the refund awaits its approval"),
-        send(DISPUTED,                   SendRules::isDisputed,         "the payment is disputed"),
-        send(TRANSFER_UNAPPROVED,        SendRules::hasOwnTransfer,     "it may have been paid another way"),
-        send(OTHER_MONEY_UNCONFIRMED,    SendRules::awaitedOutflow),
-        send(OTHER_MONEY_UNCONFIRMED,    SendRules::awaitsRead,         "a report has put the payment's records in doubt"),
-        send(OTHER_MONEY_UNCONFIRMED,    SendRules::awaitsUnmatched,    "a refund was reported whose payment is not known yet"),
-        send(OTHER_MONEY_UNCONFIRMED,    SendRules::mayOtherSendArrive, "another refund's unanswered send may still be paid"),
-        send(EXCEEDS_REFUNDABLE,         SendRules::isExceeded,         "other money has left, and too little of the payment remains"),
-        send(REFUNDED_OUTSIDE,           SendRules::suspect),
-        send(OTHER_MONEY_UNCONFIRMED,    SendRules::openReplacement),
-        send(KEY_TOO_OLD,                SendRules::isKeyTooOld,        "the provider may have forgotten the key"),
+        send(DISPUTE_LOST,                SendRules::hasLostDispute,          "a dispute was lost after the refund was accepted"),
+        send(NOT_APPROVED,                SendRules::lacksApproval,           "the refund awaits its approval"),
+        send(DISPUTED,                    SendRules::isDisputed,              "the payment is disputed"),
+        send(TRANSFER_UNAPPROVED,         SendRules::hasUnapprovedTransfer,   "it may have been paid another way"),
+        send(OTHER_MONEY_UNCONFIRMED,     SendRules::unconfirmedOutflowNote),
+        send(OTHER_MONEY_UNCONFIRMED,     SendRules::areRecordsContradicted,  "a report has put the payment's records in doubt"),
+        send(OTHER_MONEY_UNCONFIRMED,     SendRules::awaitsUnmatchedRefund,   "a refund was reported whose payment is not known yet"),
+        send(OTHER_MONEY_UNCONFIRMED,     SendRules::mayOtherSendArrive,      "another refund's unanswered send may still be paid"),
+        send(EXCEEDS_REFUNDABLE,          SendRules::exceedsRefundable,       "other money has left, and too little of the payment remains"),
+        send(REFUNDED_OUTSIDE,            SendRules::possibleDuplicateNote),
+        send(OTHER_MONEY_UNCONFIRMED,     SendRules::openReplacementNote),
+        send(KEY_TOO_OLD,                 SendRules::isKeyTooOld,             "the provider may have forgotten the key"),
 
         // The rest of what the read of the payment shows. If the read got no answer, the adapter names the reason.
-        SendRules::unansweredRead,
-        shown(DISPUTED,                  SendRules::showsOpenDispute,   "the provider shows an open dispute"),
-        shown(CAPTURED_LESS,             SendRules::capturedLess),
-        shown(PAYMENT_UNSUPPORTED,       SendRules::unsupported),
-        shown(REFUNDS_UNEXPLAINED,       SendRules::isListTooShort,     "the provider has refunded more than we can account for"),
+        SendRules::stopIfReadFailed,
+        onRead(DISPUTED,                  SendRules::showsOpenDispute,        "the provider shows an open dispute"),
+        onRead(CAPTURED_LESS,             SendRules::capturedLessNote),
+        onRead(PAYMENT_UNSUPPORTED,       SendRules::unsupportedNote),
+        onRead(REFUNDS_UNEXPLAINED,       SendRules::showsUnexplainedRefunds, "the provider has refunded more than we can account for"),
 
-        // At a provider without keys, the send's outcome is inferred from the refunded total, so that must be stable.
-        total(CAPTURED_MORE,             SendRules::capturedMore),
-        total(NOT_CAPTURED,              SendRules::awaitsCapture,      "the payment is not captured yet"),
-        total(CAPTURE_ENDED,             SendRules::hasCaptureEnded,    "the provider shows the payment as unpaid, voided or failed"),
-        total(OTHER_REFUND_PENDING,      SendRules::isTotalMoving,      "another refund of the payment is still on its way"),
-        total(TOTAL_DIFFERS,             SendRules::otherTotal),
-        total(REFUSAL_UNEXPLAINED,       SendRules::wasJustDeclined,    "the last send was declined, and the payment shows no cause"),
+        // Without idempotency keys, a send's outcome is inferred from the refunded total, so that must be stable.
+        onTotal(CAPTURED_MORE,            SendRules::capturedMoreNote),
+        onTotal(NOT_CAPTURED,             SendRules::awaitsCapture,           "the payment is not captured yet"),
+        onTotal(CAPTURE_ENDED,            SendRules::willNotBeCaptured,       "the provider shows the payment as unpaid, voided or failed"),
+        onTotal(OTHER_REFUND_PENDING,     SendRules::showsPendingRefund,      "another refund of the payment is still on its way"),
+        onTotal(TOTAL_DIFFERS,            SendRules::totalDiffersNote),
+        onTotal(REFUSAL_UNEXPLAINED,      SendRules::wasJustDeclined,         "the last send was declined, and the payment shows no cause"),
 
         // The claim's timing. Last, so that a slow worker does not hide a reason that would stop the next claim too.
-        anyCall(STALLED,                 SendRules::outlastsLease,      "the lease would end during the call"),
-        anyCall(STALLED,                 SendRules::isClaimTooOld,      "the claim is too old for the rate limit that counted it"),
-        send(PAYMENT_UNREAD,             SendRules::lacksRead,          "the payment must be read first"));
+        anyCall(STALLED,                  SendRules::wouldOutlastLease,       "the lease would end during the call"),
+        anyCall(STALLED,                  SendRules::isClaimTooOld,           "the claim is too old for the rate limit that counted it"),
+        send(PAYMENT_UNREAD,              SendRules::mustReadPaymentFirst,    "the payment must be read first"));
     // spotless:on
 
     /**
@@ -163,7 +162,8 @@ public final class SendRules {
             case TOTAL_DIFFERS -> Effect.RETRY.then(ReviewReason.TOTAL_DIFFERS);
 
             case LOCKED_OUT, DAILY_BATCH, TURN_TAKEN -> Effect.WAIT.then(ReviewReason.PROVIDER_UNREACHABLE);
-            // The refund is held until two operators accept the loss of webhooks, so this review reason is never used.
+            // The refund waits without a time limit until operators accept the loss of webhooks, so this review never
+            // happens.
             case WEBHOOK_GAP -> Effect.WAIT.then(ReviewReason.LOST_COMMITS);
             case NOT_CAPTURED -> Effect.WAIT.then(ReviewReason.NOT_CAPTURED);
             case OTHER_REFUND_PENDING -> Effect.WAIT.then(ReviewReason.TOTAL_DIFFERS);
@@ -194,9 +194,9 @@ public final class SendRules {
     public enum Effect {
         /** Treat the outcome as unknown, so that a look-up comes next. */
         LOOK_UP,
-        /** Try again with backoff, for the contract's {@code unknown-for}: one day at the shipped providers. */
+        /** Try again with backoff, until the provider's time limit for unknown outcomes: one day at the shipped providers. */
         RETRY,
-        /** Wait for something that takes its own time: three days for a capture, and else the contract's {@code pending-for}. */
+        /** Wait longer: three days for a capture, and otherwise until the provider's time limit for pending refunds. */
         WAIT,
         /** Go to manual review now. */
         REVIEW,
@@ -240,8 +240,8 @@ public final class SendRules {
     }
 
     /**
-     * Whether the last claim was stopped because webhooks may have been lost, and operators have not accepted that yet.
-     * The refund is then held, even if an earlier send may have reached the provider.
+     * Whether the last call was stopped because a database failover may have lost webhooks, and operators have not accepted that risk yet.
+     * The refund then waits without a time limit, even if an earlier send may have reached the provider.
      */
     public static boolean isHeldForWebhookGap(RefundFacts history) {
         return history.trust().hasWebhookGap()
@@ -269,8 +269,8 @@ public final class SendRules {
     }
 
     /**
-     * How many requests a send is expected to make, with the read of its payment. Only the rate limit uses this, and it
-     * charges the difference when the requests are made.
+     * How many requests a send is expected to make, with the read of its payment. The rate limiter reserves that many, and corrects the
+     * number when the requests are made.
      *
      * @param waited the time since the refund was accepted, or its batch was uploaded
      */
@@ -296,7 +296,7 @@ public final class SendRules {
         return history.lockedUntil() != null && history.lockedUntil().isAfter(facts.now());
     }
 
-    private @Nullable String dailyBatch() {
+    private @Nullable String dailyBatchNote() {
         return contract()
                         .account()
                         .timeUntilBatchEnds(facts.now(), contract().longestCall())
@@ -306,21 +306,22 @@ public final class SendRules {
     }
 
     // A refund whose send the database may have lost does not wait here, because it must be looked up first.
-    private boolean waitsForItsTurn() {
+    private boolean isOtherRefundInFlight() {
         return books.isTurnTakenFrom(refund) && !trust.mayHaveLostSend();
     }
 
-    private @Nullable String pause() {
+    private @Nullable String pauseNote() {
         return facts.pause() == null ? null : "paused: " + facts.pause();
     }
 
-    private boolean isDatabaseInDoubt() {
+    private boolean mayDatabaseLackCommits() {
         return trust.check() != DatabaseTrust.LossCheck.PASSED;
     }
 
-    // A failover can lose a declared key together with the webhooks. For example, a shop declares an old refund of
-    // 30.00, and later adds its key. If that key is lost, a request under it looks new, and would pay the 30.00 again.
-    private boolean waitsForWebhooks() {
+    // A failover that loses webhooks can also lose a declared operation key. For example, a shop declares a refund of
+    // 30.00 by its old system, and later adds that refund's key. If the key is lost, a request under it would pay
+    // again.
+    private boolean isBlockedByWebhookGap() {
         return trust.waitsForLostWebhooks(contract())
                 || (trust.hasWebhookGap() && books.suspects(refund).mayRepeatHistoryWithoutKey());
     }
@@ -329,17 +330,18 @@ public final class SendRules {
         return trust.doubt() != null && contract().lookup().findsWithoutId();
     }
 
-    // Wait until a lost send can no longer arrive. Otherwise our new send could be declined and fail the refund, and
-    // the lost send be carried out afterwards.
+    // Wait until a send that the database has lost can no longer arrive. Otherwise our new send could be declined and
+    // fail the refund, and the lost send be carried out afterwards.
     private boolean mayLostSendArrive() {
         FailoverDoubt doubt = trust.doubt();
         return doubt != null && facts.now().isBefore(doubt.visibleFrom(contract()));
     }
 
-    private @Nullable String undecidableLoss() {
+    private @Nullable String lostCommitsNote() {
         Instant repeatsSince = trust.lostRequestsSince();
-        // If other money stops this send anyway, its own review follows. Skip this one, so that operators decide once.
-        if (repeatsSince != null && !isOverruled(LOST_COMMITS) && suspect() == null) {
+        // If a possible duplicate payout stops this send anyway, a later row causes a review. Skip this check then, so
+        // that operators need to decide only once.
+        if (repeatsSince != null && !isOverruled(LOST_COMMITS) && possibleDuplicateNote() == null) {
             PaymentBooks.Refund other = books.suspects(refund).replacementSince(repeatsSince);
             if (other != null) {
                 return "its refusal may be lost, and refund " + other.operationKey() + " may have replaced it";
@@ -371,8 +373,8 @@ public final class SendRules {
         return facts.refund().cancelRequested();
     }
 
-    private @Nullable String otherCurrency() {
-        return read().captured().currency().equals(books.captured().currency()) ? null : capturedDiffers();
+    private @Nullable String otherCurrencyNote() {
+        return read().captured().currency().equals(books.captured().currency()) ? null : capturedDiffersNote();
     }
 
     private boolean listsThisRefund() {
@@ -393,25 +395,26 @@ public final class SendRules {
         return facts.payment().disputed();
     }
 
-    private boolean hasOwnTransfer() {
+    private boolean hasUnapprovedTransfer() {
         return books.awaitedOutflows().stream()
                 .anyMatch(other ->
                         other.kind() == Outflow.Kind.TRANSFER && Objects.equals(other.paysRefundId(), refund.id()));
     }
 
-    // An unconfirmed report may be false, or about one of our own refunds. So wait for its look-up before a review.
-    private @Nullable String awaitedOutflow() {
+    // An unconfirmed report that money has left the payment may be false, or about one of our own refunds. So the send
+    // waits for the provider to confirm it, instead of going to review.
+    private @Nullable String unconfirmedOutflowNote() {
         List<Outflow> awaited = books.awaitedOutflows();
         return awaited.isEmpty()
                 ? null
                 : awaited.getLast().describe() + " was reported for this payment, and is not confirmed yet";
     }
 
-    private boolean awaitsRead() {
+    private boolean areRecordsContradicted() {
         return books.readState() != PaymentBooks.ReadState.NOT_NEEDED;
     }
 
-    private boolean awaitsUnmatched() {
+    private boolean awaitsUnmatchedRefund() {
         return facts.payment().refundWithoutPayment() == SendFacts.RefundWithoutPayment.AWAITED;
     }
 
@@ -419,26 +422,26 @@ public final class SendRules {
         return books.mayUnansweredSendArrive(refund, contract(), facts.claim().claimedAt());
     }
 
-    private boolean isExceeded() {
+    private boolean exceedsRefundable() {
         return books.sums().excess() > 0;
     }
 
-    // Suspects has the exact rule. In short: confirmed money that left in another way may have paid this debt if it has
-    // the same amount, or if we learnt of it only after the request. Goodwill of 5.00 does not stop a refund of 25.00
-    // if we knew of it before, or if the provider dates it more than a day before the request. A lost dispute stops the
-    // refund at any age, and so does all such money once a refund of the payment has ended unpaid.
-    private @Nullable String suspect() {
+    // Suspects has the exact rule. In short: confirmed money that left in another way may have paid what this refund
+    // asks for if it has the same amount, or if we learnt of it only after the request. Goodwill of 5.00 does not stop
+    // a refund of 25.00 if we knew of it before, or if the provider dates it more than a day before the request. A lost
+    // dispute stops the refund at any age, and so does all such money once a refund of the payment has ended unpaid.
+    private @Nullable String possibleDuplicateNote() {
         Suspects suspects = books.suspects(refund);
         return Stream.concat(
                         suspects.outflowsBlockingSend().reversed().stream().map(Outflow::describe),
                         suspects.refundsBlockingSend().reversed().stream()
                                 .map(other -> "refund " + other.operationKey()))
                 .findFirst()
-                .map(suspect -> suspect + " may have paid the same debt")
+                .map(name -> name + " may have paid the same debt")
                 .orElse(null);
     }
 
-    private @Nullable String openReplacement() {
+    private @Nullable String openReplacementNote() {
         return books.suspects(refund).openReplacements().stream()
                 .findFirst()
                 .map(other ->
@@ -451,7 +454,7 @@ public final class SendRules {
         return history.isKeyTooOld(contract(), facts.now());
     }
 
-    private @Nullable Refused unansweredRead() {
+    private @Nullable Refused stopIfReadFailed() {
         return facts.payment().read() instanceof NoAnswer none && !none.equals(PaymentRead.NOT_READ)
                 ? new Refused(none.notSent().reason(), none.notSent().why())
                 : null;
@@ -461,31 +464,32 @@ public final class SendRules {
         return read().disputeOpen();
     }
 
-    // Example: 100.00 are registered and 60.00 captured. Operators may still send 30.00, but not 70.00.
-    private @Nullable String capturedLess() {
+    // Example: the shop registered 100.00, but the provider has captured 60.00. Operators may still have a refund of
+    // 30.00 sent, but not one of 70.00.
+    private @Nullable String capturedLessNote() {
         long captured = read().captured().minor();
         return captured < books.captured().minor() && (captured < refund.amountMinor() || !isOverruled(CAPTURED_LESS))
-                ? capturedDiffers()
+                ? capturedDiffersNote()
                 : null;
     }
 
     // Operators can have an unsupported payment refunded anyway, unless it is split with a seller: only the account's
     // settings can say who bears such a refund.
-    private @Nullable String unsupported() {
+    private @Nullable String unsupportedNote() {
         return read().split() != PaymentRead.Split.NONE || !isOverruled(PAYMENT_UNSUPPORTED)
                 ? read().unsupportedReason()
                 : null;
     }
 
-    private boolean isListTooShort() {
+    private boolean showsUnexplainedRefunds() {
         return read().total() == null
                 && read().coverage() == RefundCoverage.UNEXPLAINED
                 && !isOverruled(REFUNDS_UNEXPLAINED);
     }
 
-    private @Nullable String capturedMore() {
+    private @Nullable String capturedMoreNote() {
         return read().captured().minor() > books.captured().minor() && !isOverruled(CAPTURED_MORE)
-                ? capturedDiffers()
+                ? capturedDiffersNote()
                 : null;
     }
 
@@ -493,15 +497,15 @@ public final class SendRules {
         return readTotal().capture() == Capture.AWAITED;
     }
 
-    private boolean hasCaptureEnded() {
+    private boolean willNotBeCaptured() {
         return readTotal().capture() == Capture.ENDED;
     }
 
-    private boolean isTotalMoving() {
+    private boolean showsPendingRefund() {
         return readTotal().pending();
     }
 
-    private @Nullable String otherTotal() {
+    private @Nullable String totalDiffersNote() {
         String currency = books.captured().currency();
         long booked = DifferenceRules.expectedTotal(books);
         return readTotal().minor() == booked
@@ -514,23 +518,23 @@ public final class SendRules {
         return facts.refund().justDeclined();
     }
 
-    private boolean outlastsLease() {
+    private boolean wouldOutlastLease() {
         int requests = !isSend()
                 ? contract().lookup().maxRequests()
-                : lacksRead() ? contract().requestsPerSend() : 1;
+                : mustReadPaymentFirst() ? contract().requestsPerSend() : 1;
         return facts.now()
                 .plus(contract().exchangeTimeout(requests))
                 .isAfter(facts.claim().leaseUntil());
     }
 
     private boolean isClaimTooOld() {
-        Duration forTheRead =
+        Duration timeForRead =
                 facts.payment().read() instanceof Described ? contract().exchangeTimeout(1) : Duration.ZERO;
-        return facts.now().isAfter(facts.claim().beginBy().plus(forTheRead));
+        return facts.now().isAfter(facts.claim().beginBy().plus(timeForRead));
     }
 
-    // If the contract does not require a read before each send, read only if somebody may have paid by hand.
-    private boolean lacksRead() {
+    // Unless this provider's payments are read before every send, read only if somebody may have refunded by hand.
+    private boolean mustReadPaymentFirst() {
         return facts.payment().read().equals(PaymentRead.NOT_READ)
                 && (contract().capabilities().readsPayment() || (contract().showsOutflows() && mayBePaidByHand()));
     }
@@ -547,7 +551,7 @@ public final class SendRules {
         return facts.refund().overruled().contains(reason);
     }
 
-    private String capturedDiffers() {
+    private String capturedDiffersNote() {
         return "the provider has captured " + read().captured() + ", but the payment is registered with "
                 + books.captured();
     }
@@ -578,9 +582,9 @@ public final class SendRules {
         String of(SendRules rules);
     }
 
-    private static Row row(Predicate<SendRules> concerns, StopReason reason, Note note) {
+    private static Row row(Predicate<SendRules> applies, StopReason reason, Note note) {
         return rules -> {
-            String text = concerns.test(rules) ? note.of(rules) : null;
+            String text = applies.test(rules) ? note.of(rules) : null;
             return text == null ? null : new Refused(reason, text);
         };
     }
@@ -598,20 +602,20 @@ public final class SendRules {
     }
 
     /** A row that applies only after the payment has been read at its provider. */
-    private static Row shown(StopReason reason, Note note) {
+    private static Row onRead(StopReason reason, Note note) {
         return row(rules -> rules.facts.payment().read() instanceof Described, reason, note);
     }
 
-    private static Row shown(StopReason reason, Predicate<SendRules> applies, String note) {
-        return shown(reason, rules -> applies.test(rules) ? note : null);
+    private static Row onRead(StopReason reason, Predicate<SendRules> applies, String note) {
+        return onRead(reason, rules -> applies.test(rules) ? note : null);
     }
 
     /** A row that applies only after a read of the payment that has a {@link RefundedTotal}. */
-    private static Row total(StopReason reason, Note note) {
-        return shown(reason, rules -> rules.read().total() == null ? null : note.of(rules));
+    private static Row onTotal(StopReason reason, Note note) {
+        return onRead(reason, rules -> rules.read().total() == null ? null : note.of(rules));
     }
 
-    private static Row total(StopReason reason, Predicate<SendRules> applies, String note) {
-        return total(reason, rules -> applies.test(rules) ? note : null);
+    private static Row onTotal(StopReason reason, Predicate<SendRules> applies, String note) {
+        return onTotal(reason, rules -> applies.test(rules) ? note : null);
     }
 }

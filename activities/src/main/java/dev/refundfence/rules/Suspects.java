@@ -8,25 +8,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the other money of a payment that may be for the same debt as one refund, so that paying this refund would pay
- * the customer twice (docs/explanation/outflows.md). For example, support has refunded 30.00 in the provider's
- * dashboard, and the shop asks for 30.00 too. Pure and immutable.
+ * Finds a payment's other refunds and outflows (money that went back to the customer) that may be for the same thing as one refund, so that
+ * paying this refund would pay the customer twice (docs/explanation/outflows.md). For example, support has refunded 30.00 in the provider's
+ * dashboard, and the shop (the <em>caller</em> of our API) asks for 30.00 too. Pure and immutable.
  */
 public record Suspects(PaymentBooks books, Refund refund) {
 
-    /** The outflows that may have paid this refund's debt, so that a person must look before it is sent. */
+    /** The outflows that may already have paid what this refund asks for, so that an operator must look before it is sent. */
     public List<Outflow> outflowsBlockingSend() {
         // After a refund has ended unpaid, this one may be the caller's second request, for any amount.
-        boolean mayBeRepeated = books.refunds().stream().anyMatch(Refund::endedUnpaid);
-        // Compare dates with the first request for this debt, which may be an earlier one that was refused or unpaid.
+        boolean mayRetryUnpaidRefund = books.refunds().stream().anyMatch(Refund::endedUnpaid);
+        // Compare dates with the first request for this money, which may be an earlier one that was refused or unpaid.
         Instant firstAsked = books.firstRequestedAt(refund);
-        // A dispute is a suspect whatever its amount, because the bank may convert the amount or take back only a part.
+        // A dispute stops the send whatever its amount, because the bank may convert the amount or take back only a
+        // part.
         return outflowsBlockingTransfer().stream()
-                // Ignore this refund's own dismissed outflow. While it may have been paid, a resend keeps the same key,
-                // so the provider would not pay again.
+                // Ignore this refund's own outflow that operators have dismissed. As long as it may have been paid, a
+                // resend keeps the same idempotency key, so the provider would not pay again.
                 .filter(outflow -> outflow.counts() || !Objects.equals(outflow.paysRefundId(), refund.id()))
                 .filter(outflow -> !isSendOfSameBatch(outflow))
-                .filter(outflow -> mayBeRepeated
+                .filter(outflow -> mayRetryUnpaidRefund
                         || outflow.kind() == Outflow.Kind.DISPUTE
                         || (books.isBooked(outflow) && outflow.isPending())
                         || books.countedMinor(outflow) == refund.amountMinor()
@@ -47,7 +48,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
                 && books.outflowsOf(other).size() == 1;
     }
 
-    /** The outflows that may have paid this refund's debt, so that a person must look before it is paid by transfer. */
+    /** The outflows that may already have paid what this refund asks for, so that an operator must look before a bank transfer. */
     public List<Outflow> outflowsBlockingTransfer() {
         Stream<Outflow> dismissed = books.outflows().stream().filter(Outflow::isDismissedAgainstProof);
         return Stream.concat(
@@ -58,7 +59,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
     }
 
     /**
-     * Whether the caller has declared an earlier refund of this amount without its key, which may be this refund's key.
+     * Whether the caller has declared a refund of this amount by another system without its operation key, so that it may be this refund.
      */
     boolean mayRepeatHistoryWithoutKey() {
         return books.outflows().stream()
@@ -83,7 +84,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
                 .toList();
     }
 
-    /** The other open or paid refunds that may be for the same debt: later ones, and any if either is an operator's. */
+    /** The other open or paid refunds that may be for the same thing: newer ones, and any if an operator requested it or this refund. */
     public List<Refund> possibleDuplicates() {
         return books.refunds().stream()
                 .filter(refund::mayBeRepeatedBy)
@@ -103,8 +104,8 @@ public record Suspects(PaymentBooks books, Refund refund) {
     }
 
     /**
-     * The open refunds that operators may have asked for in place of a failed one, and that have no outflow yet. This refund may be the
-     * caller's own second request for that debt, so it waits for them. Of two such refunds the earlier goes first.
+     * The open refunds without an outflow that operators may have requested in place of a failed one. This refund may be the caller's own
+     * retry of that failed one, so it waits for them. If it is such a replacement itself, it waits only for older ones.
      */
     public List<Refund> openReplacements() {
 
@@ -127,16 +128,15 @@ public record Suspects(PaymentBooks books, Refund refund) {
     }
 
     /**
-     * The refund with which the caller may have replaced this one during a loss of commits; null if there is none.
-     * Needs all refunds loaded.
+     * The refund with which the caller may have replaced this one, if a database failover has lost our refusal of this one; null if there
+     * is none. Needs all refunds loaded.
      *
-     * <p>For example, a request for 30.00 is refused, and the shop asks again under a new key. A failover loses both,
-     * and the shop repeats both. Nothing shows that the first was refused. So of two refunds of the same amount, only
-     * one is sent without a review: the one that is already sent, or else the later one. A refund that a lost send has
-     * paid counts whatever its amount is.
+     * <p>For example, a request for 30.00 is refused, and the shop asks again under a new key. A failover loses both, and the shop repeats
+     * both. Nothing shows that the first was refused. So of two refunds of the same amount, only one is sent without a review: the one that
+     * is already sent, or else the later one. A refund that was paid without a recorded send is a possible replacement whatever its amount.
      *
-     * @param since the start of the loss. An older refund is no replacement, because the refusal before it would have
-     *     survived too
+     * @param since the start of the period whose commits may be lost. An older refund is no replacement, because the refusal before it
+     *     would have survived too
      */
     PaymentBooks.@Nullable Refund replacementSince(Instant since) {
         return refund.sent() || refund.byOperator()
@@ -144,13 +144,13 @@ public record Suspects(PaymentBooks books, Refund refund) {
                 : books.refunds().stream()
                         .filter(other ->
                                 other.id() != refund.id() && !other.acceptedAt().isBefore(since))
-                        .filter(other -> mayReplaceLostRefusal(other) && !isAlsoOwed(other))
+                        .filter(other -> mayReplaceThisRefund(other) && !isAlsoOwed(other))
                         .filter(other -> books.outflowsOf(other).stream().noneMatch(this::isAlsoOwed))
                         .findFirst()
                         .orElse(null);
     }
 
-    private boolean mayReplaceLostRefusal(Refund other) {
+    private boolean mayReplaceThisRefund(Refund other) {
         boolean isPaid = other.isReportedAsPaid() || !books.outflowsOf(other).isEmpty();
         boolean goesFirst = !other.state().isClosed() && (other.sent() || other.id() > refund.id());
         return other.amountMinor() == refund.amountMinor() ? isPaid || goesFirst : isPaid && !other.sent();
@@ -165,26 +165,26 @@ public record Suspects(PaymentBooks books, Refund refund) {
             // not succeeded when the caller asked, so that the caller cannot have known of it.
             return other.byOperator()
                     && mayBePaid
-                    && (other.id() > refund.id() || other.amountMinor() == refund.amountMinor() || wasUnderWay(other));
+                    && (other.id() > refund.id() || other.amountMinor() == refund.amountMinor() || isOpenOrPaidAfterRequest(other));
         }
         Long shown = refund.newestIdShownToApprover();
-        // A batch's line gets its id only after the approval. So a refund that the approver was not shown can have a
-        // lower id than the line.
-        boolean cameAfterCheck = refund.batch() != null && shown != null && shown < other.id();
-        if (other.id() < refund.id() && !cameAfterCheck) {
+        // A line of an uploaded file gets its refund id only after the file's approval. So a refund that the approver
+        // was not shown can have a lower id than the line.
+        boolean isUnseenByApprover = refund.batch() != null && shown != null && shown < other.id();
+        if (other.id() < refund.id() && !isUnseenByApprover) {
             return mayBePaid
                     && !books.mayReplaceAnother(other)
                     && (refund.newestIdShownToApprover() == null || books.followsUnpaidRequest(other));
         }
-        // This is an operator's refund, and its approver was not shown the other one. The other stops it even while
-        // unsent, because both sends could begin at once. The exception is an unsent refund that gives way: another
-        // operator's, or one that this refund stops in turn. Otherwise each would wait for the other.
+        // This is an operator's refund. Another that its approver was not shown stops it even while unsent, because
+        // both sends could begin at once. The exception is an unsent refund that waits for this one: another
+        // operator's, or one that this refund stops. Otherwise each would wait for the other.
         boolean otherGivesWay = other.byOperator() || books.mayReplaceAnother(refund) || refund.sent();
         return shown != null && shown < other.id() && (mayBePaid || !otherGivesWay);
     }
 
-    /** Whether the other refund is open, or succeeded only after this refund's debt may first have been requested. */
-    private boolean wasUnderWay(Refund other) {
+    /** Whether the other refund is open, or succeeded only after this refund's money may first have been requested. */
+    private boolean isOpenOrPaidAfterRequest(Refund other) {
         PaymentBooks.Booking booking = other.booking();
         return !other.state().isClosed() || (booking != null && booking.at().isAfter(books.firstRequestedAt(refund)));
     }

@@ -5,44 +5,46 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /**
- * A provider's rate limit at one moment. A permit allows one HTTP request. The database stores only the time until
- * which all requests so far are paid for. For example, at 25 requests a second, a bucket that is paid until 200 ms ago
- * holds 5 permits. Taking 7 leaves a debt of 2, and nothing more is admitted for 80 ms. Immutable.
+ * A provider's rate limit at one moment. A permit allows one HTTP request. The database stores only the time up to which the permits are
+ * used. For example, at 25 requests a second, a bucket that is used up to 200 ms ago holds 5 permits. Taking 7 leaves a debt of 2 permits,
+ * and no further call is allowed for 80 ms. Immutable.
  *
  * @param perSecond the limit, in requests; more than zero
  * @param permits negative while in debt
  */
 public record TokenBucket(double perSecond, double permits) {
 
-    // The bucket holds at most this many seconds of permits, so a dispatcher that is this late wastes none.
+    // The bucket holds at most this many seconds of permits, so none is wasted if the loop that starts calls runs this
+    // late.
     private static final double BURST_SECONDS = 0.3;
 
     // The debt is capped, which bounds the wait after operators have raised a very low limit or the clock was set back.
-    private static final double LONGEST_DEBT_SECONDS = 10;
-    // The least cap, in permits. At 0.2 requests a second, ten seconds are only two permits, less than one send takes.
-    private static final double LONGEST_DEBT_OF_A_LOW_LIMIT = 5;
+    private static final double DEBT_CAP_SECONDS = 10;
+    // The debt may always reach this many permits. At 0.2 requests a second, ten seconds are only two permits, and one
+    // refund can need more.
+    private static final double MIN_DEBT_CAP_PERMITS = 5;
 
     private static final double MICROS_PER_SECOND = 1e6;
 
-    /** The bucket whose requests so far are paid for until {@code paidUntil}. */
+    /** The bucket at {@code now}, if all permits up to the stored time {@code paidUntil} are used. */
     public static TokenBucket restore(double perSecond, Instant paidUntil, Instant now) {
         double seconds = ChronoUnit.MICROS.between(paidUntil, now) / MICROS_PER_SECOND;
         return new TokenBucket(
-                perSecond, Math.clamp(seconds * perSecond, -longestDebt(perSecond), BURST_SECONDS * perSecond));
+                perSecond, Math.clamp(seconds * perSecond, -debtCap(perSecond), BURST_SECONDS * perSecond));
     }
 
-    /** Whether one more call may be admitted, however many requests it takes. */
+    /** Whether one more provider call may start, however many HTTP requests it takes. */
     public boolean hasRoom() {
         return permits >= 0;
     }
 
     /** Whether the debt is at its cap, so that the stored debt may be larger than this bucket's. */
     public boolean isAtLongestDebt() {
-        return permits <= -longestDebt(perSecond);
+        return permits <= -debtCap(perSecond);
     }
 
-    private static double longestDebt(double perSecond) {
-        return Math.max(LONGEST_DEBT_SECONDS * perSecond, LONGEST_DEBT_OF_A_LOW_LIMIT);
+    private static double debtCap(double perSecond) {
+        return Math.max(DEBT_CAP_SECONDS * perSecond, MIN_DEBT_CAP_PERMITS);
     }
 
     /** After taking that many permits; a negative number returns permits. */

@@ -6,7 +6,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a refund's calls do not reach the provider, and since when by the database's clock. The wait's time limit counts from there.
+ * Why a refund's calls do not reach the provider, and since when by the database's clock. If the wait outlasts its time limit, the refund
+ * goes to manual review.
  *
  * <p>For example, the provider is unreachable from 10:00, and the refund goes to review a day later. Operators release it, which ends that
  * wait. If the next send gets one 429, a new wait begins, with a whole day of retries.
@@ -14,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 public record Wait(StopReason cause, Instant since) {
 
     /**
-     * The refund's wait after this claim; null if it has none.
+     * The refund's wait after this attempt to call the provider; null if it has none.
      *
-     * @param hasOpenSend whether a send may have reached the provider. If none has, an answered look-up does not end
-     *     the wait, because the send is still outstanding
+     * @param hasOpenSend whether a send may have reached the provider. If none has, a look-up that gets through does not end the wait,
+     *     because the refund has still to be sent
      */
     public static @Nullable Wait afterCall(@Nullable Wait before, RefundFacts.Call call, boolean hasOpenSend) {
         if (!call.isUnsent()) {
@@ -28,9 +29,8 @@ public record Wait(StopReason cause, Instant since) {
     }
 
     /**
-     * The wait after one more stopped call. Only a cause of higher priority begins a new wait, so causes that alternate
-     * cannot put a limit off for ever. For example, a 429 does not restart the three days for a capture, and the
-     * provider's daily batch does not restart the day of an outage.
+     * The wait after one more call that did not reach the provider. Only a cause of higher priority restarts the time limit, so causes that
+     * alternate cannot put it off for ever. For example, a 429 does not restart the three days that we wait for a capture.
      */
     Wait afterCall(StopReason next, Instant at) {
         int comparison = Integer.compare(priority(next), priority(cause));
@@ -40,8 +40,8 @@ public record Wait(StopReason cause, Instant since) {
     private static int priority(StopReason cause) {
         return switch (cause) {
             case DAILY_BATCH, LOCKED_OUT, TURN_TAKEN, WEBHOOK_GAP -> 0;
-            // SendRules checks these in this order, so a read that shows a later one proves that the earlier ones are
-            // over.
+            // SendRules checks these three causes in this order, so being stopped by a later one proves that the
+            // earlier ones are over.
             case NOT_CAPTURED -> 2;
             case OTHER_REFUND_PENDING -> 3;
             case TOTAL_DIFFERS -> 4;
