@@ -22,7 +22,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One authentic item of a webhook. {@code docs/providers/adyen.md} lists what each event code means. */
+/**
+ * Interprets one item of an Adyen webhook. {@code pspReference} is Adyen's id of what the item is about, and {@code originalReference} that
+ * of its payment. {@code docs/providers/adyen.md} lists what each event code means.
+ */
 record AdyenEvent(Json item) {
 
     /**
@@ -37,36 +40,37 @@ record AdyenEvent(Json item) {
         boolean happened = success.equals("true");
         return switch (code) {
             case "REFUND", "REFUND_WITH_DATA" ->
-                refund(happened ? Status.SUCCEEDED : success.equals("false") ? Status.FAILED : Status.UNKNOWN);
-            case "REFUND_FAILED" -> happened ? reversibleFailure() : refund(Status.UNKNOWN);
-            case "REFUNDED_REVERSED" -> happened ? reversal() : unreadable();
-            case "POSTPONED_REFUND" -> refund(happened ? Status.PENDING : Status.UNKNOWN);
-            case "CANCEL_OR_REFUND", "REVERSAL" -> happened ? cancelOrRefund(code) : new Ignored();
+                refundMessage(happened ? Status.SUCCEEDED : success.equals("false") ? Status.FAILED : Status.UNKNOWN);
+            case "REFUND_FAILED" -> happened ? reversibleFailureMessage() : refundMessage(Status.UNKNOWN);
+            case "REFUNDED_REVERSED" -> happened ? reversalMessage() : unreadable();
+            case "POSTPONED_REFUND" -> refundMessage(happened ? Status.PENDING : Status.UNKNOWN);
+            case "CANCEL_OR_REFUND", "REVERSAL" -> happened ? cancelOrRefundMessage(code) : new Ignored();
             case "CANCELLATION", "TECHNICAL_CANCEL", "EXPIRE" ->
-                success.equals("false") ? new Ignored() : uncollected(code, AdyenAmounts.fromWire(item), true);
-            // No amount is passed on, because a failure counts even if it is of one capture among several.
+                success.equals("false") ? new Ignored() : uncollectedMessage(code, AdyenAmounts.fromWire(item), true);
+            // Pass no amount, so that the payment's refunds are stopped even if only one of its several captures has
+            // failed.
             case "CAPTURE_FAILED" ->
-                success.equals("false") ? new Ignored() : uncollected(failedCaptureEventType(), null, true);
+                success.equals("false") ? new Ignored() : uncollectedMessage(failedCaptureEventType(), null, true);
             case "CAPTURE" ->
-                isRecaptured() && isReference(item.string("originalReference"))
+                succeededOnRetry() && isPspReference(item.string("originalReference"))
                         ? new WebhookMessage.Collected(item.string("originalReference"), failedCaptureEventType())
                         : new Ignored();
-            case "AUTHORISATION" -> success.equals("false") ? uncollected(code, null, false) : new Ignored();
-            case "OFFER_CLOSED" -> uncollected(code, null, false);
+            case "AUTHORISATION" -> success.equals("false") ? uncollectedMessage(code, null, false) : new Ignored();
+            case "OFFER_CLOSED" -> uncollectedMessage(code, null, false);
             // The customer has the money, and only Adyen's own settlement of the refund is open.
             case "REFUND_NOT_CLEARED" -> new Ignored();
-            // Adyen does not document which refund VOID_PENDING_REFUND names. So operators get the event, and the
-            // refund goes on counting as paid out, which cannot cause a second payment.
+            // Adyen does not document which refund VOID_PENDING_REFUND names. So the event is stored for operators, and
+            // the refund stays recorded as paid, which cannot make us pay the customer twice.
             case "VOID_PENDING_REFUND", "" -> unreadable();
             default -> {
                 Dispute.Status status = disputeStatus(code);
                 if (status != null && (happened || status == Dispute.Status.OPEN)) {
-                    yield dispute(status);
+                    yield disputeMessage(status);
                 }
                 if (status != null || code.matches(".*(CHARGEBACK|ARBITRATION|DISPUTE).*")) {
                     yield unreadable();
                 }
-                yield code.contains("REFUND") ? refund(Status.UNKNOWN) : new Ignored();
+                yield code.contains("REFUND") ? refundMessage(Status.UNKNOWN) : new Ignored();
             }
         };
     }
@@ -106,13 +110,13 @@ record AdyenEvent(Json item) {
         };
     }
 
-    private WebhookMessage cancelOrRefund(String code) {
+    private WebhookMessage cancelOrRefundMessage(String code) {
         return switch (item.string("additionalData", "modification.action")) {
-            case "refund" -> refund(Status.SUCCEEDED);
+            case "refund" -> refundMessage(Status.SUCCEEDED);
             // A REVERSAL may have cancelled a refund instead of the payment, so operators must read it.
             case "cancel" ->
-                code.equals("REVERSAL") ? unreadable() : uncollected(code, AdyenAmounts.fromWire(item), true);
-            default -> refund(Status.UNKNOWN);
+                code.equals("REVERSAL") ? unreadable() : uncollectedMessage(code, AdyenAmounts.fromWire(item), true);
+            default -> refundMessage(Status.UNKNOWN);
         };
     }
 
@@ -125,7 +129,7 @@ record AdyenEvent(Json item) {
         return "CAPTURE_FAILED" + (amount == null ? "" : " " + amount);
     }
 
-    private WebhookMessage uncollected(String eventType, @Nullable Money amount, boolean wasAuthorised) {
+    private WebhookMessage uncollectedMessage(String eventType, @Nullable Money amount, boolean wasAuthorised) {
         String code = item.string("eventCode");
         // An event about a modification, such as a cancellation, names its payment in originalReference. These three
         // can be about the authorisation itself, and then name the payment in pspReference.
@@ -133,25 +137,25 @@ record AdyenEvent(Json item) {
                 List.of("AUTHORISATION", "OFFER_CLOSED", "EXPIRE").contains(code)
                         && item.string("originalReference").isEmpty();
         String payment = item.string(isOfAuthorisation ? "pspReference" : "originalReference");
-        return isReference(payment)
+        return isPspReference(payment)
                 ? new WebhookMessage.Uncollected(payment, eventType, amount, wasAuthorised)
                 : unreadable();
     }
 
     /**
-     * A failure that Adyen may yet reverse: after a card scheme's rejection it often fixes the cause and pays. The
-     * added hint of zero counts as no money, but stops the payment's refunds until two operators have looked.
+     * A refund's failure that Adyen may yet reverse: after a card scheme's rejection it often fixes the cause and pays. So the message also
+     * stops the payment's further refunds, until two operators accept that this one stays unpaid.
      */
-    private WebhookMessage reversibleFailure() {
+    private WebhookMessage reversibleFailureMessage() {
         ParsedRefund refund = parseRefund(item.string("pspReference"), Status.FAILED);
         if (refund == null) {
-            return refund(Status.UNKNOWN);
+            return refundMessage(Status.UNKNOWN);
         }
         ProviderEvent event = refund.toEvent(id(), evidence());
-        return new Authentic(withReason(event, stopHint(refund)));
+        return new Authentic(withReason(event, hintThatStopsRefunds(refund)));
     }
 
-    private static PaymentHint stopHint(ParsedRefund refund) {
+    private static PaymentHint hintThatStopsRefunds(ParsedRefund refund) {
         Money amount = Objects.requireNonNull(refund.amount());
         return new PaymentHint(List.of(refund.providerPaymentId()), new Money(0, amount.currency()));
     }
@@ -167,26 +171,27 @@ record AdyenEvent(Json item) {
                 event.refund());
     }
 
-    private WebhookMessage refund(Status status) {
+    private WebhookMessage refundMessage(Status status) {
         ParsedRefund refund =
                 parseRefund(item.string("pspReference") + (isPaidAfterAll() ? PAID_AFTER_FAILURE_SUFFIX : ""), status);
         if (refund != null) {
-            // "Already refunded" hints at unknown money only if the refused refund is ours. If somebody else's refund
-            // is refused, our own earlier refund is the likely cause.
-            PaymentHint moneyLeft =
-                    status == Status.FAILED && key() != null && refusal().saysMoneyLeft()
+            // If our refund is refused as "already refunded", report that the payment may have a refund that we do not
+            // know. If somebody else's refund is refused, our own earlier refund is the likely cause, so there is
+            // nothing to report.
+            PaymentHint earlierRefundHint =
+                    status == Status.FAILED && providerKey() != null && refusal().saysMoneyLeft()
                             ? new PaymentHint(List.of(refund.providerPaymentId()), null)
                             : null;
             // The refund existed at the event's date, so that is the latest time at which it can have been created.
             ProviderEvent event =
                     refund.toEvent(id(), evidence(), status == Status.FAILED ? null : item.time("eventDate"));
-            return new Authentic(status == Status.SUCCEEDED ? event : withReason(event, moneyLeft));
+            return new Authentic(status == Status.SUCCEEDED ? event : withReason(event, earlierRefundHint));
         }
         // The event has no valid amount, but money may have left. So it is reported as a refund of unknown amount.
-        return isReference(item.string("pspReference")) && isReference(item.string("originalReference"))
+        return isPspReference(item.string("pspReference")) && isPspReference(item.string("originalReference"))
                 ? new Authentic(new ProviderEvent(
                         id(),
-                        new ProviderEvent.RefundRef(key(), item.string("pspReference")),
+                        new ProviderEvent.RefundRef(providerKey(), item.string("pspReference")),
                         send -> new Unknown("unreadable_event"),
                         new Reply("unreadable_event", null, evidence()),
                         new ReportedRefund(
@@ -198,14 +203,14 @@ record AdyenEvent(Json item) {
     }
 
     /**
-     * Reads REFUNDED_REVERSED: a paid refund has come back. The event may have a {@code pspReference} of its own, so
-     * our key identifies the refund. If a failover has lost that key, the hint stops the payment's refunds.
+     * Reads REFUNDED_REVERSED: a paid refund has bounced back to the merchant. The event may have a {@code pspReference} of its own, so our
+     * idempotency key identifies the refund. If a database failover has lost that key, the payment's refunds are stopped.
      */
-    private WebhookMessage reversal() {
+    private WebhookMessage reversalMessage() {
         ParsedRefund named = parseRefund(item.string("pspReference"), Status.FAILED);
-        if (named == null || key() == null) {
+        if (named == null || providerKey() == null) {
             // Without our key we cannot tell which refund has come back, or whether all of it has.
-            return reversibleFailure();
+            return reversibleFailureMessage();
         }
         ProviderEvent event = named.toEvent(id(), evidence());
         return new Authentic(new ProviderEvent(
@@ -216,18 +221,19 @@ record AdyenEvent(Json item) {
                     ParsedRefund returned = ours == null ? null : parseRefund(ours, Status.FAILED);
                     ProviderOutcome outcome =
                             Objects.requireNonNullElse(returned, named).comparedWith(send);
-                    // A mismatch suggests money on its way, so a paid refund would ignore it as a late event.
+                    // Mismatch means that money was or will be paid, so for a refund that has succeeded it would be
+                    // ignored as a late event. Return Unknown instead, so that the reversal is not overlooked.
                     return outcome instanceof ProviderOutcome.Mismatch ? new Unknown("reversal_differs") : outcome;
                 },
-                event.reply().withReason(item.string("reason")).with(stopHint(named))));
+                event.reply().withReason(item.string("reason")).with(hintThatStopsRefunds(named))));
     }
 
     private boolean isPaidAfterAll() {
-        return item.string("eventCode").equals("REFUND") && isRecaptured();
+        return item.string("eventCode").equals("REFUND") && succeededOnRetry();
     }
 
-    /** Whether Adyen has retried after a failure: https://docs.adyen.com/online-payments/capture/failure-reasons */
-    private boolean isRecaptured() {
+    /** Whether Adyen's own retry after a failure has succeeded: https://docs.adyen.com/online-payments/capture/failure-reasons */
+    private boolean succeededOnRetry() {
         return item.scalar("success").equals("true")
                 && item.string("reason").toLowerCase(Locale.ROOT).contains("recaptured");
     }
@@ -235,14 +241,14 @@ record AdyenEvent(Json item) {
     private @Nullable ParsedRefund parseRefund(String id, Status status) {
         Money amount = AdyenAmounts.fromWire(item);
         String payment = item.string("originalReference");
-        if (amount == null || !isReference(id) || !isReference(payment)) {
+        if (amount == null || !isPspReference(id) || !isPspReference(payment)) {
             return null;
         }
         boolean isRefusal = status == Status.FAILED && item.scalar("success").equals("false");
         return isRefusal
                 ? new ParsedRefund(
                         id,
-                        key(),
+                        providerKey(),
                         payment,
                         amount,
                         status,
@@ -250,7 +256,7 @@ record AdyenEvent(Json item) {
                         refusal().reviewReason())
                 : new ParsedRefund(
                         id,
-                        key(),
+                        providerKey(),
                         payment,
                         amount,
                         status,
@@ -263,12 +269,12 @@ record AdyenEvent(Json item) {
     }
 
     /** Later events of a dispute may not name the payment, which is then taken from the dispute's other events. */
-    private WebhookMessage dispute(Dispute.Status status) {
+    private WebhookMessage disputeMessage(Dispute.Status status) {
         String payment = item.string("originalReference");
-        return isReference(item.string("pspReference"))
+        return isPspReference(item.string("pspReference"))
                 ? new WebhookMessage.Disputed(new Dispute(
                         item.string("pspReference"),
-                        isReference(payment) ? List.of(payment) : List.of(),
+                        isPspReference(payment) ? List.of(payment) : List.of(),
                         status,
                         AdyenAmounts.fromWire(item),
                         item.time("eventDate")))
@@ -280,8 +286,8 @@ record AdyenEvent(Json item) {
     }
 
     /**
-     * Adyen's events have no id, so we build one. It includes the date, because a refund can fail and be paid more than
-     * once. A redelivery with a new date does no harm.
+     * Adyen's events have no id, so we build one to detect duplicates. It includes the date, because a refund can fail and be paid more
+     * than once. A redelivery with a new date does no harm.
      */
     private String id() {
         return Stream.of("eventCode", "pspReference", "success", "eventDate")
@@ -290,7 +296,7 @@ record AdyenEvent(Json item) {
                 + (isPaidAfterAll() ? PAID_AFTER_FAILURE_SUFFIX : "");
     }
 
-    private @Nullable String key() {
+    private @Nullable String providerKey() {
         return AdyenGateway.key(item.string("merchantReference"));
     }
 
@@ -305,7 +311,7 @@ record AdyenEvent(Json item) {
                 "eventDate");
     }
 
-    private static boolean isReference(String text) {
+    private static boolean isPspReference(String text) {
         return AdyenGateway.REFERENCE.matcher(text).matches();
     }
 }

@@ -27,15 +27,15 @@ import org.jspecify.annotations.Nullable;
 /** Adyen's adapter, for version 72 of its Checkout API. It can only send: no operation reads a refund or a payment. Thread-safe. */
 final class AdyenGateway extends HttpGateway {
 
-    /** The form of a {@code pspReference}. It has 16 characters, but any length that fits our column is accepted. */
+    /** The form of a {@code pspReference}, Adyen's id of a payment or refund. It has 16 characters, but we accept up to 255. */
     static final Pattern REFERENCE = Pattern.compile("[A-Za-z0-9]{1,255}");
 
-    /** Error codes that decide nothing: a request with this key is in flight, or Adyen's store of keys is down. */
+    /** Error codes that leave the outcome open: a request with the same idempotency key is in flight, or Adyen's store of keys is down. */
     private static final Set<String> UNKNOWN_OUTCOME_CODES = Set.of("703", "704");
 
     /**
-     * Error codes for an unknown payment and for the wrong mode. If they were final, one wrong setting would fail every
-     * refund.
+     * Error codes for an unknown payment and for the wrong mode (test or live). The refund does not fail on these, or one wrong setting
+     * would fail every refund.
      */
     private static final Set<String> FIXABLE_CODES = Set.of("167", "906");
 
@@ -45,7 +45,7 @@ final class AdyenGateway extends HttpGateway {
     private static final int LONGEST_REFERENCE = 80;
 
     /** The values of {@code merchantRefundReason}. Adyen takes no free text as a reason. */
-    private static final Set<String> REASONS = Set.of("FRAUD", "CUSTOMER REQUEST", "RETURN", "DUPLICATE", "OTHER");
+    private static final Set<String> MERCHANT_REFUND_REASONS = Set.of("FRAUD", "CUSTOMER REQUEST", "RETURN", "DUPLICATE", "OTHER");
 
     AdyenGateway(ProviderSettings settings) {
         super(settings);
@@ -62,16 +62,16 @@ final class AdyenGateway extends HttpGateway {
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that Adyen cannot express. */
     @Override
     public String render(SendRequest send) {
-        return body(send, RefundLabels.of(send, settings));
+        return requestBody(send, RefundLabels.of(send, settings));
     }
 
     @Override
     public boolean isRequestFor(SendRequest send, String stored) {
         return RefundLabels.underAnySettings(send)
-                .anyMatch(labels -> body(send, labels).equals(stored));
+                .anyMatch(labels -> requestBody(send, labels).equals(stored));
     }
 
-    private String body(SendRequest send, RefundLabels labels) {
+    private String requestBody(SendRequest send, RefundLabels labels) {
         requirePaymentId(send.providerPaymentId());
         String key = send.providerKey().value();
         String reason = labels.reason().toUpperCase(Locale.ROOT).replace('_', ' ');
@@ -81,7 +81,7 @@ final class AdyenGateway extends HttpGateway {
                         send.amount().currency(),
                         AdyenAmounts.toWire(send.amount()),
                         labels.orderNumber().isEmpty() ? key : labels.reference(key, LONGEST_REFERENCE),
-                        Json.optionalField("merchantRefundReason", REASONS.contains(reason) ? reason : ""));
+                        Json.optionalField("merchantRefundReason", MERCHANT_REFUND_REASONS.contains(reason) ? reason : ""));
     }
 
     @Override
@@ -94,19 +94,19 @@ final class AdyenGateway extends HttpGateway {
                 .header("Content-Type", "application/json")
                 .header("User-Agent", "refund-fence");
         return ProviderResult.fromHttp(
-                http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)), reply -> read(send, reply));
+                http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)), reply -> sendResult(send, reply));
     }
 
     /**
-     * Our key in a merchant reference such as {@code A-1001/<key>} or {@code <key>}; null if there is none. A refund
-     * from Adyen's Customer Area has the payment's reference there.
+     * Our idempotency key in a merchant reference such as {@code A-1001/<key>} or {@code <key>}; null if there is none, as in a refund made
+     * by hand in Adyen's dashboard, which has the payment's reference there.
      */
     static @Nullable String key(String reference) {
         String key = reference.substring(reference.lastIndexOf('/') + 1);
         return key.matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}") ? key : null;
     }
 
-    private static ProviderResult read(SendRequest send, Replied reply) {
+    private static ProviderResult sendResult(SendRequest send, Replied reply) {
         Json body = Json.parse(reply.body());
         String evidence = body.extract(
                 "status",
@@ -121,7 +121,7 @@ final class AdyenGateway extends HttpGateway {
                 || amount == null
                 || !REFERENCE.matcher(body.string("pspReference")).matches()
                 || !REFERENCE.matcher(body.string("paymentPspReference")).matches()) {
-            return new ProviderResult(error(reply, body), new Reply("http_" + reply.status(), null, evidence))
+            return new ProviderResult(errorOutcome(reply, body), new Reply("http_" + reply.status(), null, evidence))
                     .withReason(body.string("message"));
         }
         // "received" is only pending, because Adyen has checked neither the balance nor the capture yet.
@@ -136,7 +136,7 @@ final class AdyenGateway extends HttpGateway {
                 .toResult(send, evidence);
     }
 
-    private static ProviderOutcome error(Replied reply, Json body) {
+    private static ProviderOutcome errorOutcome(Replied reply, Json body) {
         String code = body.string("errorCode");
         int status = reply.status();
         if (!code.matches("[0-9_]{1,20}")) {

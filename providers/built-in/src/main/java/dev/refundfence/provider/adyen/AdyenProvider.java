@@ -23,8 +23,8 @@ public final class AdyenProvider extends BuiltInProvider {
 
     private static final URI TEST_BASE_URL = URI.create("https://checkout-test.adyen.com");
 
-    // Adyen has no look-up. After a lost reply we can only resend, and only a webhook tells the result, so the webhook
-    // must count as proof.
+    // Adyen has no API to look a refund up. After a lost reply we can only resend, and only a webhook tells the result,
+    // so an authentic webhook is believed without confirmation.
     private static final ProviderContract CONTRACT = ProviderContract.NO_GUARANTEES
             .with(new KeyPromise(
                     Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, Duration.ofDays(7), Resend.REPLAYS_ACCEPTED))
@@ -37,7 +37,7 @@ public final class AdyenProvider extends BuiltInProvider {
             .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(8), 5))
             .with(new Capabilities(true, true, AdyenAmounts.COARSER_THAN_ISO));
 
-    private static final Pattern ACCOUNT = Pattern.compile("[A-Za-z0-9_.-]{1,80}/(test|live)");
+    private static final Pattern ACCOUNT_PATTERN = Pattern.compile("[A-Za-z0-9_.-]{1,80}/(test|live)");
 
     public AdyenProvider() {
         super("adyen", CONTRACT, TEST_BASE_URL);
@@ -50,7 +50,7 @@ public final class AdyenProvider extends BuiltInProvider {
             errors.add("api-key must be the key of an API credential from Adyen's Customer Area");
         }
         String host = settings.baseUrl().getHost();
-        if (!ACCOUNT.matcher(settings.account()).matches()) {
+        if (!ACCOUNT_PATTERN.matcher(settings.account()).matches()) {
             errors.add("account must be the merchant account and its mode, for example ShopECOM/test or ShopECOM/live");
         } else if (isLive(settings) ? host.equals(TEST_BASE_URL.getHost()) : host.endsWith("-live.adyenpayments.com")) {
             errors.add("base-url must be of the account's mode: " + TEST_BASE_URL

@@ -23,17 +23,17 @@ enum AdyenRefusal {
     PARTIAL_REFUND_REFUSED("only possible to refund the full amount", null),
     REFUND_REFUSED("", ReviewReason.REFUSAL_UNCLEAR);
 
-    private final Pattern words;
+    private final Pattern reasonPattern;
     private final @Nullable ReviewReason reviewReason;
 
-    AdyenRefusal(String words, @Nullable ReviewReason reviewReason) {
-        this.words = Pattern.compile(words, Pattern.CASE_INSENSITIVE);
+    AdyenRefusal(String reasonPattern, @Nullable ReviewReason reviewReason) {
+        this.reasonPattern = Pattern.compile(reasonPattern, Pattern.CASE_INSENSITIVE);
         this.reviewReason = reviewReason;
     }
 
     static AdyenRefusal of(String reason) {
         return Stream.of(values())
-                .filter(refusal -> refusal.words.matcher(reason).find())
+                .filter(refusal -> refusal.reasonPattern.matcher(reason).find())
                 .findFirst()
                 .orElseThrow();
     }

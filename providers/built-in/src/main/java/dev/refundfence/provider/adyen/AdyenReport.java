@@ -34,7 +34,7 @@ public final class AdyenReport extends Report {
 
     // Hours from UTC by abbreviation, because the JDK takes BST for Bangladesh. Any other zone is read as UTC, which
     // only shifts the period that the file covers.
-    private static final Map<String, Integer> ZONES = Map.ofEntries(
+    private static final Map<String, Integer> UTC_OFFSET_HOURS = Map.ofEntries(
             entry("BST", 1),
             entry("CET", 1),
             entry("CEST", 2),
@@ -67,17 +67,18 @@ public final class AdyenReport extends Report {
         }
         requireAccount(row.text("merchant account"));
         Instant at =
-                ReportCells.time(row, "creation date", ZoneOffset.ofHours(ZONES.getOrDefault(row.text("timezone"), 0)));
+                ReportCells.time(row, "creation date", ZoneOffset.ofHours(UTC_OFFSET_HOURS.getOrDefault(row.text("timezone"), 0)));
         extendPeriod(at);
-        // A balance transfer can also open a batch, so only one after the last refund closes it.
+        // A complete file ends with a payout or a balance transfer. A balance transfer can also be the first row, so
+        // either marks the end only if no refund follows it.
         hasClosingRow = type.equals("merchantpayout")
                 || type.equals("balancetransfer")
                 || (hasClosingRow && !type.startsWith("refund"));
         return switch (type) {
-            case "refunded", "refundedexternally" -> line(row, Status.SUCCEEDED, "gross debit (gc)", at);
-            case "refundedreversed", "refundfailed" -> line(row, Status.RETURNED, "gross credit (gc)", at);
-            case "chargeback", "secondchargeback" -> line(row, Status.CHARGEBACK, "gross debit (gc)", at);
-            case "chargebackreversed" -> line(row, Status.CHARGEBACK_REVERSED, "gross credit (gc)", at);
+            case "refunded", "refundedexternally" -> parseLine(row, Status.SUCCEEDED, "gross debit (gc)", at);
+            case "refundedreversed", "refundfailed" -> parseLine(row, Status.RETURNED, "gross credit (gc)", at);
+            case "chargeback", "secondchargeback" -> parseLine(row, Status.CHARGEBACK, "gross debit (gc)", at);
+            case "chargebackreversed" -> parseLine(row, Status.CHARGEBACK_REVERSED, "gross credit (gc)", at);
             default -> {
                 if (namesRefundOrDispute(type)) {
                     countSkipped(row.text("type"));
@@ -94,25 +95,26 @@ public final class AdyenReport extends Report {
                 : "it may be cut off: no row of the type MerchantPayout or Balancetransfer follows its last refund";
     }
 
-    private static SettlementLine line(CsvRow row, Status status, String amount, Instant at) {
+    private static SettlementLine parseLine(CsvRow row, Status status, String amount, Instant at) {
         if (row.text(amount).startsWith("-")) {
             throw ReportCells.invalid(row, amount, "without a sign");
         }
         String batch = String.join("", ReportCells.ids(row, "batch number"));
         return new SettlementLine(
                 row.number(),
-                status.isDispute() ? null : key(row),
+                status.isDispute() ? null : providerKey(row),
                 ReportCells.id(row, "modification reference"),
                 ReportCells.decimal(row, amount, "gross currency"),
                 status,
                 ReportCells.ids(row, "psp reference"),
-                // One batch can have a dispute's first and second chargeback, which must count as two bookings.
+                // This id tells two rows of one dispute apart. A settlement batch can have both its first and its
+                // second chargeback.
                 row.text("type").equalsIgnoreCase("secondchargeback") ? "second " + batch : batch,
                 false,
                 at);
     }
 
-    private static @Nullable String key(CsvRow row) {
+    private static @Nullable String providerKey(CsvRow row) {
         String column = "modification merchant reference";
         return row.text(column).contains("/")
                 ? AdyenGateway.key(row.text(column))

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /**
  * Reads Adyen's standard webhooks in JSON. Each item has a signature over some of its fields, and the endpoint's basic authentication
- * covers the rest. Both must hold, because these webhooks are proof. Thread-safe.
+ * covers the rest. Both must be valid, because a webhook alone decides a refund's result: Adyen offers no look-up. Thread-safe.
  */
 final class AdyenWebhooks implements WebhookReader {
 
@@ -35,8 +35,8 @@ final class AdyenWebhooks implements WebhookReader {
 
     private final String merchantAccount;
     private final boolean live;
-    private final byte[] authorization;
-    private final List<byte[]> keys;
+    private final byte[] expectedAuthorization;
+    private final List<byte[]> hmacKeys;
 
     AdyenWebhooks(ProviderSettings settings) {
         if (!settings.webhookSecrets().stream().allMatch(key -> key.matches("(?:\\p{XDigit}{2}){16,128}"))) {
@@ -45,8 +45,8 @@ final class AdyenWebhooks implements WebhookReader {
         merchantAccount = AdyenProvider.merchantAccount(settings);
         live = AdyenProvider.isLive(settings);
         String login = settings.get("webhook-user") + ":" + settings.get("webhook-password");
-        authorization = bytes("Basic " + Base64.getEncoder().encodeToString(bytes(login)));
-        keys = settings.webhookSecrets().stream().map(HexFormat.of()::parseHex).toList();
+        expectedAuthorization = bytes("Basic " + Base64.getEncoder().encodeToString(bytes(login)));
+        hmacKeys = settings.webhookSecrets().stream().map(HexFormat.of()::parseHex).toList();
     }
 
     @Override
@@ -56,7 +56,7 @@ final class AdyenWebhooks implements WebhookReader {
             return new Forged("it has no basic authentication: in Adyen's Customer Area, give the webhook the values of"
                     + " webhook-user and webhook-password");
         }
-        if (!MessageDigest.isEqual(authorization, bytes(given))) {
+        if (!MessageDigest.isEqual(expectedAuthorization, bytes(given))) {
             return new Forged(
                     "its basic authentication is wrong: set webhook-user and webhook-password to the webhook's");
         }
@@ -87,7 +87,7 @@ final class AdyenWebhooks implements WebhookReader {
      * Adyen holds all later events back while one is rejected.
      */
     private WebhookMessage verifyItem(Json item, String mode) {
-        WebhookMessage message = message(item, mode);
+        WebhookMessage message = parseItem(item, mode);
         if (isSigned(item)) {
             return message;
         }
@@ -97,7 +97,7 @@ final class AdyenWebhooks implements WebhookReader {
         return message instanceof Ignored ? new Ignored(why) : new Forged(why);
     }
 
-    private WebhookMessage message(Json item, String mode) {
+    private WebhookMessage parseItem(Json item, String mode) {
         String account = item.string("merchantAccountCode");
         var event = new AdyenEvent(item);
         WebhookMessage message = event.message();
@@ -120,7 +120,7 @@ final class AdyenWebhooks implements WebhookReader {
                 .map(field -> item.scalar(field.split("\\.", -1)))
                 .collect(Collectors.joining(":"));
         return Hmac.matches(
-                keys,
+                hmacKeys,
                 bytes(signed),
                 Base64.getEncoder()::encodeToString,
                 item.string("additionalData", "hmacSignature"));

@@ -36,7 +36,7 @@ final class MollieGateway extends HttpGateway {
     /** Far larger than a page of 250 refunds with their metadata. */
     private static final int MAX_BODY_BYTES = 2 * 1024 * 1024;
 
-    private static final String LARGEST_PAGE = "?limit=" + MollieRefund.PAGE_SIZE;
+    private static final String MAX_PAGE_SIZE_QUERY = "?limit=" + MollieRefund.PAGE_SIZE;
 
     private static final int LONGEST_DESCRIPTION = 255;
 
@@ -56,16 +56,16 @@ final class MollieGateway extends HttpGateway {
 
     @Override
     public String render(SendRequest send) {
-        return body(send, RefundLabels.of(send, settings));
+        return requestBody(send, RefundLabels.of(send, settings));
     }
 
     @Override
     public boolean isRequestFor(SendRequest send, String stored) {
         return RefundLabels.underAnySettings(send)
-                .anyMatch(labels -> body(send, labels).equals(stored));
+                .anyMatch(labels -> requestBody(send, labels).equals(stored));
     }
 
-    private String body(SendRequest send, RefundLabels labels) {
+    private String requestBody(SendRequest send, RefundLabels labels) {
         requirePaymentId(send.providerPaymentId());
         Money amount = send.amount();
         String orderNumber = labels.orderNumber(LONGEST_ORDER_NUMBER);
@@ -85,7 +85,7 @@ final class MollieGateway extends HttpGateway {
     @Override
     public ProviderResult send(SendRequest send) {
         String body = storedRequest(send);
-        HttpRequest.Builder post = request(payment(send.providerPaymentId()) + "/refunds")
+        HttpRequest.Builder post = request(paymentPath(send.providerPaymentId()) + "/refunds")
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", send.providerKey().value());
         return MollieReplies.sendResult(send, http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)));
@@ -93,12 +93,12 @@ final class MollieGateway extends HttpGateway {
 
     @Override
     public ProviderResult lookUp(SendRequest send, LookupWay way) {
-        String payment = payment(send.providerPaymentId());
+        String payment = paymentPath(send.providerPaymentId());
         if (way != LookupWay.PROVIDER_ID) {
             return RefundListSearch.search(
                     send,
                     contract().lookup().maxRequests(),
-                    from -> get(page(payment, from)),
+                    from -> get(refundsPagePath(payment, from)),
                     body -> MollieReplies.page(send, body),
                     error -> MollieReplies.lookUpResult(send, error));
         }
@@ -109,7 +109,8 @@ final class MollieGateway extends HttpGateway {
                 : new ProviderResult(new Unknown("provider_refund_id_malformed"), null);
     }
 
-    // Mollie reads a single refund only under its payment. But the account's list of refunds can begin at any id.
+    // Mollie's endpoint for a single refund needs the payment's id. So list the account's refunds instead, starting at
+    // this refund's id.
     @Override
     public ProviderResult find(String providerRefundId) {
         return MollieRefund.ID.matcher(providerRefundId).matches()
@@ -124,7 +125,7 @@ final class MollieGateway extends HttpGateway {
             return find(providerRefundId);
         }
         ProviderResult inPayment = MollieReplies.findInPaymentResult(
-                providerRefundId, get(payment(presumedPaymentId) + "/refunds/" + providerRefundId));
+                providerRefundId, get(paymentPath(presumedPaymentId) + "/refunds/" + providerRefundId));
         if (!(inPayment.outcome() instanceof NotFound)) {
             return inPayment;
         }
@@ -144,7 +145,7 @@ final class MollieGateway extends HttpGateway {
         PaymentHint total = null;
         PaymentRead read;
         try {
-            String path = payment(query.providerPaymentId());
+            String path = paymentPath(query.providerPaymentId());
             Json payment = fetchPayment(query.providerPaymentId());
             Money captured = captured(payment);
             Money refunded = amountOrZero(payment, "amountRefunded", captured);
@@ -165,17 +166,17 @@ final class MollieGateway extends HttpGateway {
             // The refunds are listed even if amountRefunded is zero, because that total may leave out a queued refund.
             boolean complete = listRefunds(path, refunds);
             if (refunded.minor() > 0) {
-                // Read the total again. A refund made after the first total could hide one of the same amount that the
-                // list still lacks, but the later total includes both.
+                // Read the refunded total again, because the list may lag: if it lacks an older refund but has a new
+                // one of the same amount, it still matches the first total, and only the later total shows the gap.
                 Money later = amountOrZero(fetch(path), "amountRefunded", captured);
                 refunded = later.minor() > refunded.minor() ? later : refunded;
                 total = new PaymentHint(List.of(query.providerPaymentId()), refunded);
             }
             RefundCoverage judged = RefundCoverage.assess(query, refunds, refunded.minor());
-            // A query without a key precedes a bank transfer. Mollie itself refuses a refund that exceeds
-            // amountRemaining, but nothing else would stop such a transfer.
+            // A query without an idempotency key precedes a payout by bank transfer. Mollie itself refuses a refund
+            // that exceeds amountRemaining, but only this check stops such a transfer.
             boolean stopsTransfer = query.key() == null
-                    && remainsTooLittle(payment, query.amount(), captured.minor() - refunded.minor() - chargedBack);
+                    && isRemainingUnexpectedlyLow(payment, query.amount(), captured.minor() - refunded.minor() - chargedBack);
             RefundCoverage verdict = (complete && !stopsTransfer) || judged == RefundCoverage.CONTAINS_THIS_REFUND
                     ? judged
                     : RefundCoverage.UNEXPLAINED;
@@ -193,8 +194,11 @@ final class MollieGateway extends HttpGateway {
         return new PaymentResult(read, refunds, disputes);
     }
 
-    /** Whether {@code amountRemaining} is below {@code amount}, although Mollie's other totals leave more than it. */
-    private static boolean remainsTooLittle(Json payment, Money amount, long leftMinor) {
+    /**
+     * Whether {@code amountRemaining} is below both the amount to pay and {@code leftMinor}, the captured amount minus refunds and
+     * chargebacks.
+     */
+    private static boolean isRemainingUnexpectedlyLow(Json payment, Money amount, long leftMinor) {
         Money remaining = MollieRefund.amount(payment, "amountRemaining");
         return remaining != null && remaining.minor() < Math.min(amount.minor(), leftMinor);
     }
@@ -216,7 +220,7 @@ final class MollieGateway extends HttpGateway {
     }
 
     private void listChargebacks(String payment, List<Dispute> disputes) throws PaymentReadException {
-        Json page = fetch(payment + "/chargebacks" + LARGEST_PAGE);
+        Json page = fetch(payment + "/chargebacks" + MAX_PAGE_SIZE_QUERY);
         for (Json item : required(page.items("_embedded", "chargebacks"))) {
             disputes.add(required(MollieRefund.chargeback(item, null)));
         }
@@ -227,7 +231,7 @@ final class MollieGateway extends HttpGateway {
     private boolean listRefunds(String payment, List<ProviderEvent> refunds) throws PaymentReadException {
         Optional<String> from = Optional.empty();
         for (int pages = 0; pages < contract().lookup().maxRequests(); pages++) {
-            Json page = fetch(page(payment, from));
+            Json page = fetch(refundsPagePath(payment, from));
             required(MollieRefund.onPage(page)).forEach(refund -> refunds.add(refund.toEvent()));
             if (MollieRefund.isLast(page)) {
                 return true;
@@ -238,18 +242,18 @@ final class MollieGateway extends HttpGateway {
         return false;
     }
 
-    private String payment(String id) {
+    private String paymentPath(String id) {
         requirePaymentId(id);
         return "/v2/payments/" + id;
     }
 
-    private static String page(String payment, Optional<String> from) {
-        return payment + "/refunds" + LARGEST_PAGE
+    private static String refundsPagePath(String payment, Optional<String> from) {
+        return payment + "/refunds" + MAX_PAGE_SIZE_QUERY
                 + from.map(id -> "&from=" + id).orElse("");
     }
 
     private Json fetchPayment(String id) throws PaymentReadException {
-        Json payment = fetch(payment(id));
+        Json payment = fetch(paymentPath(id));
         require(payment.string("id").equals(id));
         return payment;
     }

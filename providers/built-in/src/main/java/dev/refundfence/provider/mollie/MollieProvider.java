@@ -43,7 +43,7 @@ public final class MollieProvider extends BuiltInProvider {
             // Some Mollie accounts may refund more than was paid, so we read the payment before each send.
             .with(new Capabilities(false, true, Map.of(), true));
 
-    private static final Pattern KEY = Pattern.compile("(live|test)_[A-Za-z0-9]{10,250}");
+    private static final Pattern API_KEY_PATTERN = Pattern.compile("(live|test)_[A-Za-z0-9]{10,250}");
 
     public MollieProvider() {
         super("mollie", CONTRACT, URI.create("https://api.mollie.com"));
@@ -52,7 +52,7 @@ public final class MollieProvider extends BuiltInProvider {
     @Override
     public List<String> validate(ProviderSettings settings) {
         List<String> errors = new ArrayList<>();
-        if (!KEY.matcher(settings.get("api-key")).matches()) {
+        if (!API_KEY_PATTERN.matcher(settings.get("api-key")).matches()) {
             errors.add("api-key must be the API key of a website profile, live_… or test_…");
         } else if (!settings.account().matches(".+/" + mode(settings))) {
             errors.add("account must name the website profile and end with the key's mode, for example pfl_1A2b3C/"

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evidence) {
 
-    /** The field of a refund's metadata that holds our key. */
+    /** The field of a refund's metadata that holds our idempotency key, by which we recognise our own refunds. */
     static final String KEY = "provider_key";
 
     /** The most entries that Mollie puts on a page, which is what we ask for. */
@@ -43,11 +43,12 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
                 || !PAYMENT_ID.matcher(json.string("paymentId")).matches()) {
             return null;
         }
-        // Mollie's own samples show metadata both as an object and as the text of one.
+        // Mollie's own samples show metadata both as a JSON object and as a string of JSON. At most one of the two
+        // terms is not empty.
         String key = json.string("metadata", KEY)
                 + Json.parse(json.string("metadata")).string(KEY);
-        String word = json.string("status");
-        Status status = switch (word) {
+        String statusText = json.string("status");
+        Status status = switch (statusText) {
             case "refunded" -> Status.SUCCEEDED;
             case "queued", "pending", "processing" -> Status.PENDING;
             case "failed", "canceled" -> Status.FAILED;
@@ -60,8 +61,8 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
                         json.string("paymentId"),
                         amount,
                         status,
-                        word,
-                        word.equals("queued") ? ReviewReason.INSUFFICIENT_BALANCE : null),
+                        statusText,
+                        statusText.equals("queued") ? ReviewReason.INSUFFICIENT_BALANCE : null),
                 json.time("createdAt"),
                 json.extract("id", "paymentId", "amount.value", "amount.currency", "status", "createdAt", "mode"));
     }
@@ -97,7 +98,7 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
         return json.object(field).money("value", "currency");
     }
 
-    /** A chargeback has no open state: it is lost until it is reversed. Null if it is unreadable. */
+    /** Parses a chargeback; null if it is unreadable. Mollie has no open state for one: it is lost until it is reversed. */
     static @Nullable Dispute chargeback(Json json, @Nullable Instant reportedAt) {
         Money amount = amount(json, "amount");
         return json.string("id").matches("chb_[A-Za-z0-9_]{1,250}")

@@ -21,15 +21,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps Mollie's replies to outcomes. Its errors are prose without a code, so no refusal is final: "too high" and "the balance at PayPal is
- * low" have the same status, and an operator reads whatever does not speak of the balance.
+ * Maps Mollie's replies to outcomes. Its errors are prose without a code: "amount too high" and "the balance is low" have the same HTTP
+ * status. So no refusal fails a refund by itself, and an operator reads any refusal that we do not recognise.
  */
 final class MollieReplies {
 
     /** Mollie refuses a second refund of one amount and payment for this long, even under another key. */
     private static final Duration DUPLICATE_WINDOW = Duration.ofHours(1);
 
-    private static final Pattern DUPLICATE = Pattern.compile("(?i)duplicate refund");
+    private static final Pattern DUPLICATE_MESSAGE = Pattern.compile("(?i)duplicate refund");
     private static final Pattern REFUNDED_OR_CHARGED_BACK =
             Pattern.compile("(?i)already (been )?(fully )?refunded|charged back|chargeback");
 
@@ -44,8 +44,8 @@ final class MollieReplies {
             String detail = body.string("detail");
             return switch (mollieErrorStatus(reply)) {
                 case 409 ->
-                    DUPLICATE.matcher(detail).find()
-                            ? error(
+                    DUPLICATE_MESSAGE.matcher(detail).find()
+                            ? errorResult(
                                     new NotSent(
                                             StopReason.ASKED_TO_WAIT,
                                             "Mollie takes an equal refund of one payment only after an hour",
@@ -54,7 +54,7 @@ final class MollieReplies {
                                     null)
                             : lookUpResult(send, reply);
                 case 404, 422 ->
-                    error(
+                    errorResult(
                             new Declined(
                                     reply.status() == 404 ? "payment_not_found" : "refused_without_code",
                                     reviewReason(reply.status(), detail),
@@ -83,17 +83,17 @@ final class MollieReplies {
             MollieRefund refund = reply.status() == 200 || reply.status() == 201
                     ? MollieRefund.parse(Json.parse(reply.body()))
                     : null;
-            return refund == null ? withoutRefund(reply) : refund.parsed().toResult(send, refund.evidence());
+            return refund == null ? rejectedOrUnknownResult(reply) : refund.parsed().toResult(send, refund.evidence());
         });
     }
 
     /**
-     * A 404 is "not found" and not a failure. A cancelled refund used to give a 404, but so does an API key of another
-     * profile.
+     * A 404 gives {@code NotFound}, and does not fail the refund. Mollie used to answer 404 for a cancelled refund, but it also does if the
+     * API key is of another website profile.
      */
     static ProviderResult lookUpByIdResult(SendRequest send, HttpResult http) {
         return http instanceof Replied reply && mollieErrorStatus(reply) == 404
-                ? error(new NotFound("by its id"), reply, null)
+                ? errorResult(new NotFound("by its id"), reply, null)
                 : lookUpResult(send, http);
     }
 
@@ -102,7 +102,7 @@ final class MollieReplies {
         return ProviderResult.fromHttp(http, reply -> {
             List<MollieRefund> page = reply.status() == 200 ? MollieRefund.onPage(Json.parse(reply.body())) : null;
             return page == null || page.isEmpty()
-                    ? withoutRefund(reply)
+                    ? rejectedOrUnknownResult(reply)
                     : ProviderResult.found(id, page.getFirst().toEvent());
         });
     }
@@ -114,8 +114,8 @@ final class MollieReplies {
                 return ProviderResult.found(id, refund.toEvent());
             }
             return mollieErrorStatus(reply) == 404
-                    ? error(new NotFound("in its payment"), reply, null)
-                    : withoutRefund(reply);
+                    ? errorResult(new NotFound("in its payment"), reply, null)
+                    : rejectedOrUnknownResult(reply);
         });
     }
 
@@ -142,16 +142,16 @@ final class MollieReplies {
                         StopReason.PAYMENT_NOT_FOUND,
                         "Mollie does not know the payment; its id is wrong, or the API key is of another profile",
                         null)
-                : rejection(reply);
+                : rejectionBeforeProcessing(reply);
     }
 
-    private static ProviderResult withoutRefund(Replied reply) {
-        NotSent rejection = rejection(reply);
+    private static ProviderResult rejectedOrUnknownResult(Replied reply) {
+        NotSent rejection = rejectionBeforeProcessing(reply);
         String why = reply.status() < 300 ? "unreadable_answer" : "http_" + reply.status();
-        return error(rejection == null ? new Unknown(why) : rejection, reply, null);
+        return errorResult(rejection == null ? new Unknown(why) : rejection, reply, null);
     }
 
-    private static @Nullable NotSent rejection(Replied reply) {
+    private static @Nullable NotSent rejectionBeforeProcessing(Replied reply) {
         return switch (mollieErrorStatus(reply)) {
             case 401 -> new NotSent(StopReason.CREDENTIALS_REFUSED);
             case 429 -> new NotSent("rate_limited", reply.retryAfter());
@@ -160,7 +160,7 @@ final class MollieReplies {
         };
     }
 
-    /** The status of an error that Mollie itself has written; else zero. A proxy may forward a request and then reject the reply. */
+    /** The HTTP status if Mollie itself wrote the error; else zero. A proxy's error proves nothing: it may have forwarded the request. */
     private static int mollieErrorStatus(Replied reply) {
         Json body = Json.parse(reply.body());
         // Any server's error may have status, title and detail (RFC 9457). Only Mollie's also has the HAL content type
@@ -175,7 +175,7 @@ final class MollieReplies {
                 : 0;
     }
 
-    private static ProviderResult error(ProviderOutcome outcome, Replied reply, @Nullable PaymentHint hint) {
+    private static ProviderResult errorResult(ProviderOutcome outcome, Replied reply, @Nullable PaymentHint hint) {
         Json body = Json.parse(reply.body());
         String evidence = body.extract("status", "title", "field");
         return new ProviderResult(outcome, new Reply("http_" + reply.status(), null, evidence, null, null, hint, null))

@@ -19,16 +19,16 @@ import java.util.stream.Stream;
 /** Reads Mollie's signed webhooks, which it calls next-gen. A classic one has no signature, and is ignored. Thread-safe. */
 final class MollieWebhooks implements WebhookReader {
 
-    private static final int SHORTEST_SECRET = 16;
+    private static final int MIN_SECRET_LENGTH = 16;
 
     private final String mode;
     private final List<byte[]> secrets;
 
     /** {@code mode} is {@code live} or {@code test}. Events of the other mode are ignored. */
     MollieWebhooks(String mode, List<String> secrets) {
-        if (secrets.stream().anyMatch(secret -> secret.length() < SHORTEST_SECRET)) {
+        if (secrets.stream().anyMatch(secret -> secret.length() < MIN_SECRET_LENGTH)) {
             throw new IllegalArgumentException(
-                    "must be the secrets of Mollie's webhooks, of at least " + SHORTEST_SECRET + " characters");
+                    "must be the secrets of Mollie's webhooks, of at least " + MIN_SECRET_LENGTH + " characters");
         }
         this.mode = mode;
         this.secrets = secrets.stream()
@@ -40,8 +40,8 @@ final class MollieWebhooks implements WebhookReader {
     public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
         String text = new String(body, StandardCharsets.UTF_8);
         List<String> signatures = headers.getOrDefault("x-mollie-signature", List.of());
-        // A classic webhook names only a payment, and we read that before every send anyway. If we refused the webhook,
-        // Mollie would repeat it for a day.
+        // A classic webhook names only a payment, which we fetch from Mollie before sending any refund of it anyway. If
+        // we refused the webhook, Mollie would repeat it for a day.
         if (signatures.isEmpty() && text.startsWith("id=")) {
             return new Ignored("it is a classic webhook, which has no signature: point the payments' webhookUrl at your"
                     + " shop, and create a next-gen webhook for this address");

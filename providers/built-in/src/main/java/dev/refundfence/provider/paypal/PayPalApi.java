@@ -18,7 +18,10 @@ final class PayPalApi {
     /** Far larger than an order with all its items and refunds. */
     static final int MAX_BODY_BYTES = 1024 * 1024;
 
-    /** A token is renewed this long before it ends, or at half its life, so that the send after a read finds it valid. */
+    /**
+     * A token is renewed this long before it expires, but not before half its life. That keeps it valid for {@link #post}, which does not
+     * renew it.
+     */
     private static final Duration RENEWAL_MARGIN = Duration.ofMinutes(10);
 
     private final ProviderSettings settings;
@@ -40,8 +43,8 @@ final class PayPalApi {
     }
 
     /**
-     * Sends a refund. A send must leave without delay, so it uses the token that the preceding read of the payment has
-     * left. Without a token it is never sent, and one is only fetched for the next try.
+     * Posts a refund. That must not be delayed by fetching a token, so it uses the one from the preceding GET of the payment. Without a
+     * token, the refund is not sent, and a token is fetched for the next try.
      */
     HttpResult post(HttpRequest.Builder request, String body) {
         if (token.get() != null) {

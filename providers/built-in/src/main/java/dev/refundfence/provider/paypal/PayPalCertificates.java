@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class PayPalCertificates {
 
-    private static final String FOLDER = "/v1/notifications/certs/";
-    private static final Pattern ADDRESS = Pattern.compile("(https?://[^/]+)" + FOLDER + "(CERT-[A-Za-z0-9-]{1,100})");
+    private static final String CERTS_PATH = "/v1/notifications/certs/";
+    private static final Pattern CERT_URL_PATTERN = Pattern.compile("(https?://[^/]+)" + CERTS_PATH + "(CERT-[A-Za-z0-9-]{1,100})");
 
-    private static final Pattern SUBJECT =
+    private static final Pattern WEBHOOK_SIGNER_SUBJECT =
             Pattern.compile("(^|,)CN=messageverificationcerts(\\.sandbox)?\\.paypal\\.com(,|$)");
 
     /** The size of the cache. It is ample, because PayPal changes its certificate only every year or two. */
@@ -41,7 +41,7 @@ final class PayPalCertificates {
     private final SingleAttemptHttpClient http;
     private final String domain;
     private final Map<String, X509Certificate> cache = new ConcurrentHashMap<>();
-    private final Semaphore fetches = new Semaphore(MAX_CONCURRENT_FETCHES);
+    private final Semaphore fetchPermits = new Semaphore(MAX_CONCURRENT_FETCHES);
 
     PayPalCertificates(ProviderSettings settings) {
         this.settings = settings;
@@ -49,10 +49,10 @@ final class PayPalCertificates {
         this.domain = PayPalProvider.isLive(settings) ? "paypal.com" : "sandbox.paypal.com";
     }
 
-    /** The name of the certificate at that address; null unless that is PayPal's API of our mode, or the configured one. */
+    /** The certificate's name in that URL; null unless the URL is at PayPal's API for our mode (live or sandbox), or at base-url. */
     @Nullable
     String name(String address) {
-        Matcher parts = ADDRESS.matcher(address);
+        Matcher parts = CERT_URL_PATTERN.matcher(address);
         return parts.matches()
                         && List.of(
                                         "https://api." + domain,
@@ -66,7 +66,7 @@ final class PayPalCertificates {
     /** The certificate; null if the API does not serve one of that name now. */
     @Nullable
     X509Certificate get(String name) {
-        if (!cache.containsKey(name) && fetches.tryAcquire()) {
+        if (!cache.containsKey(name) && fetchPermits.tryAcquire()) {
             try {
                 X509Certificate fetched = fetch(name);
                 if (fetched != null) {
@@ -76,14 +76,14 @@ final class PayPalCertificates {
                     cache.put(name, fetched);
                 }
             } finally {
-                fetches.release();
+                fetchPermits.release();
             }
         }
         return cache.get(name);
     }
 
     private @Nullable X509Certificate fetch(String name) {
-        if (!(http.exchange(settings.request(FOLDER + name), "GET", new byte[0]) instanceof Replied reply)
+        if (!(http.exchange(settings.request(CERTS_PATH + name), "GET", new byte[0]) instanceof Replied reply)
                 || reply.status() != 200) {
             return null;
         }
@@ -97,6 +97,6 @@ final class PayPalCertificates {
 
     /** Whether it is issued to the name with which PayPal signs webhooks. */
     static boolean isForWebhooks(X509Certificate certificate) {
-        return SUBJECT.matcher(certificate.getSubjectX500Principal().getName()).find();
+        return WEBHOOK_SIGNER_SUBJECT.matcher(certificate.getSubjectX500Principal().getName()).find();
     }
 }

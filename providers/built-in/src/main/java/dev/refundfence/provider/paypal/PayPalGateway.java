@@ -35,7 +35,7 @@ final class PayPalGateway extends HttpGateway {
 
     private static final int LONGEST_INVOICE_ID = 127;
     private static final int LONGEST_NOTE = 255;
-    private static final int KEY_IN_INVOICE_ID = 8;
+    private static final int KEY_CHARS_IN_INVOICE_ID = 8;
 
     final PayPalApi api;
 
@@ -57,16 +57,16 @@ final class PayPalGateway extends HttpGateway {
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that PayPal cannot express. */
     @Override
     public String render(SendRequest send) {
-        return body(send, RefundLabels.of(send, settings));
+        return requestBody(send, RefundLabels.of(send, settings));
     }
 
     @Override
     public boolean isRequestFor(SendRequest send, String stored) {
         return RefundLabels.underAnySettings(send)
-                .anyMatch(labels -> body(send, labels).equals(stored));
+                .anyMatch(labels -> requestBody(send, labels).equals(stored));
     }
 
-    private String body(SendRequest send, RefundLabels labels) {
+    private String requestBody(SendRequest send, RefundLabels labels) {
         requirePaymentId(send.providerPaymentId());
         String currency = send.amount().currency();
         BigDecimal major = BigDecimal.valueOf(send.amount().minor(), Money.decimals(currency));
@@ -79,7 +79,7 @@ final class PayPalGateway extends HttpGateway {
         String key = send.providerKey().value();
         String invoiceId = labels.orderNumber().isEmpty()
                 ? key
-                : labels.reference(key.substring(0, KEY_IN_INVOICE_ID), LONGEST_INVOICE_ID);
+                : labels.reference(key.substring(0, KEY_CHARS_IN_INVOICE_ID), LONGEST_INVOICE_ID);
         // Without an amount PayPal refunds all that is left.
         return "{\"amount\":{\"currency_code\":\"%s\",\"value\":\"%s\"},\"custom_id\":\"%s\",\"invoice_id\":\"%s\"%s}"
                 .formatted(
@@ -92,7 +92,7 @@ final class PayPalGateway extends HttpGateway {
 
     @Override
     public ProviderResult send(SendRequest send) {
-        HttpRequest.Builder post = settings.request(capture(send.providerPaymentId()) + "/refund")
+        HttpRequest.Builder post = settings.request(capturePath(send.providerPaymentId()) + "/refund")
                 .header("PayPal-Request-Id", send.providerKey().value())
                 // Without this header, PayPal's reply has no amount.
                 .header("Prefer", "return=representation");
@@ -121,14 +121,14 @@ final class PayPalGateway extends HttpGateway {
 
     @Override
     public FoundPayment findPayment(String id) throws PaymentReadException {
-        HttpResult http = api.get(capture(id));
+        HttpResult http = api.get(capturePath(id));
         // An order's id has the form of a capture's, so only PayPal can tell which of the two this is.
         HttpResult asOrder = PayPalReplies.isMissingOrForbidden(http) ? api.get(PayPalPayment.ORDERS + id) : null;
         if (asOrder == null || PayPalReplies.isMissingOrForbidden(asOrder)) {
             return PayPalPayment.found(id, http);
         }
         String captureId = PayPalPayment.onlyCaptureOf(id, asOrder);
-        return PayPalPayment.found(captureId, api.get(capture(captureId)));
+        return PayPalPayment.found(captureId, api.get(capturePath(captureId)));
     }
 
     @Override
@@ -138,7 +138,7 @@ final class PayPalGateway extends HttpGateway {
 
     @Override
     public PaymentResult readPayment(PaymentQuery query, Supplier<List<String>> knownRefundIds) {
-        return new PayPalPayment(api, query, knownRefundIds).read(capture(query.providerPaymentId()));
+        return new PayPalPayment(api, query, knownRefundIds).read(capturePath(query.providerPaymentId()));
     }
 
     @Override
@@ -165,28 +165,28 @@ final class PayPalGateway extends HttpGateway {
     private ProviderResult lookUpInOrder(SendRequest send) {
         Function<HttpResult, ProviderResult> onError =
                 http -> ProviderResult.fromHttp(http, PayPalReplies::withoutRefund);
-        HttpResult http = api.get(capture(send.providerPaymentId()));
+        HttpResult http = api.get(capturePath(send.providerPaymentId()));
         Json capture = Json.parse(http instanceof Replied reply && reply.status() == 200 ? reply.body() : "");
         if (!capture.string("id").equals(send.providerPaymentId())) {
             return onError.apply(http);
         }
         String path = PayPalPayment.orderPath(capture);
         if (path == null) {
-            return noLookUp(capture, "the capture has no order, and only an order lists refunds at PayPal");
+            return lookUpImpossible(capture, "the capture has no order, and only an order lists refunds at PayPal");
         }
         HttpResult listed = api.get(path);
         return PayPalReplies.isMissingOrForbidden(listed)
-                ? noLookUp(capture, "PayPal does not show the capture's order, and only an order lists refunds")
-                : RefundListSearch.search(send, 1, first -> listed, body -> page(send, Json.parse(body)), onError);
+                ? lookUpImpossible(capture, "PayPal does not show the capture's order, and only an order lists refunds")
+                : RefundListSearch.search(send, 1, first -> listed, body -> parsePage(send, Json.parse(body)), onError);
     }
 
-    private static ProviderResult noLookUp(Json capture, String why) {
+    private static ProviderResult lookUpImpossible(Json capture, String why) {
         return new ProviderResult(
                 new NotSent(StopReason.NO_LOOK_UP, why, null),
                 new Reply("no_order", null, capture.extract("id", "status")));
     }
 
-    private static RefundListSearch.Page page(SendRequest send, Json body) {
+    private static RefundListSearch.Page parsePage(SendRequest send, Json body) {
         List<PayPalRefund> refunds = PayPalRefund.inOrder(body, send.providerPaymentId(), send.providerKey());
         var reply = new Reply("listed", null, body.extract("id", "status"));
         return refunds == null
@@ -201,7 +201,7 @@ final class PayPalGateway extends HttpGateway {
                         Optional.empty());
     }
 
-    private String capture(String id) {
+    private String capturePath(String id) {
         requirePaymentId(id);
         return "/v2/payments/captures/" + id;
     }

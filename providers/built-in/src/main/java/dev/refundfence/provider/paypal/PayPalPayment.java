@@ -25,10 +25,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One read of a payment: the capture, its refunds and its disputes.
+ * Fetches a PayPal payment (a capture) with its refunds and disputes, to learn whether money has gone back to the customer that we cannot
+ * match to a refund or dispute. If so, the payment is <i>unexplained</i>, and no refund of it is sent.
  *
- * <p>Only an order lists refunds, and a subscription's capture has none. But each refund shows the capture's refunded total. For example,
- * our records have one refund of 10.00. If PayPal shows it with a total of 10.00, the payment is explained, and with 40.00 it is not.
+ * <p>Only an order lists refunds, and a subscription's capture has no order. But each refund shows the capture's refunded total. So if we
+ * know one refund of 10.00, and PayPal shows it with a total of 40.00, then 30.00 are unexplained.
  */
 final class PayPalPayment {
 
@@ -37,18 +38,18 @@ final class PayPalPayment {
     /** Each dispute takes a request, so the read of a payment with more disputes fails. */
     private static final int MAX_DISPUTES = 5;
 
-    /** Each known refund that the order does not list takes a request. With more, the payment counts as unexplained. */
+    /** Each refund of our records that the order does not list takes a request. With more than these, the payment is unexplained. */
     private static final int MAX_UNLISTED_REFUNDS = 20;
 
-    private static final Set<String> UNPAID = Set.of("DECLINED", "FAILED");
-    private static final Set<String> ENDED_BY_REFUND = Set.of("SELLER_ISSUED_REFUND", "PARTIAL_REFUND_OFFER_ACCEPTED");
+    private static final Set<String> UNPAID_STATUSES = Set.of("DECLINED", "FAILED");
+    private static final Set<String> ENDED_BY_REFUND_REASONS = Set.of("SELLER_ISSUED_REFUND", "PARTIAL_REFUND_OFFER_ACCEPTED");
 
     private final PayPalApi api;
     private final PaymentQuery query;
     private final Supplier<List<String>> knownRefundIds;
     private final List<ProviderEvent> refunds = new ArrayList<>();
     private final List<Dispute> disputes = new ArrayList<>();
-    private @Nullable PaymentHint totalHint;
+    private @Nullable PaymentHint refundedTotalHint;
     private boolean hasUnclearDispute;
 
     PayPalPayment(PayPalApi api, PaymentQuery query, Supplier<List<String>> knownRefundIds) {
@@ -62,7 +63,7 @@ final class PayPalPayment {
         try {
             read = read(fetch(capturePath, "capture"));
         } catch (PaymentReadException missing) {
-            read = new PaymentRead.NoAnswer(missing.notSent(), totalHint);
+            read = new PaymentRead.NoAnswer(missing.notSent(), refundedTotalHint);
         }
         return new PaymentResult(read, refunds, disputes);
     }
@@ -75,15 +76,15 @@ final class PayPalPayment {
 
     /** Reads the payment from {@code http}, the reply to the request for the capture with that id. */
     static FoundPayment found(String id, HttpResult http) throws PaymentReadException {
-        return new FoundPayment(id, captured(id, body(http, "capture")));
+        return new FoundPayment(id, captured(id, parseOkBody(http, "capture")));
     }
 
-    /** The id of the order's capture. A pending capture counts, and a failed one does not. Refuses an order with none or several. */
+    /** The id of the order's only capture, leaving out declined and failed ones. Refuses an order with none or several. */
     static String onlyCaptureOf(String orderId, HttpResult http) throws PaymentReadException {
-        Json order = body(http, "order");
+        Json order = parseOkBody(http, "order");
         List<String> ids = PayPalRefund.items(order, "purchase_units").stream()
                 .flatMap(unit -> PayPalRefund.items(unit, "payments", "captures").stream())
-                .filter(capture -> !UNPAID.contains(capture.string("status")))
+                .filter(capture -> !UNPAID_STATUSES.contains(capture.string("status")))
                 .map(capture -> capture.string("id"))
                 .toList();
         require(order.string("id").equals(orderId) && ids.stream().allMatch(PayPalRefund.ID.asMatchPredicate()));
@@ -101,7 +102,7 @@ final class PayPalPayment {
         require(capture.string("id").equals(id));
         Money amount = required(PayPalRefund.amount(capture, "amount"));
         String status = capture.string("status");
-        if (UNPAID.contains(status) || (status.equals("PENDING") && !isHeld(capture))) {
+        if (UNPAID_STATUSES.contains(status) || (status.equals("PENDING") && !isHeldForDispute(capture))) {
             return new Money(0, amount.currency());
         }
         require(Set.of("COMPLETED", "PENDING", "PARTIALLY_REFUNDED", "REFUNDED").contains(status));
@@ -109,7 +110,7 @@ final class PayPalPayment {
     }
 
     /** During a dispute PayPal holds the money, and shows the capture as pending. */
-    private static boolean isHeld(Json capture) {
+    private static boolean isHeldForDispute(Json capture) {
         return capture.string("status").equals("PENDING")
                 && Set.of("BUYER_COMPLAINT", "CHARGEBACK").contains(capture.string("status_details", "reason"));
     }
@@ -127,16 +128,18 @@ final class PayPalPayment {
             default -> 0;
         };
         List<String> ids = List.of(query.providerPaymentId());
-        // A partly refunded capture gives a hint of zero, which counts as no money and only asks for another read.
-        totalHint = minRefunded == 0
+        // The total to report if the read fails or the payment is unexplained. For a partly refunded capture it is
+        // unknown, so report zero, which leaves the refundable balance alone and only makes the application read the
+        // payment again.
+        refundedTotalHint = minRefunded == 0
                 ? null
                 : new PaymentHint(ids, status.equals("REFUNDED") ? amount : new Money(0, amount.currency()));
         List<PayPalRefund> listed = inOrder(orderPath(capture));
         List<PayPalRefund> all = new ArrayList<>(Objects.requireNonNullElse(listed, List.of()));
         all.forEach(refund -> refunds.add(refund.toListEvent()));
         boolean foundAllKnown = addKnownRefunds(all);
-        // If there is an order, its list alone must explain the total, so refunds that were fetched by id are not
-        // reported. The exception is a failed refund, which our records must learn of.
+        // If there is an order, its list alone must add up to the refunded total, so refunds that were fetched by id
+        // are left out of the result. The exception is a failed refund, which our records must learn of.
         all.stream()
                 .skip(listed == null ? 0 : listed.size())
                 .filter(refund -> listed == null || refund.parsed().status() == Status.FAILED)
@@ -147,7 +150,7 @@ final class PayPalPayment {
                 .max()
                 .orElse(0);
         if (total > minRefunded) {
-            totalHint = new PaymentHint(ids, new Money(total, amount.currency()));
+            refundedTotalHint = new PaymentHint(ids, new Money(total, amount.currency()));
         }
         listDisputes();
         // PayPal shows a capture as refunded after a chargeback too, so disputed money is deducted from the total.
@@ -158,8 +161,8 @@ final class PayPalPayment {
                 .sum();
         // PARTIALLY_REFUNDED may remain after the only refund has failed. So that status is ignored if the order lists
         // any refund.
-        long byStatus = minRefunded == 1 && listed != null && !listed.isEmpty() ? 0 : minRefunded;
-        RefundCoverage verdict = RefundCoverage.assess(query, refunds, Math.max(byStatus, total) - lost);
+        long minRefundedByStatus = minRefunded == 1 && listed != null && !listed.isEmpty() ? 0 : minRefunded;
+        RefundCoverage verdict = RefundCoverage.assess(query, refunds, Math.max(minRefundedByStatus, total) - lost);
         boolean mayLackARefund =
                 listed == null && !(foundAllKnown && all.stream().allMatch(PayPalPayment::showsTotal));
         if ((hasUnclearDispute || mayLackARefund) && verdict == RefundCoverage.EXPLAINED) {
@@ -168,9 +171,9 @@ final class PayPalPayment {
         return new PaymentRead.Described(
                 amount,
                 null,
-                isHeld(capture) || disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
+                isHeldForDispute(capture) || disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
                 verdict,
-                verdict == RefundCoverage.UNEXPLAINED ? totalHint : null,
+                verdict == RefundCoverage.UNEXPLAINED ? refundedTotalHint : null,
                 null,
                 PaymentRead.Split.NONE);
     }
@@ -180,7 +183,7 @@ final class PayPalPayment {
         HttpResult http = order == null ? null : api.get(order);
         return http == null || PayPalReplies.isMissingOrForbidden(http)
                 ? null
-                : required(PayPalRefund.inOrder(body(http, "order"), query.providerPaymentId(), query.key()));
+                : required(PayPalRefund.inOrder(parseOkBody(http, "order"), query.providerPaymentId(), query.key()));
     }
 
     /** Adds the refunds of our records that {@code found} lacks, each by its id. Returns whether PayPal has shown them all. */
@@ -194,7 +197,7 @@ final class PayPalPayment {
         for (String id : unlisted) {
             HttpResult http = PayPalRefund.ID.matcher(id).matches() ? api.get("/v2/payments/refunds/" + id) : null;
             if (http != null && !PayPalReplies.isMissingOrForbidden(http)) {
-                PayPalRefund refund = required(PayPalRefund.parse(body(http, "refund"), query.providerPaymentId()));
+                PayPalRefund refund = required(PayPalRefund.parse(parseOkBody(http, "refund"), query.providerPaymentId()));
                 if (refund.id().equals(id)
                         && refund.parsed().providerPaymentId().equals(query.providerPaymentId())) {
                     found.add(refund);
@@ -244,19 +247,19 @@ final class PayPalPayment {
                 .filter(refund -> refund.status() != Status.FAILED && refund.amount() != null)
                 .mapToLong(refund -> Objects.requireNonNull(refund.amount()).minor())
                 .sum();
-        boolean namesARefund = ENDED_BY_REFUND.contains(outcome.string("outcome_reason"));
+        boolean namesARefund = ENDED_BY_REFUND_REASONS.contains(outcome.string("outcome_reason"));
         Dispute.Status status = switch (isResolved ? outcome.string("outcome_code") : "OPEN") {
             case "OPEN" -> Dispute.Status.OPEN;
             case "RESOLVED_SELLER_FAVOUR", "CANCELED_BY_BUYER", "DENIED" -> Dispute.Status.WON;
             case "RESOLVED_BUYER_FAVOUR", "ACCEPTED" -> {
-                // The merchant's own refund has ended the dispute. The money counts as that refund, and must not count
-                // again as a lost dispute.
+                // The merchant's own refund has ended the dispute. That money is already recorded as the refund, so
+                // report WON, or it would be deducted again as a lost dispute.
                 if (namesARefund && amount != null && listed >= amount.minor()) {
                     yield Dispute.Status.WON;
                 }
-                yield namesARefund || (isInquiry && listed > 0) ? markUnclear() : Dispute.Status.LOST;
+                yield namesARefund || (isInquiry && listed > 0) ? markDisputeUnclear() : Dispute.Status.LOST;
             }
-            default -> markUnclear();
+            default -> markDisputeUnclear();
         };
         disputes.add(new Dispute(
                 id,
@@ -267,19 +270,19 @@ final class PayPalPayment {
     }
 
     /**
-     * For a dispute that has ended without showing whether the buyer got money that our records lack. It counts as no
-     * money, but makes the payment unexplained, which stops every send.
+     * For a dispute that has ended without showing whether the buyer got money that our records lack. Returns WON, so that nothing is
+     * deducted, but makes the payment unexplained, so that none of its refunds is sent.
      */
-    private Dispute.Status markUnclear() {
+    private Dispute.Status markDisputeUnclear() {
         hasUnclearDispute = true;
         return Dispute.Status.WON;
     }
 
     private Json fetch(String path, String resource) throws PaymentReadException {
-        return body(api.get(path), resource);
+        return parseOkBody(api.get(path), resource);
     }
 
-    private static Json body(HttpResult http, String resource) throws PaymentReadException {
+    private static Json parseOkBody(HttpResult http, String resource) throws PaymentReadException {
         return Json.parse(
                 PaymentReadException.requireOkBody(http, reply -> PayPalReplies.readFailure(reply, resource)));
     }

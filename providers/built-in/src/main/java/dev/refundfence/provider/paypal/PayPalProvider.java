@@ -27,21 +27,21 @@ public final class PayPalProvider extends BuiltInProvider {
     /** Currencies that PayPal takes without decimals, although ISO 4217 gives them two. */
     static final Map<String, Integer> COARSER_THAN_ISO = Map.of("HUF", 0, "TWD", 0);
 
-    private static final URI LIVE = URI.create("https://api-m.paypal.com");
+    private static final URI LIVE_BASE_URL = URI.create("https://api-m.paypal.com");
 
-    // PayPal's documents give the key's life both as 45 days and as 6 hours, so we take the shorter. A look-up by list
-    // takes three requests: the token, the capture and the order.
+    // PayPal's documents give an idempotency key's life both as 45 days and as 6 hours, so we take the shorter. Finding
+    // a refund without its id takes three requests: for the access token, the capture and the order.
     private static final ProviderContract CONTRACT = ProviderContract.NO_GUARANTEES
             .with(new KeyPromise(Alphabet.UUID, ProviderKey.UUID_LENGTH, Duration.ofHours(6), Resend.REPLAYS_ACCEPTED))
             .with(LookupPromise.by(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT))
             .with(ProviderContract.NO_GUARANTEES.timeLimits().withWebhooks(TimeLimits.HOUR_THEN_DAILY))
             .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(6), 2))
-            // The payment is read before each send, because only a read proves a dispute: a webhook's body can be
-            // forged.
+            // The payment is fetched before each send, because only PayPal's API can confirm a dispute: a webhook's
+            // body can be forged.
             .with(new Capabilities(false, true, COARSER_THAN_ISO, true));
 
     public PayPalProvider() {
-        super("paypal", CONTRACT, LIVE);
+        super("paypal", CONTRACT, LIVE_BASE_URL);
     }
 
     @Override
@@ -58,7 +58,7 @@ public final class PayPalProvider extends BuiltInProvider {
             errors.add(
                     "account must name the merchant and its mode, for example 2J6QB8YJQSJRJ/live or 2J6QB8YJQSJRJ/test");
         } else if (host.endsWith(".paypal.com") && isLive(settings) == isSandbox(host)) {
-            errors.add("base-url must be https://api-m.sandbox.paypal.com for a /test account, and " + LIVE
+            errors.add("base-url must be https://api-m.sandbox.paypal.com for a /test account, and " + LIVE_BASE_URL
                     + " (the default) for a /live one");
         }
         if (settings.contract().capabilities().webhookIsProof()) {

@@ -53,22 +53,22 @@ record PayPalRefund(
                 || !ID.matcher(json.string("id")).matches()) {
             return null;
         }
-        // A refund that was made without these fields shows the payment's values in them. So only a UUID counts as our
-        // key.
+        // A refund that was made without these fields shows the payment's values in them. So only a UUID is taken as
+        // our idempotency key.
         String key = Stream.of("custom_id", "invoice_id", "custom", "invoice_number")
                 .map(json::string)
                 .filter(ProviderKey::isUuid)
                 .findFirst()
                 .orElse(null);
-        String word = isVersion1 ? json.string("state").toUpperCase(Locale.ROOT) : json.string("status");
-        Status status = switch (word) {
+        String statusText = isVersion1 ? json.string("state").toUpperCase(Locale.ROOT) : json.string("status");
+        Status status = switch (statusText) {
             case "COMPLETED" -> Status.SUCCEEDED;
             case "PENDING" -> Status.PENDING;
             case "FAILED", "CANCELLED" -> Status.FAILED;
             default -> Status.UNKNOWN;
         };
         String reason = status == Status.UNKNOWN || !json.has("status_details", "reason")
-                ? word
+                ? statusText
                 : json.string("status_details", "reason");
         Money total = isVersion1
                 ? json.object("total_refunded_amount").money("value", "currency")
@@ -95,7 +95,10 @@ record PayPalRefund(
         return Json.parseMoney(amount.string("total").replaceFirst("^-", ""), amount.string("currency"));
     }
 
-    /** The order's refunds that are of that capture, or have that key; null if it lacks the capture, or a refund is unreadable. */
+    /**
+     * The PayPal order's refunds that belong to that capture or have that idempotency key; null if the order lacks the capture, or a refund
+     * is unreadable.
+     */
     static @Nullable List<PayPalRefund> inOrder(Json order, String capture, @Nullable ProviderKey key) {
         for (Json unit : items(order, "purchase_units")) {
             List<Json> captures = items(unit, "payments", "captures");
@@ -145,19 +148,19 @@ record PayPalRefund(
         return Objects.requireNonNull(parsed.id());
     }
 
-    /** This refund as an entry in a read of its payment. It carries no hint, which would only ask for another read. */
+    /** This refund as an item of its payment's list. The refunded total is left out: it would make the application fetch the list again. */
     ProviderEvent toListEvent() {
         return parsed.toEvent(id(), evidence, createdAt);
     }
 
     /** This refund as a webhook's event. Its time is left out, because the body of PayPal's webhooks can be forged. */
     ProviderEvent toWebhookEvent(String eventId) {
-        return withTotal(parsed.toEvent(eventId, evidence));
+        return withRefundedTotal(parsed.toEvent(eventId, evidence));
     }
 
     /** This refund as the answer to a look-up by its id. */
     ProviderEvent toLookUpEvent() {
-        return withTotal(toListEvent());
+        return withRefundedTotal(toListEvent());
     }
 
     /** This refund as the reply to a send or a look-up of our refund. */
@@ -165,16 +168,16 @@ record PayPalRefund(
         ProviderResult result = parsed.toResult(send, evidence);
         return result.outcome().namedRefundId() == null
                 ? result
-                : new ProviderResult(result.outcome(), withTotal(Objects.requireNonNull(result.reply())));
+                : new ProviderResult(result.outcome(), withRefundedTotal(Objects.requireNonNull(result.reply())));
     }
 
-    private ProviderEvent withTotal(ProviderEvent event) {
+    private ProviderEvent withRefundedTotal(ProviderEvent event) {
         return new ProviderEvent(
-                event.id(), event.refundRef(), event.outcomeFor(), withTotal(event.reply()), event.refund());
+                event.id(), event.refundRef(), event.outcomeFor(), withRefundedTotal(event.reply()), event.refund());
     }
 
-    /** The refunded total is a hint about other money only if it exceeds this refund's amount. */
-    private Reply withTotal(Reply reply) {
+    /** Adds the capture's refunded total to the reply if it exceeds this refund's amount, which shows that there are other refunds. */
+    private Reply withRefundedTotal(Reply reply) {
         return total == null
                         || total.minor()
                                 <= Objects.requireNonNull(parsed.amount()).minor()

@@ -25,10 +25,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Maps PayPal's replies to outcomes. An issue that is not listed here is {@code Unknown}. */
+/** Maps PayPal's replies to outcomes. An error code (PayPal calls it an "issue") that is not listed here gives {@code Unknown}. */
 final class PayPalReplies {
 
-    /** Final refusals which say that money has left the payment. Our own lost request may be the cause. */
+    /** Refusals because the payment was already refunded or charged back, perhaps by our own earlier send whose reply was lost. */
     private static final Pattern REFUNDED_OR_CHARGED_BACK =
             Pattern.compile("CAPTURE_FULLY_REFUNDED|REFUND_AMOUNT_EXCEEDED|REFUND_NOT_PERMITTED_DUE_TO_CHARGEBACK");
 
@@ -37,8 +37,8 @@ final class PayPalReplies {
             + "|REFUND_AMOUNT_TOO_LOW|PAYER_ACCOUNT_LOCKED_OR_CLOSED|(REFUND_CAPTURE_)?CURRENCY_MISMATCH"
             + "|INVALID_CURRENCY_CODE|DECIMAL\\w+|CANNOT_BE_\\w+");
 
-    // Refusals about our account, our request or a temporary state. If they were final, one wrong setting would fail
-    // every refund.
+    // Refusals about our account, our request or a temporary state. The refund does not fail on these, or one wrong
+    // setting would fail every refund.
     private static final Pattern FIXABLE_ISSUES =
             Pattern.compile("PAYEE_ACCOUNT_\\w+|REFUND_IS_RESTRICTED|PLATFORM_FEE_\\w+"
                     + "|MISSING_REQUIRED_PARAMETER|INVALID_PARAMETER_SYNTAX|INVALID_STRING_LENGTH|PERMISSION_DENIED"
@@ -56,26 +56,26 @@ final class PayPalReplies {
             // The reply is a refusal only if we know every issue in it. An unknown one, such as DUPLICATE_INVOICE_ID,
             // may mean that our refund exists.
             List<Declined> refusals = issues.stream()
-                    .map(PayPalReplies::refusal)
+                    .map(PayPalReplies::refusalFor)
                     .filter(Objects::nonNull)
                     .toList();
             if (!issues.isEmpty() && refusals.size() == issues.size()) {
-                boolean moneyLeft = issues.stream().anyMatch(REFUNDED_OR_CHARGED_BACK.asMatchPredicate());
-                return error(
+                boolean wasRefundedOrChargedBack = issues.stream().anyMatch(REFUNDED_OR_CHARGED_BACK.asMatchPredicate());
+                return errorResult(
                         refusals.getFirst(),
                         reply,
-                        moneyLeft ? new PaymentHint(List.of(send.providerPaymentId()), null) : null);
+                        wasRefundedOrChargedBack ? new PaymentHint(List.of(send.providerPaymentId()), null) : null);
             }
         }
-        return ProviderResult.fromHttp(http, reply -> accepted(send, reply));
+        return ProviderResult.fromHttp(http, reply -> nonRefusalResult(send, reply));
     }
 
     /**
      * Interprets a reply that is no known refusal. PayPal may omit the link to the capture, which is then the one in
      * our request. It may omit the amount too, and the refund is then pending until a look-up shows it.
      */
-    private static ProviderResult accepted(SendRequest send, Replied reply) {
-        PayPalRefund refund = refund(reply, send.providerPaymentId());
+    private static ProviderResult nonRefusalResult(SendRequest send, Replied reply) {
+        PayPalRefund refund = parseRefund(reply, send.providerPaymentId());
         if (refund != null) {
             return refund.toResult(send);
         }
@@ -99,18 +99,18 @@ final class PayPalReplies {
             boolean hasOurKey = Json.parse(reply.body())
                     .string("custom_id")
                     .equals(send.providerKey().value());
-            PayPalRefund refund = refund(reply, hasOurKey ? send.providerPaymentId() : "");
+            PayPalRefund refund = parseRefund(reply, hasOurKey ? send.providerPaymentId() : "");
             return refund == null ? withoutRefund(reply) : refund.toResult(send);
         });
     }
 
     static ProviderResult findResult(String id, HttpResult http) {
         return ProviderResult.fromHttp(http, reply -> {
-            PayPalRefund refund = refund(reply, "");
+            PayPalRefund refund = parseRefund(reply, "");
             if (refund != null) {
                 return ProviderResult.found(id, refund.toLookUpEvent());
             }
-            return isMissing(reply) ? error(new NotFound("by its id"), reply, null) : withoutRefund(reply);
+            return isMissing(reply) ? errorResult(new NotFound("by its id"), reply, null) : withoutRefund(reply);
         });
     }
 
@@ -171,13 +171,13 @@ final class PayPalReplies {
                         issues(reply).stream().limit(1))
                 .collect(Collectors.joining("_"))
                 .toLowerCase(Locale.ROOT);
-        return error(
+        return errorResult(
                 rejection == null ? new Unknown(reply.status() < 300 ? "unreadable_answer" : why) : rejection,
                 reply,
                 null);
     }
 
-    private static @Nullable PayPalRefund refund(Replied reply, String assumedCapture) {
+    private static @Nullable PayPalRefund parseRefund(Replied reply, String assumedCapture) {
         return isSuccess(reply) ? PayPalRefund.parse(Json.parse(reply.body()), assumedCapture) : null;
     }
 
@@ -185,7 +185,7 @@ final class PayPalReplies {
         return reply.status() == 200 || reply.status() == 201;
     }
 
-    private static @Nullable Declined refusal(String issue) {
+    private static @Nullable Declined refusalFor(String issue) {
         String code = issue.toLowerCase(Locale.ROOT);
         if (issue.equals("REFUND_FAILED_INSUFFICIENT_FUNDS")) {
             return new Declined(code, ReviewReason.INSUFFICIENT_BALANCE, false);
@@ -211,7 +211,7 @@ final class PayPalReplies {
                         .toList();
     }
 
-    private static ProviderResult error(ProviderOutcome outcome, Replied reply, @Nullable PaymentHint hint) {
+    private static ProviderResult errorResult(ProviderOutcome outcome, Replied reply, @Nullable PaymentHint hint) {
         Json body = Json.parse(reply.body());
         String evidence = body.extract("name", "error", "debug_id");
         String details = PayPalRefund.items(body, "details").stream()

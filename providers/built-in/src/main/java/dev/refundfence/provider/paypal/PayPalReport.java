@@ -31,7 +31,7 @@ public final class PayPalReport extends Report {
             List.of("invoice id", "custom field"));
 
     private boolean hasColumns;
-    private long transactions;
+    private long transactionCount;
     private @Nullable String footerCount;
 
     private PayPalReport(CsvFile csv, String account) {
@@ -42,12 +42,12 @@ public final class PayPalReport extends Report {
     protected @Nullable SettlementLine read(CsvRow row) {
         switch (row.cell(0)) {
             case "SB" -> {
-                transactions++;
+                transactionCount++;
                 if (!hasColumns) {
                     throw new IllegalArgumentException(
                             "the row CH, which names the columns, is missing above it. Download it again");
                 }
-                return transaction(row);
+                return parseTransaction(row);
             }
             case "SH" -> {
                 requireAccount(row.cell(3));
@@ -72,10 +72,11 @@ public final class PayPalReport extends Report {
         return null;
     }
 
-    private @Nullable SettlementLine transaction(CsvRow row) {
+    private @Nullable SettlementLine parseTransaction(CsvRow row) {
         String event = (row.text("transaction event code") + " " + row.text("transaction debit or credit"))
                 .toUpperCase(Locale.ROOT);
-        // T1107 CR is a refund that we received. The rows T0200 of a conversion only move money between our balances.
+        // DR is a debit and CR a credit. Left out are T1107 CR, a refund that the merchant received, and T0200, a
+        // currency conversion.
         Status status = switch (event) {
             case "T1107 DR" -> Status.SUCCEEDED;
             case "T1100 CR" -> Status.RETURNED;
@@ -90,7 +91,8 @@ public final class PayPalReport extends Report {
             }
             return null;
         }
-        // A debit names its payment, and a credit the transaction that it undoes.
+        // "paypal reference id" is the payment's id in a debit row. In a credit row it is the id of the transaction
+        // that is undone.
         boolean isDebit = event.endsWith("DR");
         return new SettlementLine(
                 row.number(),
@@ -109,9 +111,9 @@ public final class PayPalReport extends Report {
         if (footerCount == null) {
             throw new IllegalArgumentException("it is cut off: its last row, FF, is missing. Download it again");
         }
-        if (!footerCount.matches("0*" + transactions)) {
+        if (!footerCount.matches("0*" + transactionCount)) {
             throw new IllegalArgumentException("its last row counts " + ReportCells.quoted(footerCount)
-                    + " transactions, and it has " + transactions + ". Download it again");
+                    + " transactions, and it has " + transactionCount + ". Download it again");
         }
         return null;
     }

@@ -25,8 +25,8 @@ import java.util.function.UnaryOperator;
 import java.util.zip.CRC32;
 
 /**
- * Reads PayPal's webhooks. The signature covers only a CRC of the body, so whoever has seen one delivery can fit any body to it. So every
- * event is only a hint: one about a refund is looked up, and one about a dispute only has its payment read. Thread-safe.
+ * Reads PayPal's webhooks. The signature covers only a CRC of the body, so whoever has seen one delivery can fit any body to it. No event
+ * is therefore believed: it only makes us fetch the refund, or the disputed payment, from PayPal's API. Thread-safe.
  */
 final class PayPalWebhooks implements WebhookReader {
 
@@ -36,7 +36,7 @@ final class PayPalWebhooks implements WebhookReader {
      */
     static final Duration OLDEST = Duration.ofDays(4);
 
-    /** The events without which money could leave a payment unnoticed. */
+    /** The events to which the merchant must subscribe, or a refund or chargeback could go unnoticed. */
     static final List<String> REQUIRED_EVENTS = List.of(
             "PAYMENT.CAPTURE.REFUNDED",
             "PAYMENT.CAPTURE.REVERSED",
@@ -128,8 +128,8 @@ final class PayPalWebhooks implements WebhookReader {
         List<String> captures = List.of();
         // Version 1 of the API calls a capture a sale, and still reports the payments of subscriptions.
         if (type.matches("PAYMENT\\.((CAPTURE|SALE)\\.REFUNDED|REFUND\\..+)")) {
-            // A refund that names no capture is stored as unreadable. As a hint it would hold up the sends of every
-            // payment.
+            // A refund that names no capture is stored as unreadable. Reported as a refund of an unknown payment, it
+            // would hold up the refunds of every payment.
             PayPalRefund refund = PayPalRefund.parse(resource, "");
             if (refund != null) {
                 return new Authentic(refund.toWebhookEvent(id));

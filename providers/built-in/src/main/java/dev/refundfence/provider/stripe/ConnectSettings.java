@@ -11,34 +11,34 @@ import java.util.Optional;
  */
 final class ConnectSettings {
 
-    private static final String TRANSFER = "reverse-transfer";
-    private static final String FEE = "refund-application-fee";
+    private static final String REVERSE_TRANSFER = "reverse-transfer";
+    private static final String REFUND_APPLICATION_FEE = "refund-application-fee";
 
     /** Why a destination charge is not refunded without the settings. */
-    static final String NOT_CONFIGURED = "it is a Connect destination charge: set the provider's " + TRANSFER + " and "
-            + FEE + " to true or false, to say whether the seller's transfer and our fee are taken back";
+    static final String NOT_CONFIGURED = "it is a Connect destination charge: set the provider's " + REVERSE_TRANSFER + " and "
+            + REFUND_APPLICATION_FEE + " to true or false, to say whether the seller's transfer and our fee are taken back";
 
     private ConnectSettings() {}
 
     static Optional<String> validate(ProviderSettings settings) {
-        List<String> both = List.of(settings.get(TRANSFER), settings.get(FEE));
+        List<String> both = List.of(settings.get(REVERSE_TRANSFER), settings.get(REFUND_APPLICATION_FEE));
         if (both.equals(List.of("false", "true"))) {
-            return Optional.of(FEE + " must be false while " + TRANSFER + " is, because Stripe requires that");
+            return Optional.of(REFUND_APPLICATION_FEE + " must be false while " + REVERSE_TRANSFER + " is, because Stripe requires that");
         }
         return both.equals(List.of("", "")) || both.stream().allMatch(value -> value.matches("true|false"))
                 ? Optional.empty()
-                : Optional.of(TRANSFER + " and " + FEE + " must be set together, each to true or false");
+                : Optional.of(REVERSE_TRANSFER + " and " + REFUND_APPLICATION_FEE + " must be set together, each to true or false");
     }
 
     static boolean isConfigured(ProviderSettings settings) {
-        return !settings.get(TRANSFER).isEmpty();
+        return !settings.get(REVERSE_TRANSFER).isEmpty();
     }
 
-    /** What a refund takes back of a payment with that split. Stripe refuses to take back a transfer or a fee that does not exist. */
+    /** Which of the payment's seller transfer and platform fee a refund reverses. Stripe refuses to reverse one that does not exist. */
     static Split takenBack(ProviderSettings settings, Split payment) {
-        if (payment == Split.NONE || !settings.get(TRANSFER).equals("true")) {
+        if (payment == Split.NONE || !settings.get(REVERSE_TRANSFER).equals("true")) {
             return Split.NONE;
         }
-        return settings.get(FEE).equals("true") ? payment : Split.TRANSFER;
+        return settings.get(REFUND_APPLICATION_FEE).equals("true") ? payment : Split.TRANSFER;
     }
 }

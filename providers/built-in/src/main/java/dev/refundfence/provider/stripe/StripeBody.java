@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 record StripeBody(Json json, String text) {
 
-    // The fields stored as the payload. The recipient is left out, because that is personal data.
-    // An error's message is stored separately, as the reply's reason.
+    // The fields of a refund that we store as evidence of Stripe's reply. The recipient is left out, because that is
+    // personal data. An error's message is stored separately, as the reply's reason.
     private static final List<String> EVIDENCE_FIELDS = List.of(
             "id",
             "object",
@@ -45,7 +45,7 @@ record StripeBody(Json json, String text) {
     private static final List<String> EVIDENCE_ERROR_FIELDS =
             List.of("type", "code", "message_code", "decline_code", "param", "request_log_url");
 
-    /** The documented values of {@code failure_reason} that end a refund. */
+    /** The documented values of {@code failure_reason} for which a refund simply fails. An unknown value sends it to manual review. */
     private static final Set<String> FAILURE_REASONS = Set.of(
             "charge_for_pending_refund_disputed",
             "declined",
@@ -54,11 +54,11 @@ record StripeBody(Json json, String text) {
             "merchant_request",
             "unknown");
 
-    /** A refund id is used in URLs, and must fit its column: a truncated id could be another refund's. */
+    /** The form of a Stripe id. It must be safe in a URL and fit its database column: a truncated id could be another object's. */
     static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,255}");
 
     /** The last epoch second of the year 9999. */
-    private static final long LAST_SECOND = 253_402_300_799L;
+    private static final long MAX_EPOCH_SECOND = 253_402_300_799L;
 
     static StripeBody parse(String text) {
         return new StripeBody(Json.parse(text), text);
@@ -95,7 +95,10 @@ record StripeBody(Json json, String text) {
         return authorised == null || captured == null ? 0 : Math.max(0, authorised - captured);
     }
 
-    /** What this refund or charge says about other money of its payment; null if nothing. */
+    /**
+     * What this object shows of money that has left its payment: a dispute that made this refund fail, or this charge's refunded total.
+     * Null if neither.
+     */
     @Nullable
     PaymentHint hint() {
         if (refund().string("failure_reason").equals("charge_for_pending_refund_disputed")) {
@@ -105,8 +108,9 @@ record StripeBody(Json json, String text) {
         if (!isCharge() || refunded == null || refunded == 0 || paymentIds().isEmpty()) {
             return null;
         }
-        // After a partial capture, amount_refunded may include the released rest, which is no refund. A hint of zero
-        // only makes us read the payment.
+        // After a partial capture, amount_refunded may include the uncaptured amount, which was released and not
+        // refunded. So report zero, which leaves the refundable balance alone and only makes the application fetch the
+        // payment from Stripe.
         long total = uncaptured() == 0 ? refunded : 0;
         return new PaymentHint(paymentIds(), StripeAmounts.fromWire(total, string("currency")));
     }
@@ -116,7 +120,7 @@ record StripeBody(Json json, String text) {
         return json.string(path);
     }
 
-    /** The refund, if every field that matters is there and has the right type; else null. */
+    /** This object as a refund; null if it is no refund, or lacks a valid id, a currency or an amount. */
     @Nullable
     StripeRefund entry() {
         Long amount = json.number("amount");
@@ -135,11 +139,11 @@ record StripeBody(Json json, String text) {
                 idIn("payment_intent").isEmpty() ? idIn("charge") : idIn("payment_intent"),
                 ourKey.isEmpty() ? null : ourKey,
                 createdAt(),
-                reason(),
+                pendingOrFailureReason(),
                 idIn("balance_transaction"));
     }
 
-    private String reason() {
+    private String pendingOrFailureReason() {
         String action = string("next_action", "type");
         if (string("status").equals("requires_action") && (action.isEmpty() || action.equals("display_details"))) {
             return new BankDetailsWait(time("next_action", "display_details", "expires_at")).reason();
@@ -161,8 +165,8 @@ record StripeBody(Json json, String text) {
         for (StripeBody funds : elements("available")) {
             Long amount = funds.json.number("amount");
             if (funds.string("currency").equalsIgnoreCase(currency) && amount != null) {
-                Money size = StripeAmounts.fromWire(Math.abs(amount), funds.string("currency"));
-                return size == null ? null : new Money(Long.signum(amount) * size.minor(), size.currency());
+                Money magnitude = StripeAmounts.fromWire(Math.abs(amount), funds.string("currency"));
+                return magnitude == null ? null : new Money(Long.signum(amount) * magnitude.minor(), magnitude.currency());
             }
         }
         return null;
@@ -176,7 +180,7 @@ record StripeBody(Json json, String text) {
 
     private @Nullable Instant time(String... path) {
         Long seconds = json.number(path);
-        return seconds != null && seconds > 0 && seconds <= LAST_SECOND ? Instant.ofEpochSecond(seconds) : null;
+        return seconds != null && seconds > 0 && seconds <= MAX_EPOCH_SECOND ? Instant.ofEpochSecond(seconds) : null;
     }
 
     // The id in a field, which may hold the expanded object instead.
@@ -225,32 +229,32 @@ record StripeBody(Json json, String text) {
     }
 
     /**
-     * The disputed amount, or only the lost part. A partly won dispute ends as "lost", and a further balance
-     * transaction gives the won part back. Those transactions are in the account's currency, so only their ratio is
-     * used: if 100 were taken and 40 given back, 60% of the disputed amount is lost.
+     * The disputed amount, or only the lost part. A partly won dispute ends as "lost", and a further balance transaction gives the won part
+     * back to the merchant. Those transactions are in the account's currency, so only their ratio is used: if 100 were taken and 40 given
+     * back, 60% of the disputed amount is lost.
      */
     private @Nullable Money disputedAmount() {
         Money disputed = amount();
         BigDecimal taken = BigDecimal.ZERO;
-        BigDecimal kept = BigDecimal.ZERO;
-        // Withdrawals minus reversals. They are counted instead of compared, because a second chargeback of the whole
-        // amount may have another exchange rate than the first.
+        BigDecimal netTaken = BigDecimal.ZERO;
+        // The number of withdrawals minus the number of reversals; above zero, the whole amount is lost. Their sums
+        // would mislead, because a second chargeback of the whole amount may have another exchange rate than the first.
         int unreversed = 0;
         for (StripeBody move : elements("balance_transactions")) {
             BigDecimal out = BigDecimal.valueOf(Objects.requireNonNullElse(move.json.number("amount"), 0L))
                     .negate();
             taken = taken.max(out);
-            kept = kept.add(out);
+            netTaken = netTaken.add(out);
             unreversed += out.signum();
         }
         if (disputed == null
                 || disputeStatus() != Dispute.Status.LOST
                 || unreversed > 0
-                || kept.signum() <= 0
-                || kept.compareTo(taken) >= 0) {
+                || netTaken.signum() <= 0
+                || netTaken.compareTo(taken) >= 0) {
             return disputed;
         }
-        BigDecimal lost = BigDecimal.valueOf(disputed.minor()).multiply(kept);
+        BigDecimal lost = BigDecimal.valueOf(disputed.minor()).multiply(netTaken);
         return new Money(lost.divide(taken, 0, RoundingMode.UP).longValueExact(), disputed.currency());
     }
 
@@ -336,7 +340,7 @@ record StripeBody(Json json, String text) {
             String reason,
             String balanceTransaction) {
 
-        /** A status that only an old API version has is unknown. A look-up then gets the refund in our version. */
+        /** Maps Stripe's status to ours. A webhook in an old API version may give UNKNOWN; a look-up then fetches the refund in ours. */
         ReportedRefund.Status state() {
             return switch (status) {
                 case "succeeded" -> ReportedRefund.Status.SUCCEEDED;

@@ -16,13 +16,14 @@ import java.util.List;
 /** What Stripe's documentation guarantees. {@code docs/providers/stripe.md} names the source of each value. */
 public final class StripeContract {
 
-    // A key may expire after a day. Replies are stored once a request starts executing. A request refused before that
-    // stores nothing, so a refusal says nothing about an earlier copy.
-    private static final KeyPromise KEY = new KeyPromise(
+    // An idempotency key may expire after a day. Stripe stores a reply under the key once the request starts executing,
+    // and not if it is refused before that. So the refusal of a resend does not tell whether the first send made the
+    // refund.
+    private static final KeyPromise IDEMPOTENCY_KEY = new KeyPromise(
             Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, Duration.ofHours(24), Resend.REPLAYS_ACCEPTED);
 
-    // Only search is documented as lagging, but lists are not guaranteed to be current, so one not-found is not enough.
-    // Two pages hold 200 refunds of one payment.
+    // Stripe does not guarantee that lists are current, so a refund is absent only if two look-ups, five minutes apart,
+    // miss it. A look-up reads at most two pages, which hold 200 refunds of one payment.
     private static final LookupPromise LOOKUP = new LookupPromise(
             List.of(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT),
             Duration.ofMinutes(1),
@@ -35,28 +36,28 @@ public final class StripeContract {
     private static final Duration MAX_IN_FLIGHT = Duration.ofHours(1);
 
     // A pending refund waits for a bank or for the balance. Either takes days, so polling can be slow.
-    private static final List<Duration> POLLING =
+    private static final List<Duration> POLLING_DELAYS =
             List.of(Duration.ofMinutes(1), Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(6));
 
     // A customer has 45 days to give bank details, and the bank needs time after that.
-    private static final Duration PENDING_FOR = Duration.ofDays(60);
+    private static final Duration MAX_PENDING_TIME = Duration.ofDays(60);
 
-    private static final Duration UNKNOWN_FOR = Duration.ofDays(1);
+    private static final Duration MAX_UNKNOWN_TIME = Duration.ofDays(1);
 
-    // Half of one endpoint's rate limit, because the merchant's other systems use the same account.
-    private static final HttpLimits WIRE = new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(8), 12);
+    // 12 requests a second are half of one endpoint's rate limit, because the merchant's other systems use the same
+    // account.
+    private static final HttpLimits HTTP_LIMITS = new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(8), 12);
 
-    // Webhooks arrive late, twice and in any order, so they are hints.
-    // A refund may be returned, with no documented deadline.
-    // A refund request has no currency, so the payment is read first.
-    private static final Capabilities TERMS = new Capabilities(false, true, StripeAmounts.COARSER_THAN_ISO, true);
+    // Webhooks arrive late, twice and in any order, so a look-up must confirm them (false). Partial refunds are
+    // possible (true). A refund request has no currency, so the payment is read before each send to check it (true).
+    private static final Capabilities CAPABILITIES = new Capabilities(false, true, StripeAmounts.COARSER_THAN_ISO, true);
 
     private StripeContract() {}
 
     public static final ProviderContract DEFAULT = ProviderContract.NO_GUARANTEES
-            .with(KEY)
+            .with(IDEMPOTENCY_KEY)
             .with(LOOKUP)
-            .with(new TimeLimits(MAX_IN_FLIGHT, POLLING, TimeLimits.HOUR_THEN_DAILY, PENDING_FOR, UNKNOWN_FOR))
-            .with(WIRE)
-            .with(TERMS);
+            .with(new TimeLimits(MAX_IN_FLIGHT, POLLING_DELAYS, TimeLimits.HOUR_THEN_DAILY, MAX_PENDING_TIME, MAX_UNKNOWN_TIME))
+            .with(HTTP_LIMITS)
+            .with(CAPABILITIES);
 }

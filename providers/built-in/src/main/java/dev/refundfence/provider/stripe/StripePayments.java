@@ -35,34 +35,34 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls that take several requests about one payment: a payment intent, or a charge that has none.
+ * Reads one Stripe payment (a payment intent, or a charge that has none) with its refunds and disputes, so that the application knows how
+ * much has already gone back to the customer. A {@link PaymentHint} reports a refunded total that is still to be checked.
  *
- * <p>If 90.00 of an authorised 250.00 are captured, the other 160.00 are the <i>released rest</i>. Before API version
- * 2025-03-31, Stripe lists that as the payment's first refund, although it moves no money. {@link #kindOf} tells it
- * from a real refund.
+ * <p>If 90.00 of an authorised 250.00 are captured, the other 160.00 are the <i>released rest</i>. Before API version 2025-03-31, Stripe
+ * lists that as the payment's first refund, although it moves no money. {@link #kindOf} tells it from a real refund.
  */
 final class StripePayments {
 
-    private static final String CHARGE = "latest_charge";
-    private static final String RELEASED_REST = "partial_capture_reversal";
-    private static final String FROM_PLATFORM =
+    private static final String LATEST_CHARGE_FIELD = "latest_charge";
+    private static final String RELEASED_REST_CATEGORY = "partial_capture_reversal";
+    private static final String PLATFORM_TRANSFER_REASON =
             "the charge is a transfer from a Connect platform, so its refund would pay the platform and not the customer";
-    private static final int LARGEST_PAGE = 100;
+    private static final int MAX_PAGE_SIZE = 100;
 
     private final String paymentId;
     private final Function<String, HttpResult> get;
     private final int maxPages;
     private final List<StripeBody> listed = new ArrayList<>();
     private final List<Dispute> disputes = new ArrayList<>();
-    private @Nullable PaymentHint totalHint;
-    private boolean isListShort;
+    private @Nullable PaymentHint refundedTotalHint;
+    private boolean isListBelowTotal;
 
-    private enum Kind {
+    private enum EntryKind {
         REFUND,
         RELEASED,
-        /** The entry looks like the released rest, but has no balance transaction that could prove it. */
+        /** The listed refund has the uncaptured amount, but no balance transaction that could prove it to be the released rest. */
         PRESUMABLY_RELEASED,
-        /** A request that would have told the kind got no answer. */
+        /** Stripe did not answer a request that was needed to tell a refund from the released rest. */
         UNANSWERED
     }
 
@@ -83,9 +83,9 @@ final class StripePayments {
         try {
             read = payment.read(query);
         } catch (PaymentReadException missing) {
-            read = new PaymentRead.NoAnswer(missing.notSent(), payment.totalHint);
+            read = new PaymentRead.NoAnswer(missing.notSent(), payment.refundedTotalHint);
         }
-        // These reports carry no hints, because a hint would only ask for another read of the payment.
+        // Pass no hint with the listed refunds: it would make the application read this payment again.
         List<ProviderEvent> refunds = payment.listed.stream()
                 .map(item -> Objects.requireNonNull(StripeReplies.toEvent(item.string("id"), item, null)))
                 .toList();
@@ -99,8 +99,8 @@ final class StripePayments {
         if (!payment.isChargeOfIntent(found)) {
             return new FoundPayment(id, payment.captured(found));
         }
-        // A later attempt may have paid the same payment intent. But a caller that kept the failed charge's id has not
-        // booked that money, so the id is refused instead of resolved.
+        // A later charge may have paid the same payment intent. But a calling system that kept the failed charge's id
+        // has not recorded that payment, so the id is refused instead of replaced by the intent's.
         if (found.string("status").equals("failed")) {
             throw new IllegalArgumentException("provider_payment_id is a charge that failed and took no money;"
                     + " give the charge that succeeded, or its payment intent (pi_…)");
@@ -111,8 +111,8 @@ final class StripePayments {
     }
 
     /**
-     * Looks up any refund by a valid id. If its payment had to be read to rule out a released rest, the report carries
-     * the payment's refunded total as a hint.
+     * Looks up a refund by Stripe's id, whoever made it. The id must be valid. If the refund's payment had to be read to rule out a
+     * released rest, the result also has that payment's refunded total.
      */
     static ProviderResult find(String id, int maxPages, Function<String, HttpResult> get) {
         HttpResult http = get.apply(StripeGateway.REFUNDS + "/" + id);
@@ -125,14 +125,14 @@ final class StripePayments {
         StripePayments payment = new StripePayments(refund.paymentId(), get, maxPages);
         return switch (payment.fetchKindOf(refund, false)) {
             case REFUND ->
-                payment.totalHint == null
+                payment.refundedTotalHint == null
                         ? result
                         : ProviderResult.found(
-                                id, StripeReplies.toEvent(id, StripeBody.parse(reply.body()), payment.totalHint));
-            case RELEASED -> new ProviderResult(new Failed(id, RELEASED_REST), null);
-            case PRESUMABLY_RELEASED -> new ProviderResult(new Declined(RELEASED_REST), null, result.reports());
-            // The entry stays an unconfirmed hint, which counts meanwhile. If it were confirmed now, a released rest
-            // would count as a refund for good.
+                                id, StripeReplies.toEvent(id, StripeBody.parse(reply.body()), payment.refundedTotalHint));
+            case RELEASED -> new ProviderResult(new Failed(id, RELEASED_REST_CATEGORY), null);
+            case PRESUMABLY_RELEASED -> new ProviderResult(new Declined(RELEASED_REST_CATEGORY), null, result.reports());
+            // The refund stays unconfirmed, and meanwhile lowers the refundable balance. If it were confirmed now, a
+            // released rest would lower that balance for good.
             case UNANSWERED -> new ProviderResult(new Unknown("the refund's payment could not be read"), null);
         };
     }
@@ -152,7 +152,7 @@ final class StripePayments {
         };
         StripePayments payment = new StripePayments(send.providerPaymentId(), limited, maxRequests);
         ProviderResult result =
-                StripeReplies.fromList(send, maxRequests, last -> limited.apply(payment.refundsAfter(last)));
+                StripeReplies.fromList(send, maxRequests, last -> limited.apply(payment.refundsPagePath(last)));
         if (result.reports().isEmpty() || !(replies.getLast() instanceof Replied reply)) {
             return result;
         }
@@ -160,8 +160,8 @@ final class StripePayments {
         List<StripeBody> items = page.items();
         StripeRefund oldest =
                 items == null || items.isEmpty() ? null : items.getLast().entry();
-        Kind kind = oldest == null || !page.isLastPage() ? Kind.REFUND : payment.fetchKindOf(oldest, true);
-        if (oldest == null || kind == Kind.REFUND || kind == Kind.UNANSWERED) {
+        EntryKind kind = oldest == null || !page.isLastPage() ? EntryKind.REFUND : payment.fetchKindOf(oldest, true);
+        if (oldest == null || kind == EntryKind.REFUND || kind == EntryKind.UNANSWERED) {
             return result;
         }
         List<ProviderEvent> others = result.reports().stream()
@@ -191,10 +191,10 @@ final class StripePayments {
                 : listAndAssessRefunds(query, charge, captured.currency(), matchesOurRecords);
         return new PaymentRead.Described(
                 captured,
-                charge.idIn("source_transfer").isEmpty() ? null : FROM_PLATFORM,
+                charge.idIn("source_transfer").isEmpty() ? null : PLATFORM_TRANSFER_REASON,
                 disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
                 refunds,
-                isListShort ? totalHint : null,
+                isListBelowTotal ? refundedTotalHint : null,
                 null,
                 splitOf(payment, charge));
     }
@@ -219,21 +219,25 @@ final class StripePayments {
         return fee == null || fee == 0 ? Split.TRANSFER : Split.TRANSFER_AND_FEE;
     }
 
-    /** Returns the charge's refunded total in Stripe's unit, and remembers it as a hint in {@link #totalHint}. */
+    /**
+     * Returns the charge's refunded total in Stripe's unit, and keeps it in {@link #refundedTotalHint}, to be reported if the read fails or the
+     * listed refunds add up to less.
+     */
     private long recordRefundedTotal(StripeBody charge, String currency) throws PaymentReadException {
         long refunded = required(charge.number("amount_refunded"));
         require(charge.number("amount") != null && charge.number("amount_captured") != null);
         Money total = StripeAmounts.fromWire(refunded, currency);
-        // The total of a disputed or partly captured charge is not trusted. Its hint is zero, which counts as no money
-        // and only asks for another read.
-        boolean counts = !required(charge.flag("disputed")) && total != null && charge.uncaptured() == 0;
-        totalHint = new PaymentHint(List.of(paymentId), counts ? total : new Money(0, currency));
+        // The refunded total of a disputed or partly captured charge is not trusted. Report zero instead, which leaves
+        // the refundable balance alone and only makes the application read the payment again.
+        boolean isTotalTrusted = !required(charge.flag("disputed")) && total != null && charge.uncaptured() == 0;
+        refundedTotalHint = new PaymentHint(List.of(paymentId), isTotalTrusted ? total : new Money(0, currency));
         return refunded;
     }
 
-    // A charge stays marked as disputed after an inquiry or a win, and neither stops a refund.
+    // Fetches the disputes, because the charge's flag "disputed" stays set after an inquiry or a won dispute, which
+    // stop no refund.
     private void listDisputes() throws PaymentReadException {
-        StripeBody page = fetch(listOf("/v1/disputes"), "Disputes");
+        StripeBody page = fetch(listPath("/v1/disputes"), "Disputes");
         List<StripeBody> items = required(page.items());
         require(page.isLastPage() && !items.isEmpty());
         for (StripeBody item : items) {
@@ -244,7 +248,7 @@ final class StripePayments {
         }
     }
 
-    /** Lists the refunds into {@link #listed}, without a released rest, and judges whether they explain the total. */
+    /** Lists the refunds into {@link #listed}, without a released rest, and judges whether they account for the charge's refunded total. */
     private RefundCoverage listAndAssessRefunds(
             PaymentQuery query, StripeBody charge, String currency, boolean matchesOurRecords)
             throws PaymentReadException {
@@ -252,44 +256,44 @@ final class StripePayments {
         List<StripeRefund> entries = listed.stream()
                 .map(item -> Objects.requireNonNull(item.entry()))
                 .toList();
-        Kind oldest = complete && !entries.isEmpty() ? kindOf(entries.getLast(), charge, true) : Kind.REFUND;
-        if (oldest != Kind.REFUND) {
+        EntryKind oldest = complete && !entries.isEmpty() ? kindOf(entries.getLast(), charge, true) : EntryKind.REFUND;
+        if (oldest != EntryKind.REFUND) {
             listed.removeLast();
         }
         ProviderKey key = query.key();
         if (key != null && entries.stream().anyMatch(entry -> key.value().equals(entry.providerKey()))) {
             return RefundCoverage.CONTAINS_THIS_REFUND;
         }
-        boolean mayBeThisDebt = oldest == Kind.PRESUMABLY_RELEASED
-                && mayHavePaidSameDebt(entries.getLast().amount(), query);
+        boolean mayHavePaidAlready = oldest == EntryKind.PRESUMABLY_RELEASED
+                && mayHavePaidSameRequest(entries.getLast().amount(), query);
         // The list is newer than the total, so its sum may be higher. Failed refunds are left out, because their amount
         // could hide a refund that the list still lacks.
-        long shown = entries.stream()
+        long listedSum = entries.stream()
                 .filter(entry -> !hasFailed(entry))
                 .mapToLong(StripeRefund::wireAmount)
                 .sum();
-        // If the list is too long but the total equals our records, those explain it. That does not hold after a
-        // partial capture, whose total may include the released rest.
+        // If the list is too long to read, it is enough that Stripe's refunded total equals the sum of the refunds in
+        // our records. That does not hold after a partial capture, whose total may include the released rest.
         if (!complete && matchesOurRecords && charge.uncaptured() == 0) {
             return RefundCoverage.EXPLAINED;
         }
         long refunded = required(charge.number("amount_refunded"));
-        isListShort = shown < refunded;
+        isListBelowTotal = listedSum < refunded;
         // The sublist leaves out the released rest, which is the last entry.
-        if (!complete || mayBeThisDebt || isListShort || lacksOneOfOurs(entries.subList(0, listed.size()), query)) {
+        if (!complete || mayHavePaidAlready || isListBelowTotal || sumsBelowOurRecords(entries.subList(0, listed.size()), query)) {
             return RefundCoverage.UNEXPLAINED;
         }
-        // Read the total again. A refund made after the first total could hide one of the same amount that the list
-        // still lacks, but the later total includes both. This is needed even if total, list and our records agree,
-        // because our records may have a refund that has come back.
+        // Read the refunded total again, because the list may lag: if it lacks an older refund but has a new one of the
+        // same amount, it still matches the first total, and only the later total shows the gap. This is needed even if
+        // total, list and our records agree, because our records may have a refund that has since failed.
         if (refunded > 0) {
             StripeBody later = chargeOf(fetchPayment());
-            isListShort = shown < recordRefundedTotal(later, currency);
+            isListBelowTotal = listedSum < recordRefundedTotal(later, currency);
             if (required(later.flag("disputed")) && !required(charge.flag("disputed"))) {
                 listDisputes();
             }
             // The later total is also unchanged if a listed refund has failed and an equal one is new. So list again.
-            return isListShort || hasListChanged(entries) ? RefundCoverage.UNEXPLAINED : RefundCoverage.EXPLAINED;
+            return isListBelowTotal || hasListChanged(entries) ? RefundCoverage.UNEXPLAINED : RefundCoverage.EXPLAINED;
         }
         return RefundCoverage.EXPLAINED;
     }
@@ -298,7 +302,7 @@ final class StripePayments {
     private boolean hasListChanged(List<StripeRefund> before) throws PaymentReadException {
         List<StripeBody> changed = new ArrayList<>();
         for (StripeBody item :
-                required(fetch(refundsAfter(Optional.empty()), "Refunds").items())) {
+                required(fetch(refundsPagePath(Optional.empty()), "Refunds").items())) {
             StripeRefund now = required(item.entry());
             if (before.stream().noneMatch(then -> then.id().equals(now.id()) && hasFailed(then) == hasFailed(now))) {
                 changed.add(item);
@@ -310,7 +314,7 @@ final class StripePayments {
     }
 
     /** Whether the list, even with its failed refunds, adds up to less than the refunds in our records. */
-    private static boolean lacksOneOfOurs(List<StripeRefund> entries, PaymentQuery query) {
+    private static boolean sumsBelowOurRecords(List<StripeRefund> entries, PaymentQuery query) {
         long listed = 0;
         for (StripeRefund entry : entries) {
             Money amount = entry.amount();
@@ -322,9 +326,10 @@ final class StripePayments {
         return listed < Objects.requireNonNullElse(query.knownRefundedMinor(), 0L);
     }
 
-    // Whether an entry of this amount may already have paid what we are about to pay. Before a bank transfer, which has
-    // no key, a larger entry counts too: Stripe refuses an excessive refund, but nothing stops a transfer.
-    private static boolean mayHavePaidSameDebt(@Nullable Money entry, PaymentQuery query) {
+    // Whether a listed refund of this amount may already have paid the customer what we are about to pay. Before a
+    // manual bank transfer (a query without a key), a larger refund is enough too: Stripe refuses an excessive refund,
+    // but nothing stops a transfer.
+    private static boolean mayHavePaidSameRequest(@Nullable Money entry, PaymentQuery query) {
         return query.amount().equals(entry)
                 || (query.key() == null
                         && entry != null
@@ -336,7 +341,7 @@ final class StripePayments {
     private boolean listRefunds() throws PaymentReadException {
         Optional<String> last = Optional.empty();
         for (int pages = 0; pages < maxPages; pages++) {
-            StripeBody page = fetch(refundsAfter(last), "Refunds");
+            StripeBody page = fetch(refundsPagePath(last), "Refunds");
             for (StripeBody item : required(page.items())) {
                 last = Optional.of(required(item.entry()).id());
                 listed.add(item);
@@ -349,42 +354,42 @@ final class StripePayments {
     }
 
     /** Like {@link #kindOf}, but reads the charge first. */
-    private Kind fetchKindOf(StripeRefund refund, boolean knownAsOldest) {
+    private EntryKind fetchKindOf(StripeRefund refund, boolean knownAsOldest) {
         if (isCertainlyRefund(refund) || !StripeRequest.isPaymentId(paymentId)) {
-            return Kind.REFUND;
+            return EntryKind.REFUND;
         }
         try {
             StripeBody payment = fetchPayment();
             Long refunded = chargeOf(payment).number("amount_refunded");
             Money total = refunded == null ? null : StripeAmounts.fromWire(refunded, payment.string("currency"));
-            // A refunded total does not show disputed money. So a disputed charge gives a hint of zero, which asks for
-            // a read.
+            // The refunded total leaves out disputed money. So report zero for a disputed charge, which only makes the
+            // application read the whole payment with its disputes.
             boolean disputed = Boolean.TRUE.equals(chargeOf(payment).flag("disputed"));
-            totalHint = total == null
+            refundedTotalHint = total == null
                     ? null
                     : new PaymentHint(List.of(paymentId), disputed ? new Money(0, total.currency()) : total);
             return kindOf(refund, chargeOf(payment), knownAsOldest);
         } catch (PaymentReadException missing) {
-            return missing.notSent().reason() == StopReason.PAYMENT_NOT_FOUND ? Kind.REFUND : Kind.UNANSWERED;
+            return missing.notSent().reason() == StopReason.PAYMENT_NOT_FOUND ? EntryKind.REFUND : EntryKind.UNANSWERED;
         }
     }
 
-    private Kind kindOf(StripeRefund refund, StripeBody charge, boolean knownAsOldest) throws PaymentReadException {
+    private EntryKind kindOf(StripeRefund refund, StripeBody charge, boolean knownAsOldest) throws PaymentReadException {
         if (isCertainlyRefund(refund) || charge.uncaptured() == 0 || refund.wireAmount() != charge.uncaptured()) {
-            return Kind.REFUND;
+            return EntryKind.REFUND;
         }
         if (refund.wireAmount() > required(charge.number("amount_captured"))) {
-            return Kind.RELEASED;
+            return EntryKind.RELEASED;
         }
         if (!knownAsOldest && !isOldest(refund)) {
-            return Kind.REFUND;
+            return EntryKind.REFUND;
         }
         if (refund.balanceTransaction().isEmpty()) {
-            return refund.state() == ReportedRefund.Status.PENDING ? Kind.REFUND : Kind.PRESUMABLY_RELEASED;
+            return refund.state() == ReportedRefund.Status.PENDING ? EntryKind.REFUND : EntryKind.PRESUMABLY_RELEASED;
         }
-        // Without proof, the entry counts as a refund. That only holds money back, whereas a missed refund could pay
-        // twice.
-        return reportingCategory(refund.balanceTransaction()).equals(RELEASED_REST) ? Kind.RELEASED : Kind.REFUND;
+        // Unless the balance transaction shows a released rest, assume a refund. A wrong guess then only lowers the
+        // refundable balance, whereas overlooking a refund could pay the customer twice.
+        return reportingCategory(refund.balanceTransaction()).equals(RELEASED_REST_CATEGORY) ? EntryKind.RELEASED : EntryKind.REFUND;
     }
 
     private static boolean isCertainlyRefund(StripeRefund refund) {
@@ -416,7 +421,10 @@ final class StripePayments {
         }
     }
 
-    /** Refuses the charge of a payment intent: under two ids, one payment would have two owners and two balances. */
+    /**
+     * Fetches the payment, but refuses a charge that belongs to a payment intent: registered under both ids, one payment would have two
+     * refundable balances.
+     */
     private StripeBody fetchPayment() throws PaymentReadException {
         StripeBody payment = fetchById();
         if (isChargeOfIntent(payment)) {
@@ -431,36 +439,36 @@ final class StripePayments {
     private StripeBody fetchById() throws PaymentReadException {
         StripeBody payment = StripeRequest.isCharge(paymentId)
                 ? fetch("/v1/charges/" + paymentId, "Charges")
-                : fetch("/v1/payment_intents/" + paymentId + "?expand%5B%5D=" + CHARGE, "PaymentIntents and Charges");
+                : fetch("/v1/payment_intents/" + paymentId + "?expand%5B%5D=" + LATEST_CHARGE_FIELD, "PaymentIntents and Charges");
         require(payment.string("id").equals(paymentId));
         return payment;
     }
 
-    /** Only an explicit null proves that a charge has no payment intent. */
+    /** Only an explicit null in "payment_intent" proves that a charge has no intent; with the field missing, it is assumed to have one. */
     private boolean isChargeOfIntent(StripeBody payment) {
         return StripeRequest.isCharge(paymentId) && !payment.isNull("payment_intent");
     }
 
     private StripeBody chargeOf(StripeBody payment) {
-        return StripeRequest.isCharge(paymentId) ? payment : payment.object(CHARGE);
+        return StripeRequest.isCharge(paymentId) ? payment : payment.object(LATEST_CHARGE_FIELD);
     }
 
-    private String refundsAfter(Optional<String> last) {
-        return listOf(StripeGateway.REFUNDS)
+    private String refundsPagePath(Optional<String> last) {
+        return listPath(StripeGateway.REFUNDS)
                 + last.map(id -> "&starting_after=" + id).orElse("");
     }
 
-    private String listOf(String path) {
-        return path + "?" + StripeRequest.parameterFor(paymentId) + "=" + paymentId + "&limit=" + LARGEST_PAGE;
+    private String listPath(String path) {
+        return path + "?" + StripeRequest.parameterFor(paymentId) + "=" + paymentId + "&limit=" + MAX_PAGE_SIZE;
     }
 
     /** {@code resources} names what a restricted API key must be allowed to read, for the error message. */
     private StripeBody fetch(String path, String resources) throws PaymentReadException {
         return StripeBody.parse(
-                PaymentReadException.requireOkBody(get.apply(path), reply -> refusal(reply, resources)));
+                PaymentReadException.requireOkBody(get.apply(path), reply -> readFailure(reply, resources)));
     }
 
-    private static @Nullable NotSent refusal(Replied reply, String resources) {
+    private static @Nullable NotSent readFailure(Replied reply, String resources) {
         StripeBody body = StripeBody.parse(reply.body());
         int status = StripeReplies.isFromStripe(body) ? reply.status() : 0;
         if (status == 401) {

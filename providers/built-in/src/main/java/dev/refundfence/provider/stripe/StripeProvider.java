@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 public final class StripeProvider extends BuiltInProvider {
 
     // A publishable key (pk_) cannot refund, and a line break would corrupt the header.
-    private static final Pattern KEY = Pattern.compile("(sk|rk)_[A-Za-z0-9_]{3,250}");
+    private static final Pattern API_KEY_PATTERN = Pattern.compile("(sk|rk)_[A-Za-z0-9_]{3,250}");
 
     public StripeProvider() {
         super("stripe", StripeContract.DEFAULT, URI.create("https://api.stripe.com"));
@@ -22,7 +22,7 @@ public final class StripeProvider extends BuiltInProvider {
     @Override
     public List<String> validate(ProviderSettings settings) {
         List<String> errors = new ArrayList<>();
-        boolean isKey = KEY.matcher(settings.get("api-key")).matches();
+        boolean isKey = API_KEY_PATTERN.matcher(settings.get("api-key")).matches();
         if (!isKey) {
             errors.add("api-key must be a secret (sk_…) or restricted (rk_…) key from Stripe's dashboard");
         }

@@ -33,11 +33,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Maps Stripe's replies to outcomes.
  *
- * <p><b>"Already refunded" and "more than is left"</b> are {@code Declined}. Our own earlier send may be the cause, so under
- * Stripe's contract a refusal applies to one send only, and after a lost reply the refund is looked up first.
+ * <p><b>"Already refunded" and "more than is left"</b> are {@code Declined}. Our own earlier send of the same refund may be the cause. So
+ * if the reply to that send was lost, the refund is looked up before it is failed.
  *
- * <p><b>A missing payment</b> is a temporary refusal. Stripe replies the same if the API key belongs to another account or mode,
- * and one wrong key must not fail every refund.
+ * <p><b>A missing payment</b> is a temporary refusal. Stripe replies the same if the API key belongs to another account or mode, and one
+ * wrong key must not fail every refund.
  *
  * <p><b>A 5xx</b> is stored under the idempotency key and replayed for every resend, whatever happened to the refund. So it is
  * {@code Unknown}, and the refund is looked up.
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 final class StripeReplies {
 
     // The error types in Stripe's documentation, including older API versions.
-    private static final Set<String> ERRORS = Set.of(
+    private static final Set<String> STRIPE_ERROR_TYPES = Set.of(
             "api_error",
             "card_error",
             "idempotency_error",
@@ -53,7 +53,7 @@ final class StripeReplies {
             "authentication_error",
             "rate_limit_error");
 
-    private static final String LISTED = "listed";
+    private static final String LISTED_STATUS = "listed";
 
     private final SendRequest send;
     private final NextAction action;
@@ -82,8 +82,9 @@ final class StripeReplies {
         if (refund == null) {
             return null;
         }
-        // Stripe gives the time in whole seconds, and it is not rounded up. A refund from the very second in which we
-        // booked ours thus counts as the earlier one, and opens a case for operators.
+        // Stripe gives the time in whole seconds, and we do not round it up. So somebody else's refund from the very
+        // second in which ours succeeded is taken as the earlier one, and operators are asked whether the customer was
+        // paid twice.
         Instant createdNoLaterThan = refund.createdAt();
         return new ProviderEvent(
                 id,
@@ -116,20 +117,20 @@ final class StripeReplies {
     /** Looks the refund up in a list. {@code fetch} requests the page after a refund id, or the first page. */
     static ProviderResult fromList(SendRequest send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
         return RefundListSearch.search(
-                send, maxRequests, fetch, body -> page(send, StripeBody.parse(body)), http -> lookUpResult(send, http));
+                send, maxRequests, fetch, body -> parsePage(send, StripeBody.parse(body)), http -> lookUpResult(send, http));
     }
 
-    private static RefundListSearch.Page page(SendRequest send, StripeBody body) {
+    private static RefundListSearch.Page parsePage(SendRequest send, StripeBody body) {
         List<StripeBody> items = body.items();
         if (items == null) {
-            return RefundListSearch.Page.unreadable(body.reply(LISTED));
+            return RefundListSearch.Page.unreadable(body.reply(LISTED_STATUS));
         }
         List<ListedRefund> refunds = new ArrayList<>();
         for (StripeBody item : items) {
             StripeRefund refund = item.entry();
             Money amount = refund == null ? null : refund.amount();
             if (refund == null || amount == null) {
-                return RefundListSearch.Page.unreadable(body.reply(LISTED));
+                return RefundListSearch.Page.unreadable(body.reply(LISTED_STATUS));
             }
             refunds.add(new ListedRefund(
                     refund.id(),
@@ -137,20 +138,20 @@ final class StripeReplies {
                     amount,
                     refund.createdAt(),
                     refund.toParsedRefund().comparedWith(send),
-                    item.reply(LISTED),
+                    item.reply(LISTED_STATUS),
                     toEvent(refund.id(), item)));
         }
         Optional<String> lastId = refunds.isEmpty()
                 ? Optional.empty()
                 : Optional.of(refunds.getLast().id());
-        return new RefundListSearch.Page(body.reply(LISTED), refunds, body.isLastPage(), lastId);
+        return new RefundListSearch.Page(body.reply(LISTED_STATUS), refunds, body.isLastPage(), lastId);
     }
 
     private ProviderResult read(HttpResult http) {
         return ProviderResult.fromHttp(http, reply -> {
             StripeBody body = StripeBody.parse(reply.body());
             ProviderOutcome outcome = outcome(reply, body);
-            PaymentHint hint = outcome instanceof Declined && StripeRefusals.saysMoneyLeft(body)
+            PaymentHint hint = outcome instanceof Declined && StripeRefusals.saysRefundedOrDisputed(body)
                     ? new PaymentHint(List.of(send.providerPaymentId()), null)
                     : body.hint();
             return new ProviderResult(outcome, body.reply("http_" + reply.status(), hint))
@@ -169,8 +170,8 @@ final class StripeReplies {
             }
             case 401, 403 ->
                 isFromStripe(body) ? new NotSent(StopReason.CREDENTIALS_REFUSED) : unknownOutcome(reply, code);
-            // A rate limit rejects before processing. A lock time-out is also a 429, but has its own code and occurs
-            // later.
+            // A rate-limited request was not processed. A lock time-out is also a 429, with its own code, but occurs
+            // during processing, so its outcome is unknown.
             case 429 ->
                 isFromStripe(body) && (code.isEmpty() || code.equals("rate_limit"))
                         ? new NotSent("rate_limited", reply.retryAfter())
@@ -188,9 +189,9 @@ final class StripeReplies {
         };
     }
 
-    /** Whether the error is Stripe's. A proxy may forward a request and then reject the reply. */
+    /** Whether Stripe wrote the error. A proxy's error proves nothing, because the proxy may have forwarded the request. */
     static boolean isFromStripe(StripeBody body) {
-        return ERRORS.contains(body.string("error", "type"));
+        return STRIPE_ERROR_TYPES.contains(body.string("error", "type"));
     }
 
     private static Unknown unknownOutcome(Replied reply, String code) {
@@ -201,31 +202,32 @@ final class StripeReplies {
     private static final class StripeRefusals {
         private static final Set<String> REFUSING_TYPES = Set.of("invalid_request_error", "card_error");
 
-        // Error codes that decide nothing: another request is working on the payment, or Stripe does not know how this
-        // request ended.
+        // Error codes that leave open whether the refund was made: another request is working on the payment, or Stripe
+        // does not know how this request ended.
         private static final Pattern UNKNOWN_OUTCOME_CODES =
                 Pattern.compile("idempotency_.*|.*timeout|processing_error");
 
         private static final Pattern LOW_BALANCE_CODES =
                 Pattern.compile("insufficient_(balance|funds).*|balance_insufficient");
 
-        // Errors about our account or request format. If they were final, one wrong setting would fail every refund.
+        // Errors about our account or request format. The refund does not fail on these, or one wrong setting would
+        // fail every refund.
         private static final Pattern FIXABLE_CODES = Pattern.compile(
                 "resource_missing|livemode_mismatch|testmode_charges_only|secret_key_required|tls_version_unsupported"
                         + "|.*api_key_expired|account_.*|platform_.*|parameters?_.*|payment_method_not_available");
 
-        private static final Set<String> NOT_COLLECTED = Set.of(
+        private static final Set<String> NOT_CAPTURED_CODES = Set.of(
                 "charge_not_captured",
                 "charge_expired_for_capture",
                 "payment_intent_unexpected_state",
                 "payment_not_completed");
 
-        // Final refusals that do not suggest that other money has left the payment.
+        // Refusals that fail the refund, and do not suggest that the payment was refunded or disputed before.
         private static final Set<String> FINAL_CODES = Set.of(
                 "refund_window_expired", "partial_refund_refused", "amount_too_small", "expired_card", "card_declined");
 
-        // Names errors without a code by a part of their message; the first match counts. The wording may change, so it
-        // only selects the refusal's code and whether it goes to review.
+        // Gives a code to an error that has none, by a part of its message; the first match wins. Stripe may reword a
+        // message, so the match only selects the refusal's code and whether the refund goes to manual review.
         private static final List<Map.Entry<String, String>> CODES_BY_MESSAGE = List.of(
                 Map.entry("insufficient", "insufficient_balance"),
                 Map.entry("api version", "parameter_invalid"),
@@ -239,17 +241,17 @@ final class StripeReplies {
                 Map.entry("uncaptured", "charge_not_captured"),
                 Map.entry("successful charge", "payment_not_completed"));
 
-        private static final Set<String> MONEY_LEFT_CODES =
+        private static final Set<String> REFUNDED_OR_DISPUTED_CODES =
                 Set.of("charge_already_refunded", "charge_disputed", "refund_disputed_payment", "amount_too_large");
-        private static final Pattern MONEY_LEFT_WORDS = Pattern.compile(
+        private static final Pattern REFUNDED_OR_DISPUTED_WORDS = Pattern.compile(
                 "already (been )?(fully )?refunded|charged back|disputed|greater than.*(unrefunded|remaining|refundable)");
 
         private StripeRefusals() {}
 
         /** Whether a refusal says that the payment was refunded or disputed before, in whole or in part. */
-        static boolean saysMoneyLeft(StripeBody body) {
-            return MONEY_LEFT_CODES.contains(errorCode(body))
-                    || MONEY_LEFT_WORDS.matcher(message(body)).find();
+        static boolean saysRefundedOrDisputed(StripeBody body) {
+            return REFUNDED_OR_DISPUTED_CODES.contains(errorCode(body))
+                    || REFUNDED_OR_DISPUTED_WORDS.matcher(message(body)).find();
         }
 
         /** Stripe's error code; empty if there is none. */
@@ -276,13 +278,13 @@ final class StripeReplies {
             if (LOW_BALANCE_CODES.matcher(code).matches()) {
                 return ReviewReason.INSUFFICIENT_BALANCE;
             }
-            if (NOT_COLLECTED.contains(code)) {
+            if (NOT_CAPTURED_CODES.contains(code)) {
                 return ReviewReason.NOT_CAPTURED;
             }
             if (FIXABLE_CODES.matcher(code).matches()) {
                 return ReviewReason.REFUSED_FOR_NOW;
             }
-            return FINAL_CODES.contains(code) || saysMoneyLeft(body) ? null : ReviewReason.REFUSAL_UNCLEAR;
+            return FINAL_CODES.contains(code) || saysRefundedOrDisputed(body) ? null : ReviewReason.REFUSAL_UNCLEAR;
         }
 
         private static String codeFromMessage(StripeBody body) {

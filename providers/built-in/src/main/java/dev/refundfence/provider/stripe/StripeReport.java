@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Stripe's itemized payout reconciliation report and its itemized balance report, which share these columns. */
 public final class StripeReport extends Report {
 
-    private static final String KEY = "refund_metadata[provider_key]";
+    private static final String PROVIDER_KEY_COLUMN = "refund_metadata[provider_key]";
     private static final Columns COLUMNS = new Columns(
             List.of("reporting_category", "source_id", "gross", "currency"),
             List.of(
@@ -33,7 +33,7 @@ public final class StripeReport extends Report {
                     "payment_intent_id",
                     "charge_id",
                     "account_id",
-                    KEY));
+                    PROVIDER_KEY_COLUMN));
 
     // The sum of the column "gross" so far, by currency in lower case. The empty key has the sum of all currencies.
     private final Map<String, BigDecimal> gross = new HashMap<>();
@@ -49,7 +49,8 @@ public final class StripeReport extends Report {
     @Override
     protected @Nullable SettlementLine read(CsvRow row) {
         requireAccount(row.text("account_id"));
-        // "created" is in the time zone that was chosen for the download, which the file does not name.
+        // Prefer "created_utc": "created" is in the time zone that was chosen for the download, which the file does not
+        // name.
         String created = row.optional("created_utc") == null ? "created" : "created_utc";
         Instant at = row.optional(created) == null ? null : ReportCells.time(row, created, ZoneOffset.UTC);
         if (at != null) {
@@ -63,10 +64,10 @@ public final class StripeReport extends Report {
         }
         String category = row.text("reporting_category").toLowerCase(Locale.ROOT);
         return switch (category) {
-            case "refund" -> line(row, Status.SUCCEEDED, at);
-            case "refund_failure" -> line(row, Status.RETURNED, at);
-            case "dispute" -> line(row, Status.CHARGEBACK, at);
-            case "dispute_reversal" -> line(row, Status.CHARGEBACK_REVERSED, at);
+            case "refund" -> parseLine(row, Status.SUCCEEDED, at);
+            case "refund_failure" -> parseLine(row, Status.RETURNED, at);
+            case "dispute" -> parseLine(row, Status.CHARGEBACK, at);
+            case "dispute_reversal" -> parseLine(row, Status.CHARGEBACK_REVERSED, at);
             default -> {
                 if (namesRefundOrDispute(category) || row.text("source_id").matches("(re|pyr|dp|du)_.*")) {
                     countSkipped(category);
@@ -89,7 +90,7 @@ public final class StripeReport extends Report {
         }
     }
 
-    private @Nullable SettlementLine line(CsvRow row, Status status, @Nullable Instant at) {
+    private @Nullable SettlementLine parseLine(CsvRow row, Status status, @Nullable Instant at) {
         boolean ofDispute = status.isDispute();
         // An inquiry, or a dispute's fee by itself, moves none of the customer's money.
         if (ofDispute && row.text("gross").matches("-?0+(\\.0+)?")) {
@@ -106,7 +107,8 @@ public final class StripeReport extends Report {
                             : "negative for a refund and positive for a refund_failure");
         }
         String id = ReportCells.id(row, "source_id");
-        // A dispute under a refund's id, or the reverse, would count as a second payout that Stripe never corrects.
+        // Reject a dispute with a refund's id, or the reverse: it would be recorded as further money paid to the
+        // customer, and no answer from Stripe would ever correct that.
         if (ofDispute == (id.startsWith("re_") || id.startsWith("pyr_"))) {
             throw ReportCells.invalid(
                     row,
@@ -116,16 +118,16 @@ public final class StripeReport extends Report {
         // Payments are registered under their payment intent. Without that column, the charge's id alone would make the
         // dispute look like that of an unknown payment.
         boolean namesNoPayment = ofDispute && !csv.header().contains("payment_intent_id");
-        boolean onlySettled = row.optional("customer_facing_amount") == null;
+        boolean lacksCustomerAmount = row.optional("customer_facing_amount") == null;
         return new SettlementLine(
                 row.number(),
-                ofDispute ? null : ReportCells.providerKey(row, KEY),
+                ofDispute ? null : ReportCells.providerKey(row, PROVIDER_KEY_COLUMN),
                 id,
-                onlySettled ? settled : ReportCells.decimal(row, "customer_facing_amount", "customer_facing_currency"),
+                lacksCustomerAmount ? settled : ReportCells.decimal(row, "customer_facing_amount", "customer_facing_currency"),
                 status,
                 namesNoPayment ? List.of() : ReportCells.ids(row, "payment_intent_id", "charge_id"),
                 String.join("", ReportCells.ids(row, "balance_transaction_id")),
-                onlySettled,
+                lacksCustomerAmount,
                 at);
     }
 

@@ -24,7 +24,7 @@ record StripeRequest(String version, String form) {
     /** The version of Stripe's API whose replies we read. A test checks that Stripe's own library has the same. */
     static final String API_VERSION = "2026-07-29.dahlia";
 
-    /** The metadata field for our provider key. */
+    /** The metadata field that holds the refund's idempotency key, by which we recognise our own refunds at Stripe. */
     static final String PROVIDER_KEY = "provider_key";
 
     static final String OPERATION_KEY = "operation_key";
@@ -35,13 +35,13 @@ record StripeRequest(String version, String form) {
      * The reasons that we pass on. Stripe's third one, {@code fraudulent}, would also block the customer's card and
      * e-mail address, which a caller's free text should not cause.
      */
-    private static final Set<String> REASONS = Set.of("duplicate", "requested_by_customer");
+    private static final Set<String> FORWARDED_REASONS = Set.of("duplicate", "requested_by_customer");
 
     private static final Pattern PAYMENT_ID = Pattern.compile("(pi|ch|py)_[A-Za-z0-9_]{1,250}");
-    private static final String VERSION = "Stripe-Version: ";
+    private static final String VERSION_HEADER = "Stripe-Version: ";
     private static final String END_OF_HEAD = "\n\n";
-    private static final Pattern STORED =
-            Pattern.compile(VERSION + "\\d{4}-\\d\\d-\\d\\d(?:\\.[a-z]+)?" + END_OF_HEAD + "(.*)");
+    private static final Pattern STORED_REQUEST_PATTERN =
+            Pattern.compile(VERSION_HEADER + "\\d{4}-\\d\\d-\\d\\d(?:\\.[a-z]+)?" + END_OF_HEAD + "(.*)");
 
     /** Always sets the amount: without one, Stripe refunds whatever is left. */
     static StripeRequest of(SendRequest send, RefundLabels labels, Split takenBack) {
@@ -57,7 +57,7 @@ record StripeRequest(String version, String form) {
                         parameter(parameterFor(send.providerPaymentId()), send.providerPaymentId()),
                         parameter("metadata[order_number]", labels.orderNumber(LONGEST_METADATA_VALUE)),
                         parameter("metadata[reason]", labels.reason(LONGEST_METADATA_VALUE)),
-                        parameter("reason", REASONS.contains(labels.reason()) ? labels.reason() : ""),
+                        parameter("reason", FORWARDED_REASONS.contains(labels.reason()) ? labels.reason() : ""),
                         parameter("reverse_transfer", takenBack == Split.NONE ? "" : "true"),
                         parameter("refund_application_fee", takenBack == Split.TRANSFER_AND_FEE ? "true" : ""))
                 .filter(parameter -> !parameter.endsWith("="))
@@ -72,15 +72,15 @@ record StripeRequest(String version, String form) {
     /** Reads what {@link #toString} wrote. */
     static StripeRequest parse(String stored) {
         int end = stored.indexOf(END_OF_HEAD);
-        if (!stored.startsWith(VERSION) || end < 0) {
+        if (!stored.startsWith(VERSION_HEADER) || end < 0) {
             throw new IllegalArgumentException("sent_request is no request to Stripe");
         }
-        return new StripeRequest(stored.substring(VERSION.length(), end), stored.substring(end + END_OF_HEAD.length()));
+        return new StripeRequest(stored.substring(VERSION_HEADER.length(), end), stored.substring(end + END_OF_HEAD.length()));
     }
 
     /** Whether {@code stored} has exactly these parameters. Their order and the version may differ between our releases. */
     boolean hasSameParameters(String stored) {
-        Matcher other = STORED.matcher(stored);
+        Matcher other = STORED_REQUEST_PATTERN.matcher(stored);
         return other.matches() && parameters(other.group(1)).equals(parameters(form));
     }
 
@@ -90,7 +90,7 @@ record StripeRequest(String version, String form) {
 
     @Override
     public String toString() {
-        return VERSION + version + END_OF_HEAD + form;
+        return VERSION_HEADER + version + END_OF_HEAD + form;
     }
 
     /**

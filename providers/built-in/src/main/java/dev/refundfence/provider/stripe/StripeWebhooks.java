@@ -25,12 +25,12 @@ final class StripeWebhooks implements WebhookReader {
     /** How far the signature's time may be from ours, in both directions. It is the default of Stripe's libraries. */
     static final long TOLERANCE_SECONDS = 300;
 
-    private static final String SIGNATURE = "stripe-signature";
+    private static final String SIGNATURE_HEADER = "stripe-signature";
 
     // The group is possessive (++), because a greedy one would overflow the stack on a very long header.
-    private static final Pattern SIGNED = Pattern.compile("t=(\\d{1,12})(,[A-Za-z0-9]+=[0-9a-f]+)++");
+    private static final Pattern SIGNATURE_HEADER_PATTERN = Pattern.compile("t=(\\d{1,12})(,[A-Za-z0-9]+=[0-9a-f]+)++");
 
-    private static final Pattern SECRET = Pattern.compile("whsec_[A-Za-z0-9+/=_-]{16,}");
+    private static final Pattern SECRET_PATTERN = Pattern.compile("whsec_[A-Za-z0-9+/=_-]{16,}");
 
     private final String account;
     private final List<byte[]> secrets;
@@ -49,7 +49,7 @@ final class StripeWebhooks implements WebhookReader {
 
     StripeWebhooks(String account, List<String> secrets, Clock clock) {
         if (secrets.isEmpty()
-                || !secrets.stream().allMatch(secret -> SECRET.matcher(secret).matches())) {
+                || !secrets.stream().allMatch(secret -> SECRET_PATTERN.matcher(secret).matches())) {
             throw new IllegalArgumentException("must be signing secrets of Stripe's webhook endpoints, whsec_…");
         }
         this.account = account;
@@ -61,8 +61,8 @@ final class StripeWebhooks implements WebhookReader {
 
     @Override
     public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
-        String header = String.join(",", headers.getOrDefault(SIGNATURE, List.of()));
-        Matcher signed = SIGNED.matcher(header);
+        String header = String.join(",", headers.getOrDefault(SIGNATURE_HEADER, List.of()));
+        Matcher signed = SIGNATURE_HEADER_PATTERN.matcher(header);
         if (!signed.matches()) {
             return new Forged("it has no well-formed Stripe-Signature header: let every proxy pass that header on");
         }
@@ -93,7 +93,7 @@ final class StripeWebhooks implements WebhookReader {
                 .anyMatch(part -> expected.stream().anyMatch(signature -> MessageDigest.isEqual(signature, part)));
     }
 
-    /** Parses an authenticated Stripe event, snapshot or thin. */
+    /** Parses an authenticated Stripe event: a snapshot event, which has the whole object, or a thin one, which has only its id. */
     static final class StripeEvents {
         private StripeEvents() {}
 
@@ -121,8 +121,8 @@ final class StripeWebhooks implements WebhookReader {
             if (!aboutRefund) {
                 return new WebhookMessage.Ignored();
             }
-            // A thin event has only its object's id. For charge.refunded that is a charge's id, whereas most payments
-            // are stored under their payment intent.
+            // A thin event has only its object's id. For charge.refunded that is a charge's id, by which most payments
+            // cannot be found, as they are stored under their payment intent. So that event is stored as unreadable.
             String relatedId = event.string("related_object", "id");
             return isId(relatedId) && !type.equals("charge.refunded")
                     ? new Authentic(ProviderEvent.changed(id, relatedId))
@@ -140,8 +140,8 @@ final class StripeWebhooks implements WebhookReader {
                     : new WebhookMessage.Hinted(new PaymentHint(object.paymentIds(), null));
         }
 
-        // A Connect endpoint also gets the sellers' events, and those of both modes. Our API key cannot read their
-        // objects.
+        // A Stripe Connect endpoint also gets the sellers' events, and both test and live ones. Our API key cannot read
+        // their objects.
         private static boolean isOfAnotherAccount(StripeBody event, String account) {
             String named = event.string("account");
             Boolean live = event.flag("livemode");
