@@ -17,7 +17,7 @@ import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.SingleAttemptHttpClient;
 import java.nio.charset.StandardCharsets;
 
-/** Sends a refund to Paper, and looks it up by our key. */
+/** Sends a refund to Paper, the invented example provider, and looks it up by the idempotency key that we sent with it. */
 final class PaperGateway implements ProviderGateway {
 
     private final ProviderSettings settings;
@@ -50,13 +50,13 @@ final class PaperGateway implements ProviderGateway {
 
     @Override
     public ProviderResult send(SendRequest send) {
-        return read(send, exchange("POST", "/refunds", send.sentRequest()), "422 refused", new Declined("refused"));
+        return interpretReply(send, exchange("POST", "/refunds", send.sentRequest()), "422 refused", new Declined("refused"));
     }
 
     @Override
     public ProviderResult lookUp(SendRequest send, LookupWay way) {
         HttpResult reply = exchange("GET", "/refunds/" + send.providerKey().value(), "");
-        return read(send, reply, "404 no such refund", new NotFound("by our reference"));
+        return interpretReply(send, reply, "404 no such refund", new NotFound("by our reference"));
     }
 
     private HttpResult exchange(String method, String path, String body) {
@@ -65,20 +65,20 @@ final class PaperGateway implements ProviderGateway {
     }
 
     /**
-     * Interprets a reply. It is either a refund, or the one {@code error} that Paper documents for this request, which
-     * has the outcome {@code meaning}. Anything else is unknown.
+     * A reply is either a refund, or {@code knownError}: the HTTP status and error text that Paper documents for this request. Any other
+     * reply has an unknown outcome.
      */
-    private static ProviderResult read(SendRequest send, HttpResult http, String error, ProviderOutcome meaning) {
+    private static ProviderResult interpretReply(SendRequest send, HttpResult http, String knownError, ProviderOutcome knownErrorOutcome) {
         return ProviderResult.fromHttp(http, reply -> {
             Json body = Json.parse(reply.body());
-            ParsedRefund refund = reply.status() == 200 ? PaperJson.refund(body) : null;
+            ParsedRefund refund = reply.status() == 200 ? PaperJson.parseRefund(body) : null;
             if (refund != null) {
                 return refund.toResult(send, PaperJson.evidence(body));
             }
             String status = "http_" + reply.status();
-            boolean isThatError = error.equals(reply.status() + " " + body.string("error"));
+            boolean isKnownError = knownError.equals(reply.status() + " " + body.string("error"));
             return new ProviderResult(
-                    isThatError ? meaning : new Unknown(status), new Reply(status, null, PaperJson.evidence(body)));
+                    isKnownError ? knownErrorOutcome : new Unknown(status), new Reply(status, null, PaperJson.evidence(body)));
         });
     }
 }

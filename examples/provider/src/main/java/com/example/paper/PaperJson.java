@@ -5,13 +5,13 @@ import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ParsedRefund;
 
-/** Reads Paper's JSON without guessing. */
+/** Parses the refunds in Paper's replies and webhooks. */
 final class PaperJson {
 
     private PaperJson() {}
 
-    /** Describes the refund; null if a field is missing or of another type. */
-    static ParsedRefund refund(Json json) {
+    /** Returns null if the id, the amount or the currency is missing or invalid. */
+    static ParsedRefund parseRefund(Json json) {
         String currency = json.string("currency");
         Long cents = json.number("cents");
         if (!json.string("id").matches("\\w{1,64}") || cents == null || !Money.isCurrency(currency)) {

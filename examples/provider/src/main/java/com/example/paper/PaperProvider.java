@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Paper, an invented provider. Its own setting is {@code api-key}. */
+/** The example adapter, for an invented provider named Paper. Its only provider-specific setting is {@code api-key}. */
 public final class PaperProvider implements ProviderType {
 
     @Override

@@ -33,12 +33,12 @@ final class PaperWebhooks implements WebhookReader {
                         MessageDigest.isEqual(given, sign(secret, body).getBytes(StandardCharsets.UTF_8)))) {
             return new WebhookMessage.Forged("its signature matches none of webhook-secrets: set that to Paper's secret");
         }
-        // Paper gives its events no id. A redelivery has the same bytes.
+        // Paper gives its webhooks no id. The body's hash serves as one, because a redelivery has the same bytes.
         String id = Sha256.hex(body);
         List<WebhookMessage> messages = new ArrayList<>();
         String text = new String(body, StandardCharsets.UTF_8);
         for (Json item : Objects.requireNonNullElse(Json.parse(text).items("refunds"), List.<Json>of())) {
-            ParsedRefund refund = PaperJson.refund(item);
+            ParsedRefund refund = PaperJson.parseRefund(item);
             String itemId = id + "/" + messages.size();
             messages.add(new WebhookMessage.Authentic(
                     refund == null ? ProviderEvent.unreadable(itemId, item.toJson()) : refund.toEvent(itemId, PaperJson.evidence(item))));

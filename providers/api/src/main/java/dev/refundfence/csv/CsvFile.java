@@ -22,10 +22,10 @@ public final class CsvFile implements Closeable {
     private final CSVParser parser;
     private final Iterator<CSVRecord> records;
     private List<String> header;
-    private boolean broken;
+    private boolean hasReadFailed;
     private boolean allowsUndecodable;
 
-    /** Reads the header from {@link TextFiles#open}. Throws {@link IllegalArgumentException} if there is none. */
+    /** Reads the header. Open {@code text} with {@link TextFiles#open}. Throws {@link IllegalArgumentException} if there is no header. */
     public CsvFile(BufferedReader text) throws IOException {
         // No column name contains one of these characters, so the first one in the file is the delimiter.
         delimiter = (char) TextFiles.preview(text)
@@ -77,17 +77,17 @@ public final class CsvFile implements Closeable {
         return header.stream().filter(name -> !name.isEmpty()).toList();
     }
 
-    /** Returns the next non-empty row; null at the end of the file, and after an unterminated row. */
+    /** Returns the next non-empty row; null at the end of the file, and after a row that cannot be parsed, as with an unclosed quote. */
     public @Nullable CsvRow next() {
         try {
-            List<String> cells = broken ? List.of() : nextCells();
+            List<String> cells = hasReadFailed ? List.of() : nextCells();
             Map<String, String> fields = new HashMap<>();
             for (int i = 0; i < Math.min(cells.size(), header.size()); i++) {
                 fields.put(header.get(i), cells.get(i).strip());
             }
             return cells.isEmpty() ? null : new CsvRow(parser.getRecordNumber(), cells, fields, rowError(cells));
         } catch (IOException unreadable) {
-            broken = true;
+            hasReadFailed = true;
             return new CsvRow(parser.getRecordNumber() + 1, List.of(), Map.of(), "" + unreadable.getMessage());
         }
     }
@@ -102,7 +102,7 @@ public final class CsvFile implements Closeable {
      * and else an empty string. Call it after {@link #next} has returned null, with the last row.
      */
     public String unfinishedColumn(CsvRow last) {
-        boolean isUnfinished = parser.getRecordNumber() == last.number() && "\r\n\"".indexOf(reader.last()) < 0;
+        boolean isUnfinished = parser.getRecordNumber() == last.number() && "\r\n\"".indexOf(reader.lastCharacter()) < 0;
         return isUnfinished ? header.getLast() : "";
     }
 

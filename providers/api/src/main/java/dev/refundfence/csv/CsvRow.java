@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One row of a {@link CsvFile}. Reading a wrong field, or any field of a malformed row, throws an {@link IllegalArgumentException}. */
+/** One row of a {@link CsvFile}. Reading an invalid value, or a named field of a malformed row, throws {@link IllegalArgumentException}. */
 public final class CsvRow {
 
     private final long number;

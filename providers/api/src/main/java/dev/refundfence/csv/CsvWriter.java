@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CsvWriter {
 
-    // What starts a formula (OWASP, "CSV Injection"), also in full width. A spreadsheet that expects another delimiter
-    // ignores our quotes, so a cell may also begin after such a delimiter or after a line break.
-    private static final String FORMULA = "(?:^|(?<=[%s\\t\\r\\n]))(?=[\\h\\v\\p{C}\"]*[-=+@－＝＋＠])";
+    // Matches where a spreadsheet would see a formula begin (OWASP, "CSV Injection"): before - = + @ or their full-width forms. A
+    // spreadsheet that expects another delimiter ignores our quotes, so a cell may also begin after such a delimiter or after a line break.
+    private static final String FORMULA_START = "(?:^|(?<=[%s\\t\\r\\n]))(?=[\\h\\v\\p{C}\"]*[-=+@－＝＋＠])";
 
     private final Writer text;
     private final CSVFormat format;
-    private final Pattern formula;
+    private final Pattern formulaStart;
 
     /** Writes a byte order mark, without which Excel guesses another encoding, and the header. Cells are separated by commas. */
     public CsvWriter(OutputStream bytes, String... header) throws IOException {
@@ -34,7 +34,7 @@ public final class CsvWriter {
     /** Like the other constructor, with a {@code delimiter} that is a comma or a semicolon. */
     public CsvWriter(OutputStream bytes, char delimiter, String... header) throws IOException {
         format = CSVFormat.RFC4180.builder().setDelimiter(delimiter).get();
-        formula = Pattern.compile(FORMULA.replace("%s", delimiter == ',' ? ";" : ";,"));
+        formulaStart = Pattern.compile(FORMULA_START.replace("%s", delimiter == ',' ? ";" : ";,"));
         text = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8));
         text.write('\uFEFF');
         row((Object[]) header);
@@ -48,7 +48,7 @@ public final class CsvWriter {
                     Stream.of(cells)
                             .map(cell -> cell == null
                                     ? ""
-                                    : formula.matcher(cell.toString()).replaceAll("'"))
+                                    : formulaStart.matcher(cell.toString()).replaceAll("'"))
                             .toArray());
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

@@ -11,7 +11,7 @@ public final class LineErrors {
     private final List<String> firstErrors = new ArrayList<>();
     private long count;
 
-    /** Records an error. Its text should name the field and the fix. */
+    /** Records an error. Its text should say which field is wrong and how to correct it. */
     public void add(long line, String error) {
         if (count++ < MAX_SHOWN) {
             firstErrors.add("line " + line + ": " + error);

@@ -17,7 +17,7 @@ public final class TextFiles {
     public static final String WRONG_ENCODING =
             "it is not UTF-8 text; save the file in that encoding (in Excel: CSV UTF-8)";
 
-    private static final int PREVIEW = 4096;
+    private static final int PREVIEW_LENGTH = 4096;
 
     private TextFiles() {}
 
@@ -43,8 +43,8 @@ public final class TextFiles {
 
     /** The start of the text, without consuming it. */
     public static String preview(BufferedReader text) throws IOException {
-        char[] start = new char[PREVIEW];
-        text.mark(PREVIEW + 1);
+        char[] start = new char[PREVIEW_LENGTH];
+        text.mark(PREVIEW_LENGTH + 1);
         int length = text.read(start);
         text.reset();
         return new String(start, 0, Math.max(0, length));

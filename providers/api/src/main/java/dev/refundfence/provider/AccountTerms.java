@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Facts about a merchant's account that matter at a provider without idempotency keys. Immutable.
  *
- * @param onlyRefunder the merchant's declaration that nobody else refunds on this account, so that any rise of a
- *     payment's refunded total is caused by our refund
- * @param onlyRefunderSince when that was last declared. A refund from outside that is recorded later ends the
- *     declaration
- * @param noSends the time of the provider's daily batch, in which no send begins; null if it has no batch
+ * @param onlyRefunder the merchant's declaration that nobody else refunds on this account, so that any rise of a payment's refunded total
+ *     is caused by our refund
+ * @param onlyRefunderSince when that was last declared. If we record a refund that somebody else made after this time, we stop relying on
+ *     the declaration
+ * @param noSends when the provider runs its daily batch, during which we send it no refund; null if it has no batch
  */
 public record AccountTerms(
         boolean onlyRefunder,

@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
  */
 public record BankDetailsWait(@Nullable Instant until) {
 
-    private static final String WAITS = "waits for the customer's bank details";
+    private static final String REASON_PREFIX = "waits for the customer's bank details";
     private static final String UNTIL = " until ";
-    private static final Pattern REASON =
-            Pattern.compile(WAITS + "(?:" + UNTIL + "(\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\dZ))?");
+    private static final Pattern REASON_PATTERN =
+            Pattern.compile(REASON_PREFIX + "(?:" + UNTIL + "(\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\dZ))?");
 
     /** The reason of the pending outcome, with the time in UTC and whole seconds. */
     public String reason() {
-        return until == null ? WAITS : WAITS + UNTIL + until.truncatedTo(ChronoUnit.SECONDS);
+        return until == null ? REASON_PREFIX : REASON_PREFIX + UNTIL + until.truncatedTo(ChronoUnit.SECONDS);
     }
 
     /** Reads what {@link #reason} wrote; null for any other reason. */
     public static @Nullable BankDetailsWait parse(String reason) {
-        Matcher written = REASON.matcher(reason);
+        Matcher written = REASON_PATTERN.matcher(reason);
         if (!written.matches()) {
             return null;
         }

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** Validates a contract's fields. Each message names the field by its configuration key. */
+/** Validates the fields of a {@link ProviderContract}. Each message names the field by its configuration key. */
 final class ContractValidation {
 
     // Longer than any real value, and short enough that sums cannot overflow. A larger value probably has the wrong

@@ -37,7 +37,8 @@ public record Dispute(
         LOST;
 
         /**
-         * This status as that of money going to the customer: a dispute that the merchant has won is a failed payout.
+         * Translates this to the status of a payout to the customer: a dispute that the merchant has won paid nothing, like a failed
+         * refund.
          */
         public ReportedRefund.Status toOutflowStatus() {
             return switch (this) {

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A provider's JSON object, read without trust. A field that is missing or has another type reads as empty or null, and nothing throws. A
- * text with a repeated field or with more after its end has no fields at all, because two readers could disagree about it. Immutable.
+ * An untrusted JSON object from a provider. A field that is missing or has another type reads as empty or null, and nothing throws. A text
+ * with a repeated field or with more after its end has no fields at all, because two parsers could disagree about it. Immutable.
  */
 public final class Json {
 
@@ -27,9 +27,9 @@ public final class Json {
             .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
-    private static final Pattern DECIMAL = Pattern.compile("\\d{1,14}(\\.\\d{1,4})?");
+    private static final Pattern DECIMAL_AMOUNT = Pattern.compile("\\d{1,14}(\\.\\d{1,4})?");
     private static final int MAX_EVIDENCE_VALUE_LENGTH = 255;
-    private static final int LAST_YEAR = 9999;
+    private static final int FIRST_REJECTED_YEAR = 9999;
 
     private final JsonNode node;
 
@@ -101,7 +101,7 @@ public final class Json {
     public @Nullable Instant time(String... path) {
         try {
             OffsetDateTime time = OffsetDateTime.parse(string(path));
-            return time.toEpochSecond() > 0 && time.getYear() < LAST_YEAR ? time.toInstant() : null;
+            return time.toEpochSecond() > 0 && time.getYear() < FIRST_REJECTED_YEAR ? time.toInstant() : null;
         } catch (DateTimeParseException none) {
             return null;
         }
@@ -124,7 +124,7 @@ public final class Json {
 
     /** Like {@link #money}, for a value such as {@code "10.00"} and its currency code. */
     public static @Nullable Money parseMoney(String value, String currency) {
-        if (!Money.isCurrency(currency) || !DECIMAL.matcher(value).matches()) {
+        if (!Money.isCurrency(currency) || !DECIMAL_AMOUNT.matcher(value).matches()) {
             return null;
         }
         BigDecimal minor = new BigDecimal(value).movePointRight(Money.decimals(currency));

@@ -15,16 +15,15 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund as an adapter has parsed it from a reply, a list or a webhook. Adapters only describe it;
- * {@link #comparedWith} is the one place where it is compared with what we sent.
+ * A refund as an adapter has parsed it from a reply, a list or a webhook. Adapters only describe it; {@link #comparedWith} is the one place
+ * where it is compared with what we sent.
  *
  * @param id the provider's id, of at most 255 characters; null if the provider gives refunds none
- * @param providerKey our key as the provider shows it; null if it shows none
+ * @param providerKey our idempotency key as the provider shows it; null if it shows none
  * @param providerPaymentId the id of its payment, in the form in which a payment is registered
  * @param amount in ISO 4217 minor units; null if the provider's amount is invalid or in an unknown currency
- * @param reason the provider's code for why the refund is pending or has failed, or the provider's status if we do not
- *     know that status
- * @param reviewReason of a failed refund, as in {@link Failed}; {@code insufficient_balance} for a pending one that
+ * @param reason the provider's code for why the refund is pending or has failed, or the provider's status if we do not know that status
+ * @param reviewReason why an operator must review a failed refund (see {@link Failed}); {@code insufficient_balance} for a pending one that
  *     waits for the merchant's money; else null
  */
 public record ParsedRefund(
@@ -55,7 +54,9 @@ public record ParsedRefund(
         return LOCAL_ID_PREFIX + key.value();
     }
 
-    /** The outcome for our refund: a mismatch if payment, amount or key differ, and otherwise that of the status. */
+    /**
+     * Returns a mismatch if payment, amount or key differ from what we sent; otherwise the outcome that this refund's status stands for.
+     */
     public ProviderOutcome comparedWith(SendRequest send) {
         StringJoiner differences = new StringJoiner(", ");
         if (!providerPaymentId.equals(send.providerPaymentId())) {
@@ -105,7 +106,7 @@ public record ParsedRefund(
                         : new ReportedRefund(id, List.of(providerPaymentId), amount, status, createdNoLaterThan));
     }
 
-    /** This refund as an entry of its payment's list. It must have an id and an amount. Its time may be null. */
+    /** Converts this to an entry in the provider's list of a payment's refunds. It must have an id and an amount. */
     public RefundListSearch.ListedRefund toListedRefund(SendRequest send, String payload, @Nullable Instant createdAt) {
         String name = Objects.requireNonNull(id);
         return new RefundListSearch.ListedRefund(

@@ -9,12 +9,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param provider the provider's configured name
  * @param account the merchant account that took the payment
- * @param amount the amount of the refund or bank transfer that is about to be paid; zero, in the payment's currency, if
- *     there is none
- * @param key the provider key of the refund that is about to be sent; null if there is none, as before a bank transfer
- * @param knownRefundedMinor the minor units that our records have as proven refunds. If this and the provider's total
- *     are both zero, the adapter need not list the refunds. With null it must list them
- * @param registered the payment's amount as its caller has registered it; null if unknown
+ * @param amount the amount of the refund or bank transfer that is about to be paid; zero, in the payment's currency, if there is none
+ * @param key our idempotency key of the refund that is about to be sent; null if there is none, as before a bank transfer
+ * @param knownRefundedMinor the sum, in minor units, of the payment's refunds that our records have as confirmed. If this and the
+ *     provider's total are both zero, the adapter need not list the refunds. With null it must list them
+ * @param registered the payment's amount as the calling service has registered it with us; null if unknown
  */
 public record PaymentQuery(
         String provider,

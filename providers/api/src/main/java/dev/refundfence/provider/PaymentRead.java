@@ -21,12 +21,13 @@ public sealed interface PaymentRead {
      * The provider has described the payment.
      *
      * @param captured zero if nothing is captured yet
-     * @param unsupportedReason a sentence for operators that says why our request might not refund this payment properly;
-     *     null if it would. Operators can overrule it unless the payment has a {@code split}
+     * @param unsupportedReason a sentence for operators that says why our request might not refund this payment properly; null if it would.
+     *     Operators can have the refund sent anyway, unless the payment has a {@code split}
      * @param disputeOpen whether the payment has a dispute that is not decided
-     * @param hint the payment's refunded total if its list of refunds shows less, so that the gap is followed up; else
-     *     null
-     * @param total null unless the contract {@link ProviderContract#looksUpByDifference}
+     * @param hint the provider's refunded total if its own list of refunds adds up to less, so that we go on looking for the missing
+     *     refunds; else null
+     * @param total the provider's refunded total; null unless that is our only way to look a refund up
+     *     ({@link ProviderContract#looksUpByDifference})
      * @param split how a marketplace has shared the payment with a seller
      */
     record Described(
@@ -57,12 +58,12 @@ public sealed interface PaymentRead {
     /**
      * The provider has not described the payment, so nothing is sent.
      *
-     * @param hint what the read had seen before it broke off, such as a refunded total; null if nothing. It is followed
-     *     up even if the send is never tried again
+     * @param hint any sign that money has left the payment, such as a refunded total, that the adapter saw before a request failed; else
+     *     null. We look into it even if the refund is never tried again
      */
     record NoAnswer(NotSent notSent, @Nullable PaymentHint hint) implements PaymentRead {
 
-        /** For a read that broke off before it had seen anything. */
+        /** For a failure before the provider had shown anything about the payment. */
         public NoAnswer(NotSent notSent) {
             this(notSent, null);
         }
@@ -77,20 +78,20 @@ public sealed interface PaymentRead {
         TRANSFER_AND_FEE
     }
 
-    /** Whether the refunds that we can name account for the total that the provider has refunded of the payment. */
+    /** Whether the individual refunds that we know add up to the provider's refunded total for the payment. */
     enum RefundCoverage {
         /** Our records or the provider's list account for the whole total. */
         EXPLAINED,
         /** The list accounts for less, is too long to read, or has an unclear entry that may have paid the customer. */
         UNEXPLAINED,
-        /** The list has a refund with the key that is about to be sent. */
+        /** The list already has a refund with the idempotency key that is about to be sent. */
         CONTAINS_THIS_REFUND;
 
         /**
-         * Compares a payment's complete list of refunds with its refunded total. Fetch the total before the list.
+         * Compares the provider's complete list of a payment's refunds with the provider's refunded total.
          *
          * @param listed the listed refunds, each with its {@link ProviderEvent#refund} and an amount
-         * @param totalMinor the minor units that the provider has refunded at least, according to the payment itself
+         * @param totalMinor a lower bound of what is refunded, in minor units, from the provider's payment object
          */
         public static RefundCoverage assess(PaymentQuery query, List<ProviderEvent> listed, long totalMinor) {
             ProviderKey key = query.key();

@@ -6,14 +6,14 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Ends the read of a payment at the first request without a usable reply. The static methods throw it. */
+/** Aborts fetching a payment from its provider, at the first request without a usable reply. */
 public final class PaymentReadException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
     private final transient NotSent notSent;
 
-    /** {@code notSent} says why the send that needed the read cannot begin. */
+    /** {@code notSent} says why the refund, which needs the payment's details, is not sent now. */
     public PaymentReadException(NotSent notSent) {
         super(notSent.why());
         this.notSent = notSent;
@@ -30,14 +30,14 @@ public final class PaymentReadException extends Exception {
     public static String requireOkBody(HttpResult http, Function<HttpResult.Replied, @Nullable NotSent> refusal)
             throws PaymentReadException {
         return switch (http) {
-            case HttpResult.NeverSent none -> throw unread(none.why(), null);
-            case HttpResult.NoReply missing -> throw unread(missing.why(), null);
+            case HttpResult.NeverSent none -> throw notReadBecause(none.why(), null);
+            case HttpResult.NoReply missing -> throw notReadBecause(missing.why(), null);
             case HttpResult.Replied reply when reply.status() == 200 -> reply.body();
             case HttpResult.Replied reply -> {
-                NotSent certain = refusal.apply(reply);
-                throw certain == null
-                        ? unread("http_" + reply.status(), reply.retryAfter())
-                        : new PaymentReadException(certain);
+                NotSent knownRefusal = refusal.apply(reply);
+                throw knownRefusal == null
+                        ? notReadBecause("http_" + reply.status(), reply.retryAfter())
+                        : new PaymentReadException(knownRefusal);
             }
         };
     }
@@ -45,7 +45,7 @@ public final class PaymentReadException extends Exception {
     /** Throws unless the reply is {@code readable}. */
     public static void require(boolean readable) throws PaymentReadException {
         if (!readable) {
-            throw unread("unreadable_answer", null);
+            throw notReadBecause("unreadable_answer", null);
         }
     }
 
@@ -55,12 +55,14 @@ public final class PaymentReadException extends Exception {
         return Objects.requireNonNull(field);
     }
 
-    /** For a payment whose remaining amount does not fit its refunds. {@code shown} quotes the provider's figures. */
+    /**
+     * For a payment whose remaining amount, as the provider shows it, contradicts its refunds. {@code shown} quotes the provider's figures.
+     */
     public static PaymentReadException totalsDisagree(String shown) {
         return new PaymentReadException(new NotSent(StopReason.TOTAL_DIFFERS, shown, null));
     }
 
-    private static PaymentReadException unread(String why, @Nullable Duration retryAfter) {
+    private static PaymentReadException notReadBecause(String why, @Nullable Duration retryAfter) {
         return new PaymentReadException(new NotSent("the payment could not be read: " + why, retryAfter));
     }
 }

@@ -17,15 +17,14 @@ import org.jspecify.annotations.Nullable;
  * <p>Immutable: each {@code with} method returns a copy with one part replaced.
  *
  * <p>Each part throws {@link IllegalArgumentException} for an impossible value, and names the field by its key under
- * {@code refunds.providers.<name>.contract}. The values of the shipped providers are in
- * {@code docs/reference/provider-contracts.md}.
+ * {@code refunds.providers.<name>.contract}. The values of the shipped providers are in {@code docs/reference/provider-contracts.md}.
  *
  * @param key how the provider treats our idempotency key
  * @param lookup how a refund can be looked up
  * @param timeLimits how often and how long a pending or unknown refund is looked up
  * @param httpLimits HTTP time-outs and the rate limit
- * @param capabilities what the provider's webhooks prove, and which amounts it takes
- * @param account the daily batch, and who else refunds on the merchant's account
+ * @param capabilities whether we can rely on the provider's webhooks, and which amounts it takes
+ * @param account when the provider's daily batch keeps us from sending, and who else refunds on the merchant's account
  */
 public record ProviderContract(
         KeyPromise key,
@@ -36,8 +35,8 @@ public record ProviderContract(
         AccountTerms account) {
 
     /**
-     * A look-up by {@link LookupWay#DIFFERENCE} must be the only way, needs the payment to be read, and forbids a resend.
-     * Only such a contract may declare {@code onlyRefunder}.
+     * A contract with {@link LookupWay#DIFFERENCE} must have no other way to look refunds up, must set {@code readsPayment}, and must not
+     * allow resends. Only such a contract may declare that nobody else refunds on the account ({@code onlyRefunder}).
      */
     public ProviderContract {
         boolean byDifference = lookup.ways().contains(LookupWay.DIFFERENCE);
@@ -56,13 +55,13 @@ public record ProviderContract(
 
     /** For an account without a daily batch, on which others may refund too. */
     public ProviderContract(
-            KeyPromise key, LookupPromise lookup, TimeLimits timeLimits, HttpLimits wire, Capabilities terms) {
-        this(key, lookup, timeLimits, wire, terms, AccountTerms.DEFAULT);
+            KeyPromise key, LookupPromise lookup, TimeLimits timeLimits, HttpLimits httpLimits, Capabilities capabilities) {
+        this(key, lookup, timeLimits, httpLimits, capabilities, AccountTerms.DEFAULT);
     }
 
     /**
-     * The assumptions for a provider whose documentation says nothing: no idempotency key, no look-up, an hour in flight,
-     * webhooks are only hints, a refund may be returned at any time, full refunds only.
+     * The assumptions for a provider whose documentation says nothing: no idempotency key, no look-up, a request may still execute an hour
+     * after it was sent, a look-up must confirm each webhook, full refunds only.
      */
     public static final ProviderContract NO_GUARANTEES = new ProviderContract(
             new KeyPromise(Alphabet.LETTERS_AND_DIGITS, ProviderKey.MIN_LENGTH, Duration.ZERO, Resend.NO_KEY),
@@ -112,7 +111,7 @@ public record ProviderContract(
         /** The provider takes no key: every request is another refund. */
         NO_KEY;
 
-        /** Whether a resend within the key's life cannot become a second refund. */
+        /** Whether we may repeat a request while the provider remembers its key, because that cannot become a second refund. */
         public boolean isAllowed() {
             return switch (this) {
                 case REPLAYS_EVERY_ANSWER, REPLAYS_ACCEPTED, EXECUTES_FAILED_AGAIN -> true;
@@ -141,10 +140,10 @@ public record ProviderContract(
         /** A UUID and nothing else. */
         UUID(ProviderKey.UUID_LENGTH);
 
-        private final int shortest;
+        private final int minLength;
 
-        Alphabet(int shortest) {
-            this.shortest = shortest;
+        Alphabet(int minLength) {
+            this.minLength = minLength;
         }
     }
 
@@ -160,14 +159,14 @@ public record ProviderContract(
 
         /** Refuses a key too short to be unique, a negative life, and a life other than zero with {@link Resend#NO_KEY}. */
         public KeyPromise {
-            ContractValidation.atLeast("key-length", length, alphabet.shortest);
+            ContractValidation.atLeast("key-length", length, alphabet.minLength);
             ContractValidation.notNegative("key-life", life);
             if (resend == Resend.NO_KEY) {
                 ContractValidation.zero("key-life", life);
             }
         }
 
-        /** The refund's key in this provider's format. */
+        /** Derives the refund's idempotency key, in this provider's format. */
         public ProviderKey keyOf(RefundKey refund) {
             return switch (alphabet) {
                 case LETTERS_AND_DIGITS -> ProviderKey.derive(refund, length);
@@ -228,7 +227,7 @@ public record ProviderContract(
                     .findFirst();
         }
 
-        /** Whether a refund can be found by the provider's id alone, such as one that is not ours. */
+        /** Whether we can look up a refund that lacks our key, such as one made in the provider's dashboard, by the provider's id. */
         public boolean findsAnyRefund() {
             return ways.contains(LookupWay.PROVIDER_ID) || ways.contains(LookupWay.LIST_BY_PAYMENT);
         }
@@ -244,11 +243,11 @@ public record ProviderContract(
      *
      * @param maxInFlight how long after it was sent a request may still execute; one hour if undocumented
      * @param polling the delays between look-ups of a pending refund; the last one repeats; not empty, none zero
-     * @param pollingWithWebhooks the same for an account that receives webhooks, where a look-up only makes up for a lost one; empty if
-     *     {@code polling} applies
+     * @param pollingWithWebhooks those delays for an account that receives webhooks, where polling is only a fallback for a lost webhook;
+     *     empty if {@code polling} applies
      * @param pendingFor how long a pending refund is polled, from its first send
-     * @param unknownFor how long an unknown outcome is polled (with {@code Backoff}, from the first send), and how long an
-     *     unreachable provider is retried
+     * @param unknownFor how long an unknown outcome is polled (with {@code Backoff}, from the first send), and how long an unreachable
+     *     provider is retried
      */
     public record TimeLimits(
             Duration maxInFlight,
@@ -257,7 +256,7 @@ public record ProviderContract(
             Duration pendingFor,
             Duration unknownFor) {
 
-        /** The usual {@code pollingWithWebhooks} if the provider repeats a webhook until we acknowledge it. */
+        /** The usual {@code pollingWithWebhooks}, which is enough if the provider repeats a webhook until we acknowledge it. */
         public static final List<Duration> HOUR_THEN_DAILY = List.of(Duration.ofHours(1), Duration.ofDays(1));
 
         /** For a provider without webhooks. */
@@ -282,7 +281,9 @@ public record ProviderContract(
             return new TimeLimits(maxInFlight, polling, delays, pendingFor, unknownFor);
         }
 
-        /** The polling delay after that many look-ups of something that no webhook reports, such as a capture. */
+        /**
+         * The wait before the next look-up, after {@code lookUps} earlier ones, of something that no webhook reports, such as a capture.
+         */
         public Duration pollDelay(int lookUps) {
             return polling.get(Math.min(lookUps, polling.size() - 1));
         }
@@ -323,19 +324,18 @@ public record ProviderContract(
     }
 
     /**
-     * What the provider's webhooks prove, which amounts it takes, and whether a payment must be read.
+     * Whether we can rely on the provider's webhooks, which amounts it takes, and whether we must fetch a payment before refunding it.
      *
-     * @param webhookIsProof whether an authentic webhook alone is proof; otherwise it is a hint that a look-up must
-     *     confirm
+     * @param webhookIsProof whether an authentic webhook alone can decide a refund's outcome; otherwise a look-up must confirm it
      * @param partialRefunds whether less than the whole payment can be refunded
      * @param exponents minor-unit exponents that differ from ISO 4217, by currency code
-     * @param readsPayment whether the payment must be {@linkplain PaymentRead read} before each send, for example
-     *     because the provider's refund request names no currency
+     * @param readsPayment whether the payment must be {@linkplain PaymentRead read} before each send, for example because the provider's
+     *     refund request names no currency
      */
     public record Capabilities(
             boolean webhookIsProof, boolean partialRefunds, Map<String, Integer> exponents, boolean readsPayment) {
 
-        /** For a provider whose send names the currency. */
+        /** For a provider whose refund request names the currency, so that the payment need not be fetched first. */
         public Capabilities(boolean webhookIsProof, boolean partial, Map<String, Integer> exponents) {
             this(webhookIsProof, partial, exponents, false);
         }
@@ -361,11 +361,12 @@ public record ProviderContract(
         }
     }
 
-    /** The longest delay between recording a call in the database and its first byte. After that nothing is sent. */
+    /** A provider call is recorded in our database before it is made. If it has not begun this long after that, it is not made at all. */
     public static final Duration MAX_START_DELAY = Duration.ofSeconds(2);
 
     /**
-     * The longest time that a call of that many HTTP requests can take. The claim's remaining lease must cover it.
+     * The longest time that a call of that many HTTP requests can take. A worker may begin the call only if its exclusive claim on the
+     * refund lasts at least that much longer.
      *
      * @param requests 1 for a send, {@code lookup.maxRequests} for a look-up
      */
@@ -373,7 +374,10 @@ public record ProviderContract(
         return httpLimits.connectTimeout().plus(httpLimits.readTimeout()).multipliedBy(requests);
     }
 
-    /** The longest that a look-up, or a send with the read before it, can take, not counting an adapter's extra requests in that read. A claim's lease is always longer. */
+    /**
+     * The longest that a look-up can take, or one request for the payment plus the send. An adapter may make more requests for the payment,
+     * which are not counted. A worker's exclusive claim on a refund always lasts longer than this.
+     */
     public Duration longestCall() {
         return exchangeTimeout(Math.max(showsOutflows() ? 2 : 1, lookup.maxRequests()));
     }
@@ -383,7 +387,7 @@ public record ProviderContract(
         return capabilities.readsPayment() ? 2 : 1;
     }
 
-    /** Whether the provider shows what money has left a payment: by a read of the payment, or by a list of refunds. */
+    /** Whether we can ask the provider what money has gone back to a payment's customer, by fetching the payment or listing its refunds. */
     public boolean showsOutflows() {
         return capabilities.readsPayment() || lookup.ways().contains(LookupWay.LIST_BY_PAYMENT);
     }
@@ -398,7 +402,7 @@ public record ProviderContract(
         return key.resend() != Resend.EXECUTES_FAILED_AGAIN;
     }
 
-    /** How long after its start an unanswered send can no longer arrive, and shows in every look-up if it has arrived. */
+    /** The time after which an unanswered refund request has either been executed and shows in look-ups, or never will be executed. */
     public Duration sendVisibleWithin() {
         return timeLimits.maxInFlight().plus(lookup.visibilityDelay());
     }

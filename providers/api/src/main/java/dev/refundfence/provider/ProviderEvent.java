@@ -5,15 +5,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A provider's report about a refund, other than the reply about our own: an authenticated webhook, a line of a
- * settlement file, or an entry in a list of refunds.
+ * A provider's report about a refund, other than its direct reply to our send or look-up: an authenticated webhook, a line of a settlement
+ * file, or an entry in a list of refunds.
  *
  * @param id the provider's event id, the same in every redelivery
  * @param refundRef the refund that it refers to
  * @param outcomeFor a pure function that takes our matching refund and returns the outcome that the event reports for it
  * @param reply the parts that are stored as evidence
- * @param refund the refund as the provider describes it, which is recorded if it is none of ours. Null if the event
- *     describes none; the reply's hint is then recorded instead, unless the event names a refund that we know
+ * @param refund the refund as the provider describes it, which we record as made by somebody else if it is none of ours. Null if the event
+ *     describes none. We then record the reply's {@link PaymentHint} instead, unless the event names a refund that we know
  */
 public record ProviderEvent(
         String id,
@@ -32,7 +32,7 @@ public record ProviderEvent(
 
     private static final ProviderOutcome.Unknown UNREADABLE = new ProviderOutcome.Unknown("unreadable_event");
 
-    /** An event with the outcome {@link #CHANGED}. It calls for a look-up. */
+    /** An event which says only that this refund has changed, so that we must look the refund up. */
     public static ProviderEvent changed(String id, String providerRefundId) {
         return new ProviderEvent(
                 id,
@@ -43,7 +43,8 @@ public record ProviderEvent(
     }
 
     /**
-     * An authentic webhook that we do not understand. It decides nothing, and is listed for operators as an orphan.
+     * An authentic webhook that we do not understand. It changes no refund, and is listed for operators among the reports that match
+     * nothing.
      *
      * @param payload the whole event, because the provider will not repeat it and we cannot tell which parts matter
      */
@@ -64,7 +65,7 @@ public record ProviderEvent(
     /**
      * The refund that an event refers to.
      *
-     * @param providerKey our key; null if it names none
+     * @param providerKey our idempotency key; null if the event has none
      * @param providerRefundId the provider's id; null if it names none
      */
     public record RefundRef(

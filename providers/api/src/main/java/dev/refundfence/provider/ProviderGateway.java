@@ -9,13 +9,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The adapter for one account at a provider, as {@link ProviderType#open} makes it. It must implement
- * {@link #render(SendRequest)} and {@link #send(SendRequest)}; the other calls are needed only if the contract promises
- * them.
+ * The adapter for one account at a provider, as {@link ProviderType#open} makes it. It must implement {@link #render(SendRequest)} and
+ * {@link #send(SendRequest)}; the other calls are needed only if the provider's {@link #contract} promises them.
  *
- * <p>A send is one HTTP request; a look-up by list may need several. Implementations are thread-safe, never retry or
- * follow redirects (see {@link SingleAttemptHttpClient}), and never throw for a network failure or a bad reply: they
- * return an outcome.
+ * <p>A send is one HTTP request; a look-up by list may need several. Implementations are thread-safe, never retry or follow redirects (see
+ * {@link SingleAttemptHttpClient}), and never throw for a network failure or a bad reply: they return an outcome.
  */
 public interface ProviderGateway {
 
@@ -26,8 +24,8 @@ public interface ProviderGateway {
     String account();
 
     /**
-     * Checks a payment id at registration, so that no payment is stored that cannot be refunded. Throws an
-     * {@link IllegalArgumentException} that describes the expected format.
+     * Checks a payment id when a calling service registers the payment with us, so that no payment is stored that cannot be refunded.
+     * Throws an {@link IllegalArgumentException} that describes the expected format.
      */
     default void requirePaymentId(String providerPaymentId) {}
 
@@ -40,16 +38,14 @@ public interface ProviderGateway {
     }
 
     /**
-     * Finds a payment by its id alone, in any form in which callers keep it. Called only if the contract
-     * {@code readsPayment}: for a registration without an amount or with {@linkplain #isOtherFormOfId another form of
-     * the id}, and before a refund is refused as too large.
+     * Finds a payment by its id alone, in any form in which callers keep it. Called only if the contract sets {@code readsPayment}: when a
+     * caller registers a payment without an amount or with {@linkplain #isOtherFormOfId another form of the id}, and before a refund is
+     * refused as too large.
      *
      * @param id untrusted text
      * @return null, without a request, if the provider finds no payment by its id alone
-     * @throws IllegalArgumentException if the id is malformed, or stands for several payments; the message names the
-     *     field and the fix
-     * @throws PaymentReadException if the provider does not show the payment; with
-     *     {@link StopReason#PAYMENT_NOT_FOUND} if it has none
+     * @throws IllegalArgumentException if the id is malformed, or stands for several payments; the message names the field and the fix
+     * @throws PaymentReadException if the provider does not show the payment; with {@link StopReason#PAYMENT_NOT_FOUND} if it has none
      */
     default @Nullable FoundPayment findPayment(String id) throws PaymentReadException {
         return null;
@@ -59,13 +55,13 @@ public interface ProviderGateway {
      * A payment as its provider has it now.
      *
      * @param providerPaymentId its id in the one form under which it is stored, whichever form was asked for
-     * @param captured what {@link #readPayment} shows: all captures so far, and zero if there is none. A provider without keys shows the
-     *     payment's amount even before its capture
+     * @param captured what {@link #readPayment} shows: all captures so far, and zero if there is none. A provider without idempotency keys
+     *     shows the payment's amount even before its capture
      */
     record FoundPayment(String providerPaymentId, Money captured) {}
 
     /**
-     * The merchant's balance in that currency, which may be negative. It is only displayed, in the preview of a batch.
+     * The merchant's balance in that currency, which may be negative. It is only displayed, in the preview of an uploaded file of refunds.
      * Null if the provider does not show it for any reason, such as a missing permission.
      */
     default @Nullable Money balance(String currency) {
@@ -83,21 +79,21 @@ public interface ProviderGateway {
      */
     String render(SendRequest send);
 
-    /** The overload that the application calls. Override it if the request depends on the read of the payment. */
+    /** The overload that the application calls. Override it if the request depends on what {@link #readPayment} has just returned. */
     default String render(SendRequest send, PaymentRead read) {
         return render(send);
     }
 
     /**
-     * Whether {@code stored} is a request for this refund. Checked before each send, because somebody with access to
-     * the database could have changed the text. Override this if {@link #render} may change between releases, or
-     * depends on settings or on the read of the payment.
+     * Whether {@code stored} is a request for this refund. Checked before each send, because somebody with access to the database could
+     * have changed the text. Override this if {@link #render} may change between releases, or depends on settings or on what
+     * {@link #readPayment} returned.
      */
     default boolean isRequestFor(SendRequest send, String stored) {
         return render(send).equals(stored);
     }
 
-    /** Sends the stored {@link SendRequest#sentRequest}, which must not be null, under the refund's provider key. */
+    /** Sends the stored {@link SendRequest#sentRequest}, which must not be null, with the refund's idempotency key. */
     ProviderResult send(SendRequest send);
 
     /**
@@ -119,12 +115,11 @@ public interface ProviderGateway {
     }
 
     /**
-     * Looks up any refund of the account, ours or not, by the provider's id. A found refund is the one element of the
-     * result's {@code reports}. The outcome is {@code NotFound} only if the provider itself says so.
+     * Looks up any refund of the account, ours or not, by the provider's id. A found refund is the one element of the result's
+     * {@code reports}. The outcome is {@code NotFound} only if the provider itself says so.
      *
-     * <p>The id may name an entry that moved no money, such as the released rest of a partial capture at Stripe. The
-     * outcome is {@code Failed} if that is certain, and {@code Declined}, with the entry in {@code reports}, if it is
-     * only likely.
+     * <p>What the provider lists as a refund may have moved no money: Stripe lists the uncaptured rest of a partly captured payment as one.
+     * The outcome is {@code Failed} if it certainly moved none, and {@code Declined}, with it in {@code reports}, if that is only likely.
      *
      * @param providerRefundId untrusted text
      */
@@ -141,10 +136,10 @@ public interface ProviderGateway {
     }
 
     /**
-     * Reads a payment with its refunds and disputes. Called before each send if the contract {@code readsPayment}. If
-     * it only {@link ProviderContract#showsOutflows}, this is called after a {@link PaymentHint}, before a bank
-     * transfer, and before a send that has waited so long that the customer may have been paid by hand. The default
-     * only lists the refunds, and reports the largest possible captured amount, so that any registered amount passes.
+     * Reads a payment with its refunds and disputes. Called before each send if the contract sets {@code readsPayment}. If the provider can
+     * only list a payment's refunds, it is called after a sign that money has left the payment ({@link PaymentHint}), before a bank
+     * transfer, and before a send that has waited so long that the customer may have been paid by hand. The default only lists the refunds,
+     * and reports the largest possible captured amount, so that any registered amount passes.
      *
      * @throws IllegalArgumentException for a malformed payment id
      */
@@ -154,7 +149,8 @@ public interface ProviderGateway {
         PaymentRead read = switch (listed.outcome()) {
             case ProviderOutcome.NotFound whole ->
                 new PaymentRead.Described(any, null, false, PaymentRead.RefundCoverage.EXPLAINED);
-            // The list would be too long on every retry, so report it as unexplained, which operators can overrule.
+            // The list would be too long on every retry, so report the refunds as not accounted for. Operators can then have ours sent
+            // anyway.
             case ProviderOutcome.Unknown unknown
             when unknown.equals(RefundListSearch.TOO_LONG) ->
                 new PaymentRead.Described(any, null, false, PaymentRead.RefundCoverage.UNEXPLAINED);
@@ -184,7 +180,7 @@ public interface ProviderGateway {
     }
 
     /**
-     * The result of reading a payment. The lists hold what was seen, also if a later request got no answer.
+     * The result of reading a payment. If one of its requests got no answer, the lists hold what the earlier requests showed.
      *
      * @param refunds the listed refunds, ours included
      * @param disputes the open, lost and won disputes, but no inquiries, which take no money
@@ -208,7 +204,7 @@ public interface ProviderGateway {
      * @param outcome the adapter's interpretation
      * @param reply the parts of the reply to store as evidence; null if there was no reply
      * @param reports the refunds that a look-up has shown besides ours
-     * @param lockOut for how long the provider takes no further call of the account; null if it has not locked us out
+     * @param lockOut for how long the provider refuses all our calls, because we called too often; null if it does not
      */
     record ProviderResult(
             ProviderOutcome outcome,
@@ -220,7 +216,7 @@ public interface ProviderGateway {
             reports = List.copyOf(reports);
         }
 
-        /** A result that takes its lock-out, if any, from a {@code NotSent} outcome. */
+        /** Takes {@code lockOut} from the outcome if that is {@code NotSent}; else it is null. */
         public ProviderResult(ProviderOutcome outcome, @Nullable Reply reply, List<ProviderEvent> reports) {
             this(
                     outcome,
@@ -235,8 +231,8 @@ public interface ProviderGateway {
         }
 
         /**
-         * A copy whose reply has this {@link Reply#reason}. The text is dropped if the provider has refused our
-         * credentials, because it may quote them.
+         * A copy whose reply has the provider's own error text as its {@link Reply#reason}. The text is dropped if the provider has refused
+         * our credentials, because it may quote them.
          */
         public ProviderResult withReason(String text) {
             boolean isAboutCredentials = outcome instanceof ProviderOutcome.NotSent notSent
@@ -259,7 +255,10 @@ public interface ProviderGateway {
             };
         }
 
-        /** The result of {@link ProviderGateway#find} for a reply with status 200; {@code shown} is null if it is unreadable. */
+        /**
+         * The result of {@link ProviderGateway#find} for a reply with status 200; {@code shown} is the refund in that reply, or null if the
+         * reply is unreadable.
+         */
         public static ProviderResult found(String providerRefundId, @Nullable ProviderEvent shown) {
             ReportedRefund refund = shown == null ? null : shown.refund();
             return shown != null && refund != null && refund.providerRefundId().equals(providerRefundId)

@@ -63,7 +63,7 @@ public sealed interface ProviderOutcome {
      */
     record Pending(@Nullable String providerRefundId, String reason, boolean awaitsFunds) implements ProviderOutcome {
 
-        /** A refund that does not wait for the merchant's money. */
+        /** A pending refund that is not held up by a low balance. */
         public Pending(@Nullable String providerRefundId, String reason) {
             this(providerRefundId, reason, false);
         }
@@ -72,9 +72,9 @@ public sealed interface ProviderOutcome {
     /**
      * Our refund, identified by its id or our key, ended without moving money or was returned.
      *
-     * @param reviewReason as in {@link Declined}; null if the refund fails for good. Give a reason only if the provider
-     *     will certainly never pay this refund, because an operator may then have it sent again under a new provider
-     *     key
+     * @param reviewReason why the refund waits for an operator, with the values of {@link Declined}; null if the refund fails for good.
+     *     Give a reason only if the provider will certainly never pay this refund, because an operator may then have it sent again with a
+     *     new idempotency key
      */
     record Failed(
             String providerRefundId, String code, @Nullable ReviewReason reviewReason) implements ProviderOutcome {
@@ -88,10 +88,10 @@ public sealed interface ProviderOutcome {
     /**
      * The provider declined this request, which will never move money. This says nothing about other requests.
      *
-     * @param code the provider's; no decision reads it
-     * @param reviewReason why the refund waits for an operator: {@code insufficient_balance}, {@code not_captured},
-     *     {@code refused_for_now} for another cause that can be fixed, or {@code refusal_unclear} for any refusal that the adapter does
-     *     not know. Null only for a refusal that is known to be final
+     * @param code the provider's error code, for people; our rules never depend on it
+     * @param reviewReason why the refund waits for an operator: {@code insufficient_balance}, {@code not_captured}, {@code refused_for_now}
+     *     for another cause that can be fixed, or {@code refusal_unclear} for any refusal that the adapter does not know. Null only for a
+     *     refusal that is known to be final
      * @param replayed whether the provider replayed its stored reply to an earlier request
      */
     record Declined(String code, @Nullable ReviewReason reviewReason, boolean replayed) implements ProviderOutcome {
@@ -105,7 +105,7 @@ public sealed interface ProviderOutcome {
     /**
      * The request certainly did not reach the provider.
      *
-     * @param why for people; no decision reads it
+     * @param why an explanation for people; our rules depend only on {@code reason}
      * @param retryAfter the wait that the provider asked for; null if none
      */
     record NotSent(StopReason reason, String why, @Nullable Duration retryAfter) implements ProviderOutcome {
@@ -125,15 +125,15 @@ public sealed interface ProviderOutcome {
             this(why, null);
         }
 
-        /** For how long the provider takes no call of the account; null unless the reason is {@link StopReason#LOCKED_OUT}. */
+        /** For how long the provider refuses all our calls; null unless the reason is {@link StopReason#LOCKED_OUT}. */
         public @Nullable Duration lockOut() {
             return reason == StopReason.LOCKED_OUT ? retryAfter : null;
         }
     }
 
     /**
-     * A look-up found nothing. This is no proof, because the refund may not be visible yet. {@code how} names the kind
-     * of look-up, such as "by its id".
+     * A look-up found nothing. The refund may exist all the same, and not be visible yet. {@code how} names the kind of look-up, such as
+     * "by its id".
      */
     record NotFound(String how) implements ProviderOutcome {}
 

@@ -13,10 +13,11 @@ import java.util.stream.Collectors;
  *
  * @param baseUrl the address of the provider's API, without a slash at its end
  * @param account the merchant account, mode and region, as stored with payments
- * @param contract the type's contract with the operator's overrides and time-outs
+ * @param contract what the provider guarantees, with the configured overrides and time-outs applied
  * @param webhookSecrets what signs its webhooks; two during a rotation, none if they are not set up
  * @param values all settings as text, by key; read them with {@link #get}
- * @param onRequest runs on the calling thread before each request of a client from {@link #newHttpClient}, to charge the rate limit
+ * @param onRequest runs on the calling thread before each request of a client from {@link #newHttpClient}, to count that request towards
+ *     the rate limit
  */
 public record ProviderSettings(
         URI baseUrl,
@@ -29,7 +30,10 @@ public record ProviderSettings(
     /** The value of {@code account} if that setting is missing. */
     public static final String NO_ACCOUNT = "default";
 
-    /** Takes copies. Throws an {@link IllegalArgumentException} that begins with the key of an invalid address or account. */
+    /**
+     * Takes copies. Throws an {@link IllegalArgumentException} for an invalid address or account; its message begins with the setting's
+     * key.
+     */
     public ProviderSettings {
         if (baseUrl.getHost() == null || !baseUrl.toString().matches("https?://[^@?#]*")) {
             throw new IllegalArgumentException(
@@ -81,8 +85,8 @@ public record ProviderSettings(
     }
 
     /**
-     * Validates the account of a provider whose replies do not tell test from live. It must be the value of the setting
-     * {@code idKey}, followed by {@code /test} or {@code /live} as {@link #isTestMode} says. Returns the error, if any.
+     * Validates the account of a provider whose replies do not tell test from live. The account must be the value of the setting that
+     * {@code idKey} names, followed by {@code /test} or {@code /live} as {@link #isTestMode} says. Returns the error, if any.
      */
     public Optional<String> validateAccount(String idKey, String testHost) {
         String mode = isTestMode(testHost) ? "test" : "live";

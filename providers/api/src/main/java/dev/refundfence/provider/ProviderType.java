@@ -13,7 +13,7 @@ public interface ProviderType {
     /** The value of {@code refunds.providers.<name>.type} that selects this type, in lower case. */
     String name();
 
-    /** What the provider's documentation guarantees, before an operator's overrides. */
+    /** What the provider's documentation guarantees, before the settings override any of it. */
     ProviderContract contract();
 
     /** The default of the setting {@code base-url}; null if it must be set. */
@@ -27,7 +27,10 @@ public interface ProviderType {
      */
     List<String> validate(ProviderSettings settings);
 
-    /** Whether its refund requests carry {@link RefundLabels}. If not, the application refuses the settings that ask for them. */
+    /**
+     * Whether its refund requests can carry an order number and a reason ({@link RefundLabels}). If not, the application refuses the
+     * settings that ask for them.
+     */
     default boolean supportsLabels() {
         return false;
     }
@@ -38,13 +41,13 @@ public interface ProviderType {
     /**
      * Makes the reader of the provider's webhooks. Called only if {@link ProviderSettings#webhookSecrets} has any.
      *
-     * @throws IllegalArgumentException with what the secrets must be, and without them
+     * @throws IllegalArgumentException if the secrets are invalid. The message says what they must look like, and does not quote them
      */
     default WebhookReader webhookReader(ProviderSettings settings) {
         throw new IllegalArgumentException("must not be set, because this provider sends no webhooks");
     }
 
-    /** Whether these settings certainly move no real money. {@code ./refunds provider check} refuses any others. */
+    /** Whether these settings certainly move no real money. If not, {@code ./refunds provider check} refuses to run. */
     default boolean isTest(ProviderSettings settings) {
         return false;
     }

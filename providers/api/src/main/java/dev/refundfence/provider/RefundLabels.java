@@ -15,7 +15,7 @@ public record RefundLabels(String orderNumber, String reason) {
 
     private static final String ORDER_NUMBER_FROM = "order-number-from";
     private static final String SEND_REASON = "send-reason";
-    private static final String METADATA = "metadata.";
+    private static final String METADATA_PREFIX = "metadata.";
 
     /** Replaces line breaks and other control characters, which PayPal refuses, with a blank. */
     public RefundLabels {
@@ -31,7 +31,7 @@ public record RefundLabels(String orderNumber, String reason) {
             case "" -> "";
             case "payment-id" -> fields.paymentId();
             case "operation-key" -> send.key().operationKey().value();
-            default -> fields.metadata().getOrDefault(source.substring(METADATA.length()), "");
+            default -> fields.metadata().getOrDefault(source.substring(METADATA_PREFIX.length()), "");
         };
         return new RefundLabels(orderNumber, settings.get(SEND_REASON).equals("true") ? fields.reason() : "");
     }
@@ -51,7 +51,9 @@ public record RefundLabels(String orderNumber, String reason) {
                 .flatMap(number -> Stream.of(new RefundLabels(number, ""), new RefundLabels(number, fields.reason())));
     }
 
-    /** Validates {@code order-number-from} and {@code send-reason}, in the form of {@link ProviderType#validate}. */
+    /**
+     * Validates {@code order-number-from} and {@code send-reason}, and returns errors worded like those of {@link ProviderType#validate}.
+     */
     public static List<String> validate(ProviderType type, ProviderSettings settings) {
         if (!type.supportsLabels()) {
             return Stream.of(ORDER_NUMBER_FROM, SEND_REASON)

@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds our refund in a provider's list of a payment's refunds. A payment may have several refunds of the same amount, so only
- * the provider's id or our key identifies ours.
+ * Finds our refund in a provider's list of a payment's refunds. A payment may have several refunds of the same amount, so only the
+ * provider's id or our idempotency key identifies ours.
  */
 public final class RefundListSearch {
 
@@ -48,7 +48,7 @@ public final class RefundListSearch {
      * @param amount the requested amount
      * @param createdAt when it was created, by the provider's clock; null if unknown, or if our refunds may lack our key
      * @param outcome the look-up's outcome if this is our refund
-     * @param evidence what to store if this is our refund; null to store the page's reply
+     * @param evidenceOfOurRefund what to store if this is our refund; null to store the page's reply
      * @param report what to store if this is another refund; null to ignore it
      */
     public record ListedRefund(
@@ -123,7 +123,7 @@ public final class RefundListSearch {
             seen.addAll(refunds);
             Optional<ProviderOutcome> ours = outcomeIfListed(send, seen);
             if (ours.isPresent()) {
-                return new ProviderResult(ours.get(), evidence(send, refunds).orElse(reply));
+                return new ProviderResult(ours.get(), evidenceOfOurRefund(send, refunds).orElse(reply));
             }
             if (page.last()) {
                 return new ProviderResult(outcomeOfCompleteList(send, seen), reply);
@@ -141,7 +141,7 @@ public final class RefundListSearch {
      * result's {@code reports}. The outcome is {@code NotFound} if the end of the list was reached.
      */
     public static ProviderResult listUntil(ProviderGateway gateway, PaymentQuery payment, @Nullable String id) {
-        // A look-up for a random key, which no refund has, reports every listed refund as somebody else's.
+        // Look up a made-up refund with a random key. No listed refund has that key, so all of them come back in the result's reports.
         var none = new RefundKey(
                 new Caller("none"), new OperationKey(UUID.randomUUID().toString()));
         ProviderResult listed = gateway.lookUp(
@@ -171,7 +171,7 @@ public final class RefundListSearch {
         };
     }
 
-    /** The outcome of a complete list: that of our refund, or ambiguous if one could be ours, or else not found. */
+    /** Returns our refund's outcome if it is listed; else ambiguous if a refund without a reference could be ours; else not found. */
     static ProviderOutcome outcomeOfCompleteList(SendRequest send, List<ListedRefund> refunds) {
         return outcomeIfListed(send, refunds).orElseGet(() -> {
             List<ListedRefund> candidates =
@@ -180,7 +180,7 @@ public final class RefundListSearch {
         });
     }
 
-    private static Optional<Reply> evidence(SendRequest send, List<ListedRefund> refunds) {
+    private static Optional<Reply> evidenceOfOurRefund(SendRequest send, List<ListedRefund> refunds) {
         return refunds.stream()
                 .filter(refund -> isOurs(send, refund))
                 .map(ListedRefund::evidence)
@@ -198,10 +198,10 @@ public final class RefundListSearch {
         return refund -> refund.reference() == null
                 && refund.amount().equals(send.amount())
                 && !(refund.outcome() instanceof Failed)
-                && !isOlder(refund.createdAt(), send.acceptedAt());
+                && !predatesOurRequest(refund.createdAt(), send.acceptedAt());
     }
 
-    private static boolean isOlder(@Nullable Instant madeAt, @Nullable Instant acceptedAt) {
+    private static boolean predatesOurRequest(@Nullable Instant madeAt, @Nullable Instant acceptedAt) {
         return madeAt != null && acceptedAt != null && madeAt.isBefore(acceptedAt.minus(MAX_CLOCK_SKEW));
     }
 

@@ -5,29 +5,32 @@ import dev.refundfence.core.Truncate;
 import java.util.Map;
 
 /**
- * What a provider without idempotency keys shows of a payment's refunds. Amounts are ISO 4217 minor units of the
- * payment's currency. Immutable.
+ * What a provider without idempotency keys shows of a payment's refunds. Amounts are ISO 4217 minor units of the payment's currency.
+ * Immutable.
  *
  * @param minor the sum of all refunds that are paid or on their way, whoever requested them
  * @param pending whether any refund of the payment is still on its way, counted in {@code minor} or not
  * @param listed the amount of each refund by its id; empty where refunds have no ids
- * @param evidence the reply's fields that all this rests on, without secrets and personal data; cut to 1,000 characters
+ * @param evidence the fields of the provider's reply from which these values were taken, without secrets and personal data; cut to 1,000
+ *     characters
  */
 public record RefundedTotal(Capture capture, long minor, boolean pending, Map<String, Long> listed, String evidence) {
 
-    private static final int LONGEST_EVIDENCE = 1_000;
+    private static final int MAX_EVIDENCE_LENGTH = 1_000;
 
     /** Throws {@link IllegalArgumentException} for a total below zero or above {@link Money#MAX_MINOR}, or that is not the sum of the list. */
     public RefundedTotal {
         listed = Map.copyOf(listed);
-        evidence = Truncate.text(evidence, LONGEST_EVIDENCE);
+        evidence = Truncate.text(evidence, MAX_EVIDENCE_LENGTH);
         long sum = listed.values().stream().mapToLong(Long::longValue).sum();
         if (minor < 0 || minor > Money.MAX_MINOR || (!listed.isEmpty() && sum != minor)) {
             throw new IllegalArgumentException("a refunded total must be an amount, and the sum of its refunds");
         }
     }
 
-    /** Whether the payment is captured. An adapter that does not know the provider's status must report no total. */
+    /**
+     * Whether the payment is captured. If the adapter does not recognise the payment's status, it must not create a {@link RefundedTotal}.
+     */
     public enum Capture {
         /** The payment is authorised, or its capture is on its way to the bank. */
         AWAITED,

@@ -9,14 +9,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param statusWord the provider's status, or the HTTP status
  * @param amount what the provider says it refunded; null if it does not say
- * @param payload the body without secrets and personal data, truncated. Only a webhook that we do not understand is
- *     kept whole
+ * @param payload the body without secrets and personal data, truncated. Only a webhook that we do not understand is kept whole
  * @param providerRefundId the refund in the reply, even if it does not match what we sent; null if none
  * @param bankReference the refund's reference at the customer's bank, such as an ARN; null if none
- * @param hint what the reply says about other money that has left the payment; null if nothing
- * @param reason the provider's own sentence about a refusal, a failure or an error; null if it gave none. A blank one
- *     becomes null, and a long one is cut to {@link #MAX_REASON_LENGTH}. It may quote personal data, so it is shown to
- *     operators only, and is never put into a {@link ProviderOutcome}, which reaches logs, Temporal and callers
+ * @param hint what the reply says about other refunds or chargebacks of the payment, such as "already refunded"; null if nothing
+ * @param reason the provider's own sentence about a refusal, a failure or an error; null if it gave none. A blank one becomes null, and a
+ *     long one is cut to {@link #MAX_REASON_LENGTH}. It may quote personal data, so it is shown to operators only, and is never put into a
+ *     {@link ProviderOutcome}, which reaches logs, Temporal and callers
  */
 public record Reply(
         String statusWord,
@@ -34,7 +33,7 @@ public record Reply(
         reason = reason == null || reason.isBlank() ? null : Truncate.text(reason.strip(), MAX_REASON_LENGTH);
     }
 
-    /** A reply without a hint or a reason. */
+    /** A reply that mentions no other refund or chargeback, and has no error text. */
     public Reply(
             String statusWord,
             @Nullable Money amount,

@@ -73,7 +73,7 @@ public record ReportedRefund(
         return id == null ? null : new ReportedRefund(id, List.of(), requested, status);
     }
 
-    /** The status as an outcome. It is only a hint, because the amount was not compared with that of our refund. */
+    /** The status as an outcome. It must not decide a refund of ours, because the amount was not compared with what we sent. */
     public ProviderOutcome outcome() {
         return switch (status) {
             case SUCCEEDED -> new ProviderOutcome.Succeeded(providerRefundId);

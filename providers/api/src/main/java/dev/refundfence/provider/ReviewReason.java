@@ -2,15 +2,18 @@ package dev.refundfence.provider;
 
 import java.util.Locale;
 
-/** Why a refund goes to manual review, where an operator decides it. Every time limit ends in one of these. */
+/**
+ * Why a refund goes to manual review, where an operator decides it. Names such as {@code pending-for} are time limits in the provider's
+ * settings. A send is our request that the provider pay the refund.
+ */
 public enum ReviewReason {
     /** The provider accepted the refund and did not finish it within {@code pending-for}. */
     PENDING_TOO_LONG,
     /** A send may have been executed, and look-ups did not settle that within {@code unknown-for}. */
     OUTCOME_UNKNOWN,
-    /** A send was declined while another send's outcome is unknown. */
+    /** The provider declined one send of this refund, but another send of it has an unknown outcome and may have paid. */
     DECLINED_AFTER_UNKNOWN,
-    /** The refund was not found at the provider, and the contract does not allow a resend. */
+    /** The refund was not found at the provider, and the provider does not guarantee that sending it again cannot pay twice. */
     NO_RESEND_GUARANTEE,
     /** A look-up found several refunds, or one that could be somebody else's. */
     AMBIGUOUS_LOOKUP,
@@ -38,16 +41,16 @@ public enum ReviewReason {
     /** The provider has captured less of the payment than the caller has registered. */
     CAPTURED_LESS,
     /**
-     * A provider without idempotency keys has captured more than is registered. The caller may have given dollars as
-     * minor units, and the refund would then be too small by a factor of 100.
+     * A provider without idempotency keys has captured more than is registered. The caller may have written 15 where 15.00 needs 1500 minor
+     * units. The refund would then be too small by a factor of 100.
      */
     CAPTURED_MORE,
     /**
-     * Our request might not refund the payment properly. Examples: a Stripe destination charge while no setting says who bears the
-     * refund, and an ECPay payment whose numbers ECPay does not confirm.
+     * Our request might not refund the payment properly. Examples: Stripe has passed the payment on to a seller and no setting says who
+     * bears the refund, or ECPay does not confirm that the payment's ids belong together.
      */
     PAYMENT_UNSUPPORTED,
-    /** An operator has recorded that the refund was paid another way, and a second one must approve or dismiss that. */
+    /** An operator has recorded that the refund was paid another way, and a second operator must approve or dismiss that record. */
     TRANSFER_UNAPPROVED,
     /** The provider has refused the refund because the account's balance is too low. */
     INSUFFICIENT_BALANCE,
@@ -55,9 +58,9 @@ public enum ReviewReason {
     REFUSED_FOR_NOW,
     /** The provider has refused the refund, and its reason does not rule out that the customer has the money already. */
     REFUSAL_UNCLEAR,
-    /** The database has lost commits, which may have cancelled, decided or sent this refund. */
+    /** A database failover or restore has lost commits, which may have recorded a cancellation, decision or send of this refund. */
     LOST_COMMITS,
-    /** The stored request does not match the refund: somebody has modified the database. */
+    /** The provider request that we stored for the refund no longer matches it: somebody has modified the database. */
     REQUEST_ALTERED;
 
     /** The stored value. */

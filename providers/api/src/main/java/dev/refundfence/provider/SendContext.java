@@ -3,11 +3,11 @@ package dev.refundfence.provider;
 import java.time.Instant;
 
 /**
- * The values that differ between the sends of one refund, and so are not in its stored request.
+ * The values that change each time a refund is sent to its provider, and so are not part of the request text that we store once.
  *
- * @param begunAt when this send was recorded, by the database's clock. Use it as the request's timestamp: the request
- *     of a worker that stalls then expires at the provider
- * @param earlierRefusals how many earlier sends were declined, for a provider that takes no key again after a refusal
+ * @param begunAt when this send was recorded, by the database's clock. Use it as the request's timestamp, so that the provider rejects the
+ *     request as too old if our worker stalls before sending it
+ * @param earlierRefusals how many earlier sends were declined, for a provider that needs a new idempotency key after each refusal
  */
 public record SendContext(Instant begunAt, int earlierRefusals) {
 

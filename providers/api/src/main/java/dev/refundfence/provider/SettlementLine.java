@@ -11,16 +11,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line of a provider's settlement file. An operator uploads it, so it is only a hint that a look-up must confirm.
+ * A line of a provider's settlement file. The file comes from an operator's upload, so a line decides no refund until a look-up at the
+ * provider confirms it.
  *
  * @param line its number in the file, from 1
- * @param providerKey our key; null if the file has none
+ * @param providerKey our idempotency key; null if the file has none
  * @param providerRefundId the provider's id of the refund, or of the dispute
- * @param amount what moved
+ * @param amount the amount of the refund or chargeback
  * @param status the refund's status in the file
  * @param providerPaymentIds the ids under which the provider knows the payment; at most two, none if the file has none
- * @param bookingId tells two bookings of the same refund apart, such as Stripe's balance transaction id. It is the same in
- *     every file that shows that booking; empty if the file has nothing of the kind
+ * @param bookingId tells two bookings of the same refund apart, such as Stripe's balance transaction id. It is the same in every file that
+ *     shows that booking; empty if the file has nothing of the kind
  * @param mayBeConverted whether the amount is in the currency of the payout, which need not be the customer's
  * @param bookedAt when the provider booked it; null if the file does not say
  */
@@ -35,15 +36,15 @@ public record SettlementLine(
         boolean mayBeConverted,
         @Nullable Instant bookedAt) {
 
-    private static final Pattern ID = Pattern.compile("\\p{Graph}{1,255}");
+    private static final Pattern ID_PATTERN = Pattern.compile("\\p{Graph}{1,255}");
 
     /** Throws an {@link IllegalArgumentException} that names the field. */
     public SettlementLine {
-        if (!ID.matcher(providerRefundId).matches()) {
+        if (!ID_PATTERN.matcher(providerRefundId).matches()) {
             throw new IllegalArgumentException(
                     "provider_refund_id must be 1 to 255 printable characters without blanks");
         }
-        if (providerKey != null && !ID.matcher(providerKey).matches()) {
+        if (providerKey != null && !ID_PATTERN.matcher(providerKey).matches()) {
             throw new IllegalArgumentException("provider_key must be 1 to 255 printable characters without blanks");
         }
         if (amount.minor() < 1 || amount.minor() > Money.MAX_MINOR) {
@@ -58,7 +59,7 @@ public record SettlementLine(
         this(line, providerKey, providerRefundId, amount, status, List.of(), "", false, null);
     }
 
-    /** Whether the amount can be compared with {@code ours}. No exchange rate is known. */
+    /** False if the provider may have converted the amount to a currency other than that of {@code ours}: we know no exchange rate. */
     public boolean isComparableTo(Money ours) {
         return !mayBeConverted || amount.currency().equals(ours.currency());
     }
@@ -102,12 +103,12 @@ public record SettlementLine(
         return new ProviderEvent(
                 String.valueOf(line),
                 new ProviderEvent.RefundRef(providerKey, providerRefundId),
-                this::meaning,
+                this::outcomeFor,
                 new Reply(status.word(), amount, "{}"),
                 toReportedRefund());
     }
 
-    /** The money of this line, as it is recorded if it belongs to none of our refunds. */
+    /** This line as a payout to the customer, in the form in which we record one that matches none of our refunds. */
     public ReportedRefund toReportedRefund() {
         return new ReportedRefund(
                 providerRefundId,
@@ -118,10 +119,9 @@ public record SettlementLine(
                         : ReportedRefund.Status.FAILED);
     }
 
-    private ProviderOutcome meaning(SendRequest send) {
+    private ProviderOutcome outcomeFor(SendRequest send) {
         if (status != Status.SUCCEEDED) {
-            // The amount of a failed or returned refund is not compared. The line is only a hint, and a look-up
-            // decides.
+            // The amount of a failed or returned refund need not be compared, because a look-up at the provider decides what happened.
             return new Failed(providerRefundId, status.word());
         }
         return differsFrom(send.amount())

@@ -46,7 +46,7 @@ public final class SingleAttemptHttpClient {
     private final int maxBodyBytes;
     private final Runnable onRequest;
 
-    /** See {@link ProviderSettings#newHttpClient}. */
+    /** Adapters get an instance from {@link ProviderSettings#newHttpClient}. */
     SingleAttemptHttpClient(Duration connectTimeout, Duration readTimeout, int maxBodyBytes, Runnable onRequest) {
         this.onRequest = onRequest;
         this.connectTimeout = connectTimeout;
@@ -81,20 +81,20 @@ public final class SingleAttemptHttpClient {
                     .forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values.getFirst()));
             return new Replied(response.statusCode(), headers, text);
         } catch (TimeoutException late) {
-            return stop(reply, onceBody, "connect_timeout", "read_timeout");
+            return abort(reply, onceBody, "connect_timeout", "read_timeout");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            return stop(reply, onceBody, "interrupted", "interrupted");
+            return abort(reply, onceBody, "interrupted", "interrupted");
         } catch (ExecutionException | CancellationException broken) {
-            return stop(reply, onceBody, codeBeforeSending(broken.getCause()), codeAfterSending(broken.getCause()));
+            return abort(reply, onceBody, codeBeforeSending(broken.getCause()), codeAfterSending(broken.getCause()));
         }
     }
 
-    /** Aborts the request. Only the body's state decides whether anything was sent; the two codes are just labels. */
-    private static HttpResult stop(CompletableFuture<?> reply, SendOnceBody onceBody, String before, String after) {
+    /** Only {@code onceBody} knows whether any byte was sent. That decides the kind of result, and which of the two codes it carries. */
+    private static HttpResult abort(CompletableFuture<?> reply, SendOnceBody onceBody, String codeIfUnsent, String codeIfSent) {
         boolean nothingSent = onceBody.giveUp();
         reply.cancel(true);
-        return nothingSent ? new NeverSent(before) : new NoReply(after);
+        return nothingSent ? new NeverSent(codeIfUnsent) : new NoReply(codeIfSent);
     }
 
     private static String codeBeforeSending(@Nullable Throwable failure) {
@@ -136,7 +136,7 @@ public final class SingleAttemptHttpClient {
             return sending;
         }
 
-        /** Returns true if no byte was sent; then none will be. */
+        /** Prevents the request from being sent. Returns false if it is too late, because sending has begun. */
         boolean giveUp() {
             return state.compareAndSet(State.OPEN, State.GIVEN_UP);
         }
@@ -195,7 +195,7 @@ public final class SingleAttemptHttpClient {
                     return;
                 }
                 if (bytes.size() + buffer.remaining() > maxBytes) {
-                    stop();
+                    abortAsTooLarge();
                     return;
                 }
                 byte[] next = new byte[buffer.remaining()];
@@ -214,7 +214,7 @@ public final class SingleAttemptHttpClient {
             completeBody.complete(bytes.toByteArray());
         }
 
-        private void stop() {
+        private void abortAsTooLarge() {
             completeBody.completeExceptionally(new TooLarge(maxBytes));
             if (subscription != null) {
                 // Closes the connection: the rest is not read.

@@ -3,17 +3,17 @@ package dev.refundfence.provider;
 import java.util.Locale;
 
 /**
- * Why a call did not reach the provider. {@code SendRules} says when each applies and what follows. Causes that people handle alike share
- * a reason, and differ in the note that goes with it. No decision reads that note.
+ * Why a call did not reach the provider. {@code SendRules} says when each applies and what follows. Causes that operators handle alike
+ * share a constant, and differ only in an explanatory text, on which no rule depends. A send is our request that the provider pay a refund.
  */
 public enum StopReason {
-    /** New evidence, or a send that the database may have lost, must be looked up before a send. */
+    /** The refund must be looked up before it is sent: the provider has reported something new, or our database may have lost a send. */
     LOOK_UP_FIRST,
     /** This instance is not configured for the refund's provider or account. Another instance may be. */
     WRONG_ACCOUNT,
-    /** The provider takes no call of the account for a time that it has named. */
+    /** The provider refuses all our calls for a time that it has named, because we called too often. */
     LOCKED_OUT,
-    /** The provider's daily batch is running or about to. */
+    /** The provider's daily batch processing, during which we send no refund, is running or about to begin. */
     DAILY_BATCH,
     /** Another refund of the payment is in flight, at a provider where two refunds cannot be told apart. */
     TURN_TAKEN,
@@ -22,17 +22,17 @@ public enum StopReason {
     /** The database may have lost commits, or this process has not been able to check that lately. */
     DATABASE_IN_DOUBT,
     /**
-     * The database may have lost a send, a cancel or a decision, and neither a look-up nor the idempotency key makes a
-     * send safe.
+     * A failover or restore may have lost the record of a send, a cancellation or an operator's decision, and neither a look-up nor the
+     * idempotency key makes it safe to send.
      */
     LOST_COMMITS,
-    /** A database failover may have lost webhooks about the payment, and reading the payment would not replace them. */
+    /** A database failover may have lost webhooks about the payment, and fetching the payment cannot make up for them. */
     WEBHOOK_GAP,
-    /** The refund's batch was cancelled after sends of this refund that have paid nothing. */
+    /** The uploaded file of refunds that this one belongs to was cancelled. This refund was sent before, but nothing was paid. */
     BATCH_CANCELLED,
     /** A dispute of the payment was lost after the refund was accepted. */
     DISPUTE_LOST,
-    /** The refund needs an approval, and has none for what would be sent. */
+    /** The refund needs an operator's approval, and has none that matches its present details. */
     NOT_APPROVED,
     /** The payment is disputed, until the dispute is won or lost. */
     DISPUTED,
@@ -42,7 +42,7 @@ public enum StopReason {
      * Another refund, chargeback or bank transfer may have paid the customer or be about to, and is not confirmed yet.
      */
     OTHER_MONEY_UNCONFIRMED,
-    /** Money was given back in another way, and the payment no longer covers its open refunds. */
+    /** Money was given back in another way, and too little of the payment is left for its unfinished refunds. */
     EXCEEDS_REFUNDABLE,
     /**
      * A refund made elsewhere, a chargeback or a bank transfer has left the payment, and may have paid the customer.
@@ -50,7 +50,7 @@ public enum StopReason {
     REFUNDED_OUTSIDE,
     /** An earlier send has an unknown outcome, and the provider may have forgotten its idempotency key. */
     KEY_TOO_OLD,
-    /** The payment must be read at the provider first, or has changed while it was read. */
+    /** The payment must be fetched from the provider first, or again because it has changed meanwhile. */
     PAYMENT_UNREAD,
     /** The provider does not know the payment, or our API key is another account's. */
     PAYMENT_NOT_FOUND,
@@ -70,21 +70,21 @@ public enum StopReason {
     CAPTURE_ENDED,
     /** Another refund of the payment, ours or not, is still on its way, so the refunded total may yet change. */
     OTHER_REFUND_PENDING,
-    /** The payment's refunded total is not that of our records: the read is stale, or a refund has come back. */
+    /** The provider's refunded total for the payment differs from our records: its answer is out of date, or a refund has bounced. */
     TOTAL_DIFFERS,
-    /** The provider has declined the last send, and a new read of the payment shows no cause. */
+    /** The provider has declined the last send, and the payment, fetched again since, shows no cause. */
     REFUSAL_UNEXPLAINED,
     /** The provider has refunded more of the payment than our records and its own list explain. */
     REFUNDS_UNEXPLAINED,
-    /** Our own worker was too slow, or died, between its claim and its call. */
+    /** Our own worker was too slow, or died, between taking on the refund and calling the provider. */
     STALLED,
-    /** The adapter cannot express the request, until it or its settings are fixed. */
+    /** The adapter cannot build the provider request for this refund, until the adapter or its settings are fixed. */
     REQUEST_CANNOT_BE_RENDERED,
-    /** The stored request does not match the refund: the database was modified. */
+    /** The provider request that we stored for the refund no longer matches it: the database was modified. */
     REQUEST_ALTERED,
-    /** The contract has a look-up, but the provider offers none for this payment. */
+    /** The provider can usually look refunds up, but not those of this payment. */
     NO_LOOK_UP,
-    /** The provider rejects our credentials. That pauses its sends, until an operator has fixed them. */
+    /** The provider rejects our credentials. All sends to it are then paused, until an operator has fixed the credentials. */
     CREDENTIALS_REFUSED,
     /** The provider has turned the request away, and will take it after a wait that it has named. */
     ASKED_TO_WAIT,

@@ -14,11 +14,14 @@ public sealed interface WebhookMessage {
     /** Nothing is stored, and the provider gets an error, so that it repeats the webhook. */
     sealed interface Rejected extends WebhookMessage {
 
-        /** For the log: the one cause, and the setting that fixes it. Contains nothing from the webhook. */
+        /** For the log: why the webhook was rejected, and the setting that fixes that. Contains nothing from the webhook. */
         String why();
     }
 
-    /** The signature or its time is invalid. The message is not stored, because its id could block the genuine one. */
+    /**
+     * The signature or its time is invalid. The message is not stored, because a genuine webhook with the same id would then be dropped as
+     * a duplicate.
+     */
     record Forged(String why) implements Rejected {}
 
     /** The webhook cannot be verified now, for example because the provider's certificate cannot be fetched. */
@@ -37,15 +40,14 @@ public sealed interface WebhookMessage {
     record Hinted(PaymentHint hint) implements WebhookMessage {}
 
     /**
-     * An authentic webhook which says that the customer was never charged, for example because the authorisation was
-     * cancelled. Only for a provider whose payments cannot be read.
+     * An authentic webhook which says that the customer was never charged, for example because the authorisation was cancelled. Only for a
+     * provider whose API cannot show a payment.
      *
      * @param providerPaymentId at most 255 characters
      * @param eventType the provider's name of the event, for operators; at most 50 characters
-     * @param amount what was cancelled or has expired. The event counts only if the payment is registered with this
-     *     amount: if 60.00 of 100.00 are captured, the end of the other 40.00 changes nothing. Null if it always counts
-     * @param wasAuthorised false for a declined payment. Those are many, so the event is stored only if the payment is
-     *     registered already
+     * @param amount what was cancelled or has expired. The event is ignored unless the payment is registered with this amount: if 60.00 of
+     *     an authorised 100.00 are captured, the expiry of the other 40.00 changes nothing. Null if the event applies whatever the amount
+     * @param wasAuthorised false for a declined payment. Those are many, so the event is stored only if the payment is registered already
      */
     record Uncollected(
             String providerPaymentId,
@@ -54,7 +56,7 @@ public sealed interface WebhookMessage {
             boolean wasAuthorised) implements WebhookMessage {}
 
     /**
-     * An authentic webhook that revokes the {@link Uncollected} with these two values: the money was collected later.
+     * An authentic webhook that revokes the earlier {@link Uncollected} with this payment id and event type: the money was collected later.
      */
     record Collected(String providerPaymentId, String eventType) implements WebhookMessage {}
 
@@ -73,7 +75,7 @@ public sealed interface WebhookMessage {
     }
 
     /**
-     * Irrelevant to refunds, and not stored. Rejecting it would only hold up the provider's queue.
+     * Irrelevant to refunds, and not stored. It is acknowledged, because a rejection would only delay the provider's later webhooks.
      *
      * @param warning for the log: why it could not be verified, and the setting that fixes that; null if it is authentic
      */

@@ -15,11 +15,11 @@ public final class WholeDollars {
     /** The currency's code. */
     public static final String TWD = "TWD";
 
-    /** The {@code exponents} for the contract of a provider that takes whole dollars only. */
+    /** Declares that a provider takes TWD without decimals, as the {@code exponents} of its {@link ProviderContract.Capabilities}. */
     public static final Map<String, Integer> EXPONENTS = Map.of(TWD, 0);
 
-    private static final long CENTS = 100;
-    private static final Pattern WHOLE = Pattern.compile("(0|[1-9][0-9]{0,9})(\\.0{1,4})?");
+    private static final long CENTS_PER_DOLLAR = 100;
+    private static final Pattern WHOLE_DOLLARS = Pattern.compile("(0|[1-9][0-9]{0,9})(\\.0{1,4})?");
 
     private WholeDollars() {}
 
@@ -28,15 +28,15 @@ public final class WholeDollars {
      * cents, and for less than a dollar.
      */
     public static long toDollars(Money amount) {
-        if (!amount.currency().equals(TWD) || amount.minor() <= 0 || amount.minor() % CENTS != 0) {
+        if (!amount.currency().equals(TWD) || amount.minor() <= 0 || amount.minor() % CENTS_PER_DOLLAR != 0) {
             throw new IllegalArgumentException("this provider takes only whole dollars of TWD, not " + amount);
         }
-        return amount.minor() / CENTS;
+        return amount.minor() / CENTS_PER_DOLLAR;
     }
 
     /** A provider's amount, such as {@code 1500}; null if it is negative, has cents, is too large or is no number. */
     public static @Nullable Money parse(String dollars) {
-        Matcher whole = WHOLE.matcher(dollars);
-        return whole.matches() ? new Money(Long.parseLong(whole.group(1)) * CENTS, TWD) : null;
+        Matcher whole = WHOLE_DOLLARS.matcher(dollars);
+        return whole.matches() ? new Money(Long.parseLong(whole.group(1)) * CENTS_PER_DOLLAR, TWD) : null;
     }
 }

@@ -9,7 +9,7 @@ import dev.refundfence.provider.SettlementLine.Status;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reads our own settlement format, to which operators convert the files of a provider that has no reader. */
+/** Reads our own settlement format, to which operators convert the files of a provider whose own format we cannot parse. */
 public final class PlainReport extends Report {
 
     /** The name of this format, which is accepted for every provider. */
@@ -32,23 +32,23 @@ public final class PlainReport extends Report {
                 row.number(),
                 row.optional("provider_key"),
                 ReportCells.id(row, "provider_refund_id"),
-                new Money(minor(row), row.text("currency")),
-                status(row));
+                new Money(parseMinorUnits(row), row.text("currency")),
+                parseStatus(row));
     }
 
-    /** This format has no column for the payment, so it cannot show a chargeback. */
-    private static Status status(CsvRow row) {
+    /** The chargeback statuses are refused, because this format has no column that could say which payment was charged back. */
+    private static Status parseStatus(CsvRow row) {
         return Stream.of(Status.SUCCEEDED, Status.FAILED, Status.RETURNED)
                 .filter(status -> status.word().equals(row.text("status")))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("status must be succeeded, failed or returned"));
     }
 
-    private static long minor(CsvRow row) {
+    private static long parseMinorUnits(CsvRow row) {
         try {
             return row.minorUnits("amount_minor");
         } catch (IllegalArgumentException wrong) {
-            throw new IllegalArgumentException(wrong.getMessage() + ReportCells.AS_DOWNLOADED, wrong);
+            throw new IllegalArgumentException(wrong.getMessage() + ReportCells.SPREADSHEET_ADVICE, wrong);
         }
     }
 

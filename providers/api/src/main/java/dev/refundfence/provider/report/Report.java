@@ -16,28 +16,28 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One pass over a settlement file of one format. A row that is wrong throws {@link IllegalArgumentException} with the
- * column and the fix. Not thread-safe.
+ * Parses one settlement file; there is a subclass for each format. An invalid row throws an {@link IllegalArgumentException} that names the
+ * column and says how to correct it. Not thread-safe.
  */
 public abstract class Report {
 
-    private static final Pattern TOTALS = Pattern.compile("(?i)totals?:?");
+    private static final Pattern TOTALS_ROW_LABEL = Pattern.compile("(?i)totals?:?");
     private static final Pattern REFUND_OR_DISPUTE = Pattern.compile("(?i)refund|dispute|chargeback");
-    private static final int LONGEST_TEXT = 300;
+    private static final int MAX_MESSAGE_LENGTH = 300;
     private static final int MAX_SKIPPED_TYPES = 20;
 
     protected final CsvFile csv;
-    private final String account;
+    private final String configuredAccount;
     private final Map<String, Long> skippedByType = new TreeMap<>();
-    private String namedAccount = "";
+    private String accountInFile = "";
     private long rows;
-    private @Nullable Instant first;
-    private @Nullable Instant last;
+    private @Nullable Instant earliestTime;
+    private @Nullable Instant latestTime;
 
-    /** {@code account} is the merchant account as the provider's files name it; empty if it is not configured. */
-    protected Report(CsvFile csv, String account) {
+    /** {@code configuredAccount} is the merchant account as the provider's files name it; empty if it is not configured. */
+    protected Report(CsvFile csv, String configuredAccount) {
         this.csv = csv;
-        this.account = account;
+        this.configuredAccount = configuredAccount;
     }
 
     /**
@@ -46,7 +46,7 @@ public abstract class Report {
      */
     protected abstract @Nullable SettlementLine read(CsvRow row);
 
-    /** Throws if a totals row contradicts the rows above it. It may have fewer columns than the header. */
+    /** Throws if a totals row contradicts the rows above it. A totals row may have fewer columns than the header. */
     protected void checkTotals(CsvRow row) {}
 
     /** Called after the last row. Throws if the file is certainly incomplete; returns why it may be, or null. */
@@ -57,21 +57,24 @@ public abstract class Report {
     /** After {@link #readAll}: why the file may be incomplete or of another account; null if nothing suggests that. Throws like {@link #checkComplete}. */
     public final @Nullable String warning() {
         String incomplete = checkComplete();
-        if (account.isEmpty() || namedAccount.isEmpty() || namedAccount.equals(account)) {
+        if (configuredAccount.isEmpty() || accountInFile.isEmpty() || accountInFile.equals(configuredAccount)) {
             return incomplete;
         }
         return Truncate.text(
-                "it is of the account " + ReportCells.quoted(namedAccount) + ", and this provider's is named "
-                        + ReportCells.quoted(account) + (incomplete == null ? "" : "; and " + incomplete),
-                LONGEST_TEXT);
+                "it is of the account " + ReportCells.quoted(accountInFile) + ", and this provider's is named "
+                        + ReportCells.quoted(configuredAccount) + (incomplete == null ? "" : "; and " + incomplete),
+                MAX_MESSAGE_LENGTH);
     }
 
-    /** After {@link #readAll}: the rows that may give money back and were not read, such as {@code 2 'RefundNotCleared'}; null if none. */
+    /**
+     * After {@link #readAll}: the number and type of skipped rows that may be refunds or chargebacks, such as {@code 2 'RefundNotCleared'};
+     * null if none.
+     */
     public final @Nullable String skippedRows() {
         String types = skippedByType.entrySet().stream()
                 .map(type -> type.getValue() + " " + type.getKey())
                 .collect(Collectors.joining(", "));
-        return types.isEmpty() ? null : Truncate.text(types, LONGEST_TEXT);
+        return types.isEmpty() ? null : Truncate.text(types, MAX_MESSAGE_LENGTH);
     }
 
     /** Counts a skipped row of that type, so that operators are told about it. */
@@ -97,13 +100,13 @@ public abstract class Report {
             rows++;
             SettlementLine line = null;
             try {
-                if (TOTALS.matcher(row.cell(0)).matches()) {
+                if (TOTALS_ROW_LABEL.matcher(row.cell(0)).matches()) {
                     checkTotals(row);
                 } else {
                     line = read(row);
                 }
             } catch (IllegalArgumentException invalid) {
-                errors.add(row.number(), Truncate.text("" + invalid.getMessage(), LONGEST_TEXT));
+                errors.add(row.number(), Truncate.text("" + invalid.getMessage(), MAX_MESSAGE_LENGTH));
             }
             if (line != null) {
                 action.accept(line);
@@ -118,26 +121,26 @@ public abstract class Report {
 
     /** Extends the period that the file covers, {@link #from} to {@link #until}, to include this time. */
     protected final void extendPeriod(Instant time) {
-        first = first == null || time.isBefore(first) ? time : first;
-        last = last == null || time.isAfter(last) ? time : last;
+        earliestTime = earliestTime == null || time.isBefore(earliestTime) ? time : earliestTime;
+        latestTime = latestTime == null || time.isAfter(latestTime) ? time : latestTime;
     }
 
     public final @Nullable Instant from() {
-        return first;
+        return earliestTime;
     }
 
     public final @Nullable Instant until() {
-        return last;
+        return latestTime;
     }
 
     /** Notes the account that a row names, if any. Throws if an earlier row has named another. */
     protected final void requireAccount(String named) {
-        if (namedAccount.isEmpty()) {
-            namedAccount = named;
-        } else if (!named.isEmpty() && !named.equals(namedAccount)) {
+        if (accountInFile.isEmpty()) {
+            accountInFile = named;
+        } else if (!named.isEmpty() && !named.equals(accountInFile)) {
             throw new IllegalArgumentException(
                     "it is of the account " + ReportCells.quoted(named) + ", and the rows above of "
-                            + ReportCells.quoted(namedAccount) + "; download the report of one account alone");
+                            + ReportCells.quoted(accountInFile) + "; download the report of one account alone");
         }
     }
 

@@ -22,27 +22,27 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReportCells {
 
-    static final String AS_DOWNLOADED =
+    static final String SPREADSHEET_ADVICE =
             "; upload the file as it was downloaded, because a spreadsheet changes such values when it saves";
 
-    private static final Pattern ID = Pattern.compile("\\p{Graph}{1,255}");
+    private static final Pattern ID_PATTERN = Pattern.compile("\\p{Graph}{1,255}");
     // A spreadsheet turns an id of many digits into a number such as 8.5E+15, and loses the last digits.
-    private static final Pattern SCIENTIFIC = Pattern.compile("\\d([.,]\\d+)?E\\+\\d+");
-    private static final Pattern OUR_KEY = Pattern.compile("[a-z0-9-]{16,52}");
+    private static final Pattern SCIENTIFIC_NOTATION = Pattern.compile("\\d([.,]\\d+)?E\\+\\d+");
+    private static final Pattern PROVIDER_KEY_PATTERN = Pattern.compile("[a-z0-9-]{16,52}");
     private static final Pattern DECIMAL = Pattern.compile("-?\\d{1,12}(\\.\\d{1,3})?");
-    private static final Pattern WHOLE = Pattern.compile("\\d{1,14}");
+    private static final Pattern DIGITS_ONLY = Pattern.compile("\\d{1,14}");
     private static final Pattern TIME =
             Pattern.compile("(2\\d{3})[-/](\\d\\d)[-/](\\d\\d)[ T](\\d\\d):(\\d\\d):(\\d\\d)(?: ([-+]\\d{4}))?");
-    private static final int LONGEST_QUOTE = 40;
+    private static final int MAX_QUOTED_LENGTH = 40;
 
     private ReportCells() {}
 
     public static String id(CsvRow row, String column) {
         String text = row.text(column);
-        if (SCIENTIFIC.matcher(text).matches()) {
-            throw invalid(row, column, "an id with all its digits" + AS_DOWNLOADED);
+        if (SCIENTIFIC_NOTATION.matcher(text).matches()) {
+            throw invalid(row, column, "an id with all its digits" + SPREADSHEET_ADVICE);
         }
-        if (!ID.matcher(text).matches()) {
+        if (!ID_PATTERN.matcher(text).matches()) {
             throw invalid(row, column, "an id of 1 to 255 printable characters without blanks");
         }
         return text;
@@ -56,11 +56,11 @@ public final class ReportCells {
                 .toList();
     }
 
-    /** The first value in these free-text columns that has the form of our provider keys; null if none has. */
+    /** The first value in these free-text columns that has the form of the idempotency keys that we send; null if none has. */
     public static @Nullable String providerKey(CsvRow row, String... columns) {
         return Stream.of(columns)
                 .map(row::text)
-                .filter(OUR_KEY.asMatchPredicate())
+                .filter(PROVIDER_KEY_PATTERN.asMatchPredicate())
                 .findFirst()
                 .orElse(null);
     }
@@ -69,21 +69,21 @@ public final class ReportCells {
         return DECIMAL.matcher(text).matches();
     }
 
-    /** An amount in major units with a point, without its sign. It has at most its currency's decimals, or two. */
+    /** Parses an amount such as {@code -12.50}, and drops its sign. It may have two decimals, or more if its currency has more. */
     public static Money decimal(CsvRow row, String column, String currencyColumn) {
         String currency = currency(row, currencyColumn);
         BigDecimal major = DECIMAL.matcher(row.text(column)).matches() ? new BigDecimal(row.text(column)) : null;
         if (major == null || major.scale() > Math.max(2, Money.decimals(currency))) {
             throw invalid(
-                    row, column, "like " + BigDecimal.valueOf(1250).setScale(Money.decimals(currency)) + AS_DOWNLOADED);
+                    row, column, "like " + BigDecimal.valueOf(1250).setScale(Money.decimals(currency)) + SPREADSHEET_ADVICE);
         }
         return money(row, column, major.abs(), currency);
     }
 
     /** An amount in hundredths of the major unit, whatever the currency. */
     public static Money hundredths(CsvRow row, String column, String currencyColumn) {
-        if (!WHOLE.matcher(row.text(column)).matches()) {
-            throw invalid(row, column, "digits only, like 1250 for 12.50" + AS_DOWNLOADED);
+        if (!DIGITS_ONLY.matcher(row.text(column)).matches()) {
+            throw invalid(row, column, "digits only, like 1250 for 12.50" + SPREADSHEET_ADVICE);
         }
         return money(row, column, new BigDecimal(row.text(column)).movePointLeft(2), currency(row, currencyColumn));
     }
@@ -96,24 +96,24 @@ public final class ReportCells {
     public static Instant time(String name, String text, ZoneOffset offset) {
         Matcher time = TIME.matcher(text);
         if (!time.matches()) {
-            throw new IllegalArgumentException(noTime(name, text));
+            throw new IllegalArgumentException(invalidTimeMessage(name, text));
         }
         try {
             return LocalDateTime.of(
-                            number(time, 1),
-                            number(time, 2),
-                            number(time, 3),
-                            number(time, 4),
-                            number(time, 5),
-                            number(time, 6))
+                            groupAsInt(time, 1),
+                            groupAsInt(time, 2),
+                            groupAsInt(time, 3),
+                            groupAsInt(time, 4),
+                            groupAsInt(time, 5),
+                            groupAsInt(time, 6))
                     .toInstant(time.group(7) == null ? offset : ZoneOffset.of(time.group(7)));
         } catch (DateTimeException noSuchTime) {
-            throw new IllegalArgumentException(noTime(name, text), noSuchTime);
+            throw new IllegalArgumentException(invalidTimeMessage(name, text), noSuchTime);
         }
     }
 
-    private static String noTime(String name, String text) {
-        return name + " is " + quoted(text) + " and must be like 2026-12-23 09:26:31" + AS_DOWNLOADED;
+    private static String invalidTimeMessage(String name, String text) {
+        return name + " is " + quoted(text) + " and must be like 2026-12-23 09:26:31" + SPREADSHEET_ADVICE;
     }
 
     public static IllegalArgumentException invalid(CsvRow row, String column, String rule) {
@@ -121,7 +121,7 @@ public final class ReportCells {
     }
 
     public static String quoted(String text) {
-        return "'" + Truncate.text(text, LONGEST_QUOTE).replaceAll("\\p{Cntrl}", "?") + "'";
+        return "'" + Truncate.text(text, MAX_QUOTED_LENGTH).replaceAll("\\p{Cntrl}", "?") + "'";
     }
 
     private static Money money(CsvRow row, String column, BigDecimal major, String currency) {
@@ -140,7 +140,7 @@ public final class ReportCells {
         return code;
     }
 
-    private static int number(Matcher match, int group) {
+    private static int groupAsInt(Matcher match, int group) {
         return Integer.parseInt(match.group(group));
     }
 }

@@ -13,7 +13,7 @@ public abstract class ReportFormat {
     private final Predicate<List<String>> recogniser;
     private final BiFunction<CsvFile, String, Report> reader;
 
-    /** The arguments implement {@link #name}, {@link #title}, {@link #recognises} and {@link #open}. */
+    /** {@code recogniser} tests a file's header for {@link #recognises}, and {@code reader} creates the parser for {@link #open}. */
     protected ReportFormat(
             String name, String title, Predicate<List<String>> recogniser, BiFunction<CsvFile, String, Report> reader) {
         this.name = name;
@@ -46,7 +46,7 @@ public abstract class ReportFormat {
     }
 
     /**
-     * Begins one pass over the file. Throws {@link IllegalArgumentException} with the fix if it lacks columns.
+     * Creates a parser for the file. Throws an {@link IllegalArgumentException} that says what to do if columns are missing.
      *
      * @param account the merchant account as the provider's files name it; empty if it is not configured
      */

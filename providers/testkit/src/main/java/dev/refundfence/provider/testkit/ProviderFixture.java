@@ -18,15 +18,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One provider's messages for the cases that {@link ProviderSuite} tests. Every message about a refund must also carry {@link #PERSONAL_DATA} in
- * a field that the provider really has. Override the methods about look-ups and webhooks only if it has them.
+ * One provider's replies and webhooks for the situations that {@link ProviderSuite} tests. Every message about a refund must also carry
+ * {@link #PERSONAL_DATA} in a field that the provider really has. Override the methods about look-ups and webhooks only if it has them.
  */
 public abstract class ProviderFixture {
 
     /** Stands for personal data, such as a customer's name, address or balance. */
     protected static final String PERSONAL_DATA = "Ms Private";
 
-    /** What a message reports about our refund. */
+    /** What a reply or webhook reports about the refund under test. */
     public enum RefundCase {
         /** Paid, exactly as requested. */
         DONE,
@@ -75,7 +75,7 @@ public abstract class ProviderFixture {
                 key, type().name(), type().contract().key().keyOf(key), paymentId(), amount(), null, null, null);
     }
 
-    /** The query with which the payment is read before {@link #sendRequest} is sent. The refund is for the whole payment. */
+    /** The query that fetches the payment from the provider before {@link #sendRequest} is sent. The refund is for the whole payment. */
     protected final PaymentQuery query() {
         return new PaymentQuery(
                 type().name(), account(), paymentId(), amount(), sendRequest().providerKey(), 0L, amount());
@@ -97,18 +97,18 @@ public abstract class ProviderFixture {
         return List.of(whollyRefunded());
     }
 
-    /** The reply to a send that reports this case; null if no reply of this provider can report it. */
+    /** The provider's reply to the refund request that says {@code reported}; null if this provider's replies cannot say that. */
     protected abstract @Nullable Reaction reply(RefundCase reported);
 
     /** A final refusal of a send, because of the payment or the amount. */
     protected abstract Reaction refusal();
 
-    /** Whether {@link #refusal} is final. Override it for a provider whose refusals cannot be told apart. */
+    /** Whether {@link #refusal} is final. Override it if the provider's final refusals cannot be told from temporary ones. */
     protected boolean hasFinalRefusals() {
         return true;
     }
 
-    /** The body of the provider's own 401, 403 or 429; null if it has none that a proxy could not have sent. */
+    /** The body of the provider's own 401, 403 or 429; null unless that body shows that the provider, and not a proxy, has answered. */
     protected @Nullable String rejectionBody(int status) {
         return null;
     }
@@ -119,12 +119,12 @@ public abstract class ProviderFixture {
     }
 
     /**
-     * Prepares the adapter before each tested call. Override it if a send needs something from the preceding read of
-     * the payment.
+     * Prepares the adapter before each tested call. Override it if a send needs something that the adapter remembers from fetching the
+     * payment.
      */
     protected void prepare(ProviderGateway gateway) {}
 
-    /** The reply to a look-up in one of the contract's ways. */
+    /** The provider's reply to a look-up by {@code way} that finds our refund in the state {@code reported}. */
     protected Reaction found(LookupWay way, RefundCase reported) {
         throw new AssertionError("the contract promises a look-up by " + way + ": override found");
     }

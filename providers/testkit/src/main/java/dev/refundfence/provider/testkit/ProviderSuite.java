@@ -50,12 +50,12 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.Executable;
 
 /**
- * The tests that every provider must pass. Extend it, and supply the provider's messages. The contract chooses the cases: each way to look
- * a refund up is tested, and a provider is not asked for what it does not promise.
+ * The tests that every provider must pass. Extend it, and supply the provider's messages. The provider's {@link ProviderContract} decides
+ * which tests run: each way to look a refund up is tested, and a provider is not asked for what it does not promise.
  */
 public abstract class ProviderSuite extends ProviderFixture {
 
-    private static final URI UNREACHABLE = URI.create("http://127.0.0.1:9");
+    private static final URI UNREACHABLE_ADDRESS = URI.create("http://127.0.0.1:9");
     private static final Duration LONG_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration SHORT_TIMEOUT = Duration.ofMillis(200);
 
@@ -69,31 +69,31 @@ public abstract class ProviderSuite extends ProviderFixture {
         }
     }
 
-    /** All cases that apply to this provider. */
+    /** All tests that apply to this provider. */
     @TestFactory
     public final List<DynamicTest> keeps_its_contract() {
         Map<String, Executable> cases = new LinkedHashMap<>();
         cases.put("its settings are valid, and missing credentials are one", this::checkSettings);
         cases.put("a request is rendered the same each time, without secrets", this::checkRendering);
         cases.put("a success can be proven", this::checkSuccessIsProvable);
-        cases.put("it implements what its contract promises", this::checkOverrides);
-        addSends(cases);
-        addCalls(cases, "a send", ProviderGateway::send, this::reply);
+        cases.put("it implements what its contract promises", this::checkPromisedMethodsAreOverridden);
+        addSendTests(cases);
+        addReplyTests(cases, "a send", ProviderGateway::send, this::reply);
         if (type().contract().looksUpByDifference()) {
-            cases.put("a read shows the payment's refunded total", this::checkTotal);
+            cases.put("a read shows the payment's refunded total", this::checkRefundedTotal);
         } else {
-            type().contract().lookup().ways().forEach(way -> addLookUps(cases, way));
+            type().contract().lookup().ways().forEach(way -> addLookUpTests(cases, way));
         }
         if (type().contract().showsOutflows()) {
             cases.put("a payment that cannot be read is not shown", this::checkUnreadablePayment);
         }
         if (implementsFindPayment()) {
             cases.put("a payment is found by its id, with the amount that a read shows", this::checkFoundPayment);
-            cases.put("an unreadable reply neither finds a payment nor denies it", this::checkUnreadableFind);
-            cases.put("a malformed payment id is refused without a request", this::checkMalformedFind);
+            cases.put("an unreadable reply neither finds a payment nor denies it", this::checkFindPaymentWithUnreadableReply);
+            cases.put("a malformed payment id is refused without a request", this::checkFindPaymentWithMalformedId);
         }
         if (webhookSecret() != null || type().contract().capabilities().webhookIsProof()) {
-            addWebhooks(cases);
+            addWebhookTests(cases);
         }
         return cases.entrySet().stream()
                 .map(test -> DynamicTest.dynamicTest(test.getKey(), test.getValue()))
@@ -101,15 +101,15 @@ public abstract class ProviderSuite extends ProviderFixture {
     }
 
     private void checkSettings() {
-        assertThat(type().validate(settings(UNREACHABLE, LONG_TIMEOUT))).isEmpty();
+        assertThat(type().validate(settings(UNREACHABLE_ADDRESS, LONG_TIMEOUT))).isEmpty();
         assertThat(type().validate(
-                                new ProviderSettings(UNREACHABLE, account(), type().contract(), List.of(), Map.of())))
+                                new ProviderSettings(UNREACHABLE_ADDRESS, account(), type().contract(), List.of(), Map.of())))
                 .isNotEmpty();
     }
 
     private void checkRendering() {
-        assertThat(gateway(UNREACHABLE, SHORT_TIMEOUT).render(sendRequest()))
-                .isEqualTo(gateway(UNREACHABLE, LONG_TIMEOUT).render(sendRequest()))
+        assertThat(gateway(UNREACHABLE_ADDRESS, SHORT_TIMEOUT).render(sendRequest()))
+                .isEqualTo(gateway(UNREACHABLE_ADDRESS, LONG_TIMEOUT).render(sendRequest()))
                 .doesNotContain(credentials().values());
     }
 
@@ -122,10 +122,10 @@ public abstract class ProviderSuite extends ProviderFixture {
                 .isTrue();
     }
 
-    // An adapter must override the default methods that its contract relies on. The default readPayment accepts any
-    // amount and currency, so it would never notice a wrong registration.
-    private void checkOverrides() throws NoSuchMethodException {
-        Class<?> adapter = gateway(UNREACHABLE, LONG_TIMEOUT).getClass();
+    // An adapter must override the default methods that its contract relies on. The default readPayment accepts any amount and currency, so
+    // it would never notice a payment that was registered with the wrong ones.
+    private void checkPromisedMethodsAreOverridden() throws NoSuchMethodException {
+        Class<?> adapter = gateway(UNREACHABLE_ADDRESS, LONG_TIMEOUT).getClass();
         ProviderContract contract = type().contract();
         assertThat(contract.capabilities().readsPayment()
                         && adapter.getMethod("readPayment", PaymentQuery.class).isDefault())
@@ -137,7 +137,7 @@ public abstract class ProviderSuite extends ProviderFixture {
                 .isFalse();
     }
 
-    private void addSends(Map<String, Executable> cases) {
+    private void addSendTests(Map<String, Executable> cases) {
         if (type().contract().key().resend() != ProviderContract.Resend.NO_KEY) {
             cases.put(
                     "a send has our key",
@@ -152,8 +152,8 @@ public abstract class ProviderSuite extends ProviderFixture {
                                 declined -> assertThat(declined.reviewReason() == null)
                                         .isEqualTo(hasFinalRefusals())));
         cases.put("a provider that is not there got nothing", () -> {
-            ProviderGateway gateway = gateway(UNREACHABLE, LONG_TIMEOUT);
-            assertThat(gateway.send(rendered(gateway, null)).outcome()).isEqualTo(new NotSent("connect_refused"));
+            ProviderGateway gateway = gateway(UNREACHABLE_ADDRESS, LONG_TIMEOUT);
+            assertThat(gateway.send(renderedRequest(gateway, null)).outcome()).isEqualTo(new NotSent("connect_refused"));
         });
         cases.put("a request that a proxy rejects may have been executed", () -> {
             String json = "{\"code\":%1$s,\"error\":%1$s}";
@@ -170,13 +170,13 @@ public abstract class ProviderSuite extends ProviderFixture {
                 }
             }
         });
-        addRejection(cases, 429, "a rate limit keeps its wait", new NotSent("rate_limited", Duration.ofSeconds(12)));
+        addRejectionTest(cases, 429, "a rate limit keeps its wait", new NotSent("rate_limited", Duration.ofSeconds(12)));
         for (int status : List.of(401, 403)) {
-            addRejection(cases, status, "the credentials are refused", new NotSent(StopReason.CREDENTIALS_REFUSED));
+            addRejectionTest(cases, status, "the credentials are refused", new NotSent(StopReason.CREDENTIALS_REFUSED));
         }
     }
 
-    private void addRejection(Map<String, Executable> cases, int status, String meaning, NotSent expected) {
+    private void addRejectionTest(Map<String, Executable> cases, int status, String meaning, NotSent expected) {
         String body = rejectionBody(status);
         if (body != null) {
             cases.put(
@@ -187,13 +187,13 @@ public abstract class ProviderSuite extends ProviderFixture {
         }
     }
 
-    private void addLookUps(Map<String, Executable> cases, LookupWay way) {
+    private void addLookUpTests(Map<String, Executable> cases, LookupWay way) {
         String name = "a look-up by " + way;
         Call lookUp = (gateway, send) ->
-                gateway.lookUp(way == LookupWay.PROVIDER_ID ? rendered(gateway, refundId()) : send, way);
-        addCalls(cases, name, lookUp, reported -> found(way, reported));
+                gateway.lookUp(way == LookupWay.PROVIDER_ID ? renderedRequest(gateway, refundId()) : send, way);
+        addReplyTests(cases, name, lookUp, reported -> found(way, reported));
         if (way == LookupWay.PROVIDER_ID) {
-            cases.put("any refund is found by its id, and by no other", this::checkFind);
+            cases.put("any refund is found by its id, and by no other", this::checkFindRefundById);
         } else {
             cases.put(
                     name + " that finds nothing says so",
@@ -203,7 +203,7 @@ public abstract class ProviderSuite extends ProviderFixture {
         }
     }
 
-    private void checkFind() {
+    private void checkFindRefundById() {
         String id = refundId();
         Reaction done = foundWithoutPayment();
         assertThat(exchange((gateway, send) -> gateway.find(id), done, LONG_TIMEOUT)
@@ -219,14 +219,14 @@ public abstract class ProviderSuite extends ProviderFixture {
                 .isEmpty();
     }
 
-    private void addCalls(
+    private void addReplyTests(
             Map<String, Executable> cases, String name, Call call, Function<RefundCase, @Nullable Reaction> replies) {
         for (RefundCase reported : RefundCase.values()) {
             Reaction reply = replies.apply(reported);
             if (reply != null) {
                 cases.put(name + " shows " + reported, () -> {
                     Exchange exchange = exchange(call, reply, LONG_TIMEOUT);
-                    check(reported, exchange.outcome(), exchange.result().reply());
+                    checkOutcomeAndEvidence(reported, exchange.outcome(), exchange.result().reply());
                 });
             }
         }
@@ -257,7 +257,7 @@ public abstract class ProviderSuite extends ProviderFixture {
     }
 
     private boolean implementsFindPayment() {
-        return Stream.of(gateway(UNREACHABLE, LONG_TIMEOUT).getClass().getMethods())
+        return Stream.of(gateway(UNREACHABLE_ADDRESS, LONG_TIMEOUT).getClass().getMethods())
                 .anyMatch(method -> method.getName().equals("findPayment") && !method.isDefault());
     }
 
@@ -276,7 +276,7 @@ public abstract class ProviderSuite extends ProviderFixture {
         }
     }
 
-    private void checkUnreadableFind() throws IOException {
+    private void checkFindPaymentWithUnreadableReply() throws IOException {
         Map<String, Reaction> others = new LinkedHashMap<>(sideReplies());
         others.keySet().removeIf(requestLine -> requestLine.contains(paymentId()));
         for (Reaction unreadable : unreadableReplies()) {
@@ -290,14 +290,14 @@ public abstract class ProviderSuite extends ProviderFixture {
         }
     }
 
-    private void checkMalformedFind() {
+    private void checkFindPaymentWithMalformedId() {
         for (String id : List.of("", paymentId() + "/../x", paymentId() + "?x=1", paymentId() + "\"")) {
-            assertThatThrownBy(() -> gateway(UNREACHABLE, LONG_TIMEOUT).findPayment(id))
+            assertThatThrownBy(() -> gateway(UNREACHABLE_ADDRESS, LONG_TIMEOUT).findPayment(id))
                     .isInstanceOf(IllegalArgumentException.class);
         }
     }
 
-    private void checkTotal() throws IOException {
+    private void checkRefundedTotal() throws IOException {
         try (RawServer server = new RawServer(sideReplies(), whollyRefunded())) {
             var shown = (PaymentRead.Described)
                     gateway(server.address(), LONG_TIMEOUT).readPayment(query()).read();
@@ -309,13 +309,13 @@ public abstract class ProviderSuite extends ProviderFixture {
         }
     }
 
-    private void addWebhooks(Map<String, Executable> cases) {
+    private void addWebhookTests(Map<String, Executable> cases) {
         for (RefundCase reported : RefundCase.values()) {
             cases.put("a webhook shows " + reported, () -> {
                 ProviderEvent event = readAuthenticEvent(event(reported));
                 // An unreadable webhook is stored whole, with its personal data, so its payload is not checked.
                 Reply evidence = event.isUnreadable() ? new Reply("", null, "") : event.reply();
-                check(reported, event.outcomeFor().apply(sendRequest()), evidence);
+                checkOutcomeAndEvidence(reported, event.outcomeFor().apply(sendRequest()), evidence);
                 if (reported == RefundCase.DONE) {
                     assertThat(event.refundRef().providerKey())
                             .isEqualTo(sendRequest().providerKey().value());
@@ -347,7 +347,7 @@ public abstract class ProviderSuite extends ProviderFixture {
         });
     }
 
-    private void check(RefundCase reported, ProviderOutcome outcome, @Nullable Reply evidence) {
+    private void checkOutcomeAndEvidence(RefundCase reported, ProviderOutcome outcome, @Nullable Reply evidence) {
         assertThat(outcome)
                 .isInstanceOf(
                         switch (reported) {
@@ -408,7 +408,7 @@ public abstract class ProviderSuite extends ProviderFixture {
             ProviderResult result;
             try (server) {
                 prepare(gateway);
-                result = call.apply(gateway, rendered(gateway, null));
+                result = call.apply(gateway, renderedRequest(gateway, null));
             }
             return new Exchange(result, server.requests());
         } catch (IOException e) {
@@ -416,7 +416,7 @@ public abstract class ProviderSuite extends ProviderFixture {
         }
     }
 
-    private SendRequest rendered(ProviderGateway gateway, @Nullable String refundId) {
+    private SendRequest renderedRequest(ProviderGateway gateway, @Nullable String refundId) {
         SendRequest send = sendRequest();
         return new SendRequest(
                 send.key(),

@@ -31,7 +31,7 @@ public final class RawServer implements AutoCloseable {
         boolean keepsOpen(OutputStream out, CountDownLatch closing) throws IOException, InterruptedException;
     }
 
-    private static final Pattern LENGTH = Pattern.compile("(?im)^content-length: *(\\d+)");
+    private static final Pattern CONTENT_LENGTH = Pattern.compile("(?im)^content-length: *(\\d+)");
 
     private final ServerSocket listener;
     private final List<Reaction> reactions;
@@ -54,7 +54,7 @@ public final class RawServer implements AutoCloseable {
         this.sideReplies = Map.copyOf(sideReplies);
         this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         this.reactions = List.of(reactions);
-        threads.add(Thread.ofVirtual().start(this::accept));
+        threads.add(Thread.ofVirtual().start(this::acceptConnections));
     }
 
     /** Closes the connection without a reply. */
@@ -112,7 +112,7 @@ public final class RawServer implements AutoCloseable {
         return sockets.size();
     }
 
-    private void accept() {
+    private void acceptConnections() {
         try {
             while (true) {
                 Socket socket = listener.accept();
@@ -129,7 +129,7 @@ public final class RawServer implements AutoCloseable {
             InputStream in = new BufferedInputStream(socket.getInputStream());
             boolean open = true;
             while (open) {
-                String request = read(in);
+                String request = readRequest(in);
                 if (request.isEmpty()) {
                     return;
                 }
@@ -153,7 +153,7 @@ public final class RawServer implements AutoCloseable {
         return reactions.get(Math.min(requestCount.getAndIncrement(), reactions.size() - 1));
     }
 
-    private static String read(InputStream in) throws IOException {
+    private static String readRequest(InputStream in) throws IOException {
         ByteArrayOutputStream head = new ByteArrayOutputStream();
         while (!head.toString(StandardCharsets.ISO_8859_1).endsWith("\r\n\r\n")) {
             int next = in.read();
@@ -163,7 +163,7 @@ public final class RawServer implements AutoCloseable {
             head.write(next);
         }
         String headers = head.toString(StandardCharsets.ISO_8859_1);
-        Matcher length = LENGTH.matcher(headers);
+        Matcher length = CONTENT_LENGTH.matcher(headers);
         byte[] body = in.readNBytes(length.find() ? Integer.parseInt(length.group(1)) : 0);
         return headers + new String(body, StandardCharsets.UTF_8);
     }

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** An adapter and a webhook reader for one account at a fake, for a provider's own tests. */
+/** An adapter and a webhook reader for one account at a fake provider, for a provider's own tests. */
 public final class TestAccount {
 
     /** The connect and read time-out. It is so long that a slow machine causes no time-out. */
@@ -72,7 +72,7 @@ public final class TestAccount {
         return new SendRequest(key, type.name(), ours, payment, amount, null, request, null, fields);
     }
 
-    /** Reads the refund's payment as the application does before a send, when it has booked no refund of it yet. */
+    /** Reads the refund's payment as the application does before a send, while it has recorded no paid refund of that payment. */
     public PaymentResult read(SendRequest send) {
         return gateway.readPayment(new PaymentQuery(
                 type.name(), settings.account(), send.providerPaymentId(), send.amount(), send.providerKey(), 0L));
