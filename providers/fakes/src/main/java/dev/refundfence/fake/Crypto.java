@@ -10,7 +10,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The fakes' cryptography. It shares no code with the adapters, so that a mistake there fails a test. */
+/** The fake providers' cryptography. It shares no code with the production adapters, so an adapter's signing bug fails a test. */
 final class Crypto {
 
     private Crypto() {}

@@ -26,12 +26,12 @@ public final class FakeAdyen extends FakeProvider {
     private static final String MERCHANT = "ShopECOM";
     private static final String API_KEY = "AQE-fake-key";
     private static final String HMAC_KEY = "5A".repeat(32);
-    private static final String LOGIN = "adyen:fake-password";
-    private static final Set<String> REASONS = Set.of("FRAUD", "CUSTOMER REQUEST", "RETURN", "DUPLICATE", "OTHER");
-    private static final Map<String, Integer> DECIMALS = Map.of("CLP", 2, "ISK", 2, "CVE", 0, "IDR", 0);
+    private static final String WEBHOOK_LOGIN = "adyen:fake-password";
+    private static final Set<String> VALID_REFUND_REASONS = Set.of("FRAUD", "CUSTOMER REQUEST", "RETURN", "DUPLICATE", "OTHER");
+    private static final Map<String, Integer> NON_ISO_DECIMALS = Map.of("CLP", 2, "ISK", 2, "CVE", 0, "IDR", 0);
 
-    private final Map<String, String> refusals = new HashMap<>();
-    private final Map<String, String> reasons = new HashMap<>();
+    private final Map<String, String> nextRefusalByPayment = new HashMap<>();
+    private final Map<String, String> refusalReasonByPayment = new HashMap<>();
 
     public FakeAdyen() throws IOException {
         super(new StatusNames("REFUND", List.of("REFUND_FAILED", "REFUNDED_REVERSED", REFUSED)), Duration.ofDays(7));
@@ -40,7 +40,7 @@ public final class FakeAdyen extends FakeProvider {
 
     @Override
     public Map<String, String> settings() {
-        String[] login = LOGIN.split(":", 2);
+        String[] login = WEBHOOK_LOGIN.split(":", 2);
         return Map.of(
                 "account",
                 MERCHANT + "/test",
@@ -62,7 +62,7 @@ public final class FakeAdyen extends FakeProvider {
     /** Adds only the basic authentication header, because Adyen's signatures are already in the event's body. */
     @Override
     public Webhook signed(String event) {
-        String login = Base64.getEncoder().encodeToString(LOGIN.getBytes(StandardCharsets.UTF_8));
+        String login = Base64.getEncoder().encodeToString(WEBHOOK_LOGIN.getBytes(StandardCharsets.UTF_8));
         return new Webhook(Map.of("authorization", "Basic " + login), event);
     }
 
@@ -93,7 +93,7 @@ public final class FakeAdyen extends FakeProvider {
 
     /** The next refund of this payment is received, and then refused by a webhook with this {@code reason}. */
     public synchronized void refuseNext(String payment, String reason) {
-        refusals.put(payment, reason);
+        nextRefusalByPayment.put(payment, reason);
     }
 
     @Override
@@ -104,7 +104,7 @@ public final class FakeAdyen extends FakeProvider {
     @Override
     void onRefundChanged(Refund refund) {
         boolean refused = refund.status().equals(REFUSED);
-        String reason = refused ? reasons.getOrDefault(refund.payment(), "") : "";
+        String reason = refused ? refusalReasonByPayment.getOrDefault(refund.payment(), "") : "";
         String currency = payment(refund.payment()).currency();
         publishEvent(number -> event(
                         refund.id(),
@@ -119,7 +119,7 @@ public final class FakeAdyen extends FakeProvider {
     }
 
     /**
-     * Only a dispute's first events name its payment. The real Adyen does the same, unless the merchant turns on a
+     * Only the two events that open a dispute name its payment. The real Adyen does the same, unless the merchant turns on a
      * setting that adds the payment to the later events.
      */
     @Override
@@ -169,17 +169,19 @@ public final class FakeAdyen extends FakeProvider {
             return error(403, "901", "security");
         }
         if (send.references().getOrDefault("reference", "").length() > 80
-                || !REASONS.contains(send.references().get("merchantRefundReason"))) {
+                || !VALID_REFUND_REASONS.contains(send.references().get("merchantRefundReason"))) {
             return error(422, "702", "validation");
         }
         if (!payments.containsKey(send.payment())) {
             return error(422, "167", "validation");
         }
-        String reason = refusals.containsKey(send.payment()) ? refusals.remove(send.payment()) : refusalReason(send);
+        String reason = nextRefusalByPayment.containsKey(send.payment())
+                ? nextRefusalByPayment.remove(send.payment())
+                : refusalReason(send);
         if (reason == null) {
             return createRefund(send);
         }
-        reasons.put(send.payment(), reason);
+        refusalReasonByPayment.put(send.payment(), reason);
         return createRefund(send, REFUSED);
     }
 
@@ -242,6 +244,6 @@ public final class FakeAdyen extends FakeProvider {
     }
 
     private static int wireDecimals(String currency) {
-        return DECIMALS.getOrDefault(currency, decimals(currency));
+        return NON_ISO_DECIMALS.getOrDefault(currency, decimals(currency));
     }
 }

@@ -17,18 +17,18 @@ import javax.crypto.Cipher;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake of ECPay's API for card payments. A refund has no id, and all pending refunds of a payment show as one row. A
- * lock-out is a 403 without details. Its order query does not show {@code gwsr}, the card authorisation's number, as
- * for real orders that were made without {@code NeedExtraPaidInfo}.
+ * A fake of ECPay's API for card payments. A refund has no id, and all pending refunds of a payment show as one row. A merchant that is
+ * locked out gets a bare 403. The order query omits {@code gwsr} (the card authorisation's number), as ECPay does for orders that were
+ * made without {@code NeedExtraPaidInfo}.
  */
 public final class FakeEcPay extends FakeProviderWithoutKeys {
 
     private static final String MERCHANT = "9000001";
     private static final String HASH_KEY = "ourFakeHashKey16";
     private static final String HASH_IV = "ourFakeHashIvOf6";
-    private static final String CHECK_CODE = "73915562";
-    private static final String CARD_DETAIL = "/1.0.0/CreditDetail/QueryTrade";
-    private static final long TIME_STAMP_SECONDS = 180;
+    private static final String CREDIT_CHECK_CODE = "73915562";
+    private static final String CARD_DETAIL_PATH = "/1.0.0/CreditDetail/QueryTrade";
+    private static final long MAX_CLOCK_SKEW_SECONDS = 180;
     private static final Reply FORBIDDEN = new Reply(403, "Forbidden");
 
     private boolean showsCardDetails = true;
@@ -50,7 +50,7 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
                 "merchant-id", MERCHANT,
                 "hash-key", HASH_KEY,
                 "hash-iv", HASH_IV,
-                "credit-check-code", CHECK_CODE);
+                "credit-check-code", CREDIT_CHECK_CODE);
     }
 
     @Override
@@ -75,7 +75,7 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
 
     @Override
     boolean isAuthenticated(Request request) {
-        if (request.path().equals(CARD_DETAIL)) {
+        if (request.path().equals(CARD_DETAIL_PATH)) {
             return MERCHANT.equals(request.json().path("MerchantID").asText());
         }
         Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -96,7 +96,7 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
             return null;
         }
         String numbers = fields.getOrDefault("MerchantTradeNo", "") + "/" + fields.getOrDefault("TradeNo", "") + "/";
-        Payment payment = find(id -> id.startsWith(numbers));
+        Payment payment = findPayment(id -> id.startsWith(numbers));
         return new Send(
                 payment == null ? numbers : payment.id(),
                 "",
@@ -126,7 +126,7 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
 
     @Override
     Reply read(Request request) {
-        if (request.isPost() && request.path().equals(CARD_DETAIL)) {
+        if (request.isPost() && request.path().equals(CARD_DETAIL_PATH)) {
             return cardDetailReply(request.json().path("Data").asText());
         }
         if (request.isPost() && request.path().equals("/Cashier/QueryTradeInfo/V5")) {
@@ -136,16 +136,16 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
             return error(CommonError.NOT_FOUND);
         }
         Map<String, String> fields = Request.parseForm(request.body());
-        if (!CHECK_CODE.equals(fields.get("CreditCheckCode"))) {
+        if (!CREDIT_CHECK_CODE.equals(fields.get("CreditCheckCode"))) {
             return queryError("error");
         }
         String gwsr = fields.getOrDefault("CreditRefundId", "");
-        Payment payment = find(id -> id.endsWith("/" + gwsr));
+        Payment payment = findPayment(id -> id.endsWith("/" + gwsr));
         if (payment == null) {
             return queryError("error_nopay");
         }
         return dollarsToMinor(fields.getOrDefault("CreditAmount", "")) == payment.captured()
-                ? new Reply(200, json(payment, gwsr))
+                ? new Reply(200, paymentJson(payment, gwsr))
                 : queryError("error");
     }
 
@@ -159,7 +159,7 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
         };
     }
 
-    private synchronized @Nullable Payment find(Predicate<String> byId) {
+    private synchronized @Nullable Payment findPayment(Predicate<String> byId) {
         return payments.values().stream()
                 .filter(payment -> byId.test(payment.id()))
                 .findFirst()
@@ -170,13 +170,13 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
         String stamp = asked.getOrDefault("TimeStamp", "");
         // This uses the real clock, because the adapter does not see the fake's clock, which tests move.
         if (!stamp.matches("[0-9]{1,10}")
-                || Math.abs(Instant.now().getEpochSecond() - Long.parseLong(stamp)) > TIME_STAMP_SECONDS) {
+                || Math.abs(Instant.now().getEpochSecond() - Long.parseLong(stamp)) > MAX_CLOCK_SKEW_SECONDS) {
             return error(CommonError.INTERNAL);
         }
         String order = asked.getOrDefault("MerchantTradeNo", "");
         Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         fields.putAll(Map.of("HandlingCharge", "0", "MerchantID", MERCHANT, "MerchantTradeNo", order));
-        Payment payment = find(id -> id.startsWith(order + "/"));
+        Payment payment = findPayment(id -> id.startsWith(order + "/"));
         if (payment == null) {
             fields.putAll(Map.of("ItemName", "", "TradeNo", "", "TradeStatus", "10200047"));
         } else {
@@ -184,14 +184,14 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
             fields.putAll(Map.of("ItemName", "茶 & 咖啡 1+1=2", "TradeNo", numbers[1], "TradeStatus", "1"));
             fields.put("TradeAmt", Long.toString(payment.captured() / CENTS));
         }
-        return new Reply(200, joined(fields) + "&CheckMacValue=" + checkMacValue(fields));
+        return new Reply(200, formText(fields) + "&CheckMacValue=" + checkMacValue(fields));
     }
 
     private Reply cardDetailReply(String encrypted) {
         String asked = URLDecoder.decode(
                 new String(aes(Cipher.DECRYPT_MODE, Base64.getDecoder().decode(encrypted)), StandardCharsets.UTF_8),
                 StandardCharsets.UTF_8);
-        Payment payment = find(id -> asked.contains("\"MerchantTradeNo\":\"" + id.split("/", -1)[0] + "\""));
+        Payment payment = findPayment(id -> asked.contains("\"MerchantTradeNo\":\"" + id.split("/", -1)[0] + "\""));
         String detail = payment == null || !showsCardDetails
                 ? "{\"RtnCode\":10000185,\"RtnMsg\":\"no such trade\"}"
                 : "{\"RtnMsg\":\"\",\"RtnValue\":{\"TradeID\":%s,\"Amount\":%s}}"
@@ -207,33 +207,33 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
         return Crypto.aesCbc(mode, HASH_KEY, HASH_IV, input);
     }
 
-    private String json(Payment payment, String gwsr) {
+    private String paymentJson(Payment payment, String gwsr) {
         boolean captured = isCaptured(payment.id());
         long dollars = payment.captured() / CENTS;
         return """
             {"RtnMsg":"","RtnValue":{"TradeID":"%s","amount":"%s","clsamt":"%s","status":"%s","close_data":%s}}\
             """.formatted(
-                gwsr, dollars, captured ? dollars : 0, captured ? "已關帳" : "已授權", captured ? rows(payment) : "null");
+                gwsr, dollars, captured ? dollars : 0, captured ? "已關帳" : "已授權", captured ? closeDataJson(payment) : "null");
     }
 
-    private String rows(Payment payment) {
+    private String closeDataJson(Payment payment) {
         List<String> rows = new ArrayList<>();
-        rows.add(row(0, "已關帳", payment.captured()));
+        rows.add(rowJson(0, "已關帳", payment.captured()));
         long pending = 0;
         for (Refund refund : visibleRefunds(payment.id())) {
             if (refund.status().equals(PENDING)) {
                 pending += refund.amount();
             } else {
-                rows.add(row(rows.size(), isPaidOrPending(refund) ? "已關帳" : "操作取消", -refund.amount()));
+                rows.add(rowJson(rows.size(), isPaidOrPending(refund) ? "已關帳" : "操作取消", -refund.amount()));
             }
         }
         if (pending > 0) {
-            rows.add(row(rows.size(), "要關帳", -pending));
+            rows.add(rowJson(rows.size(), "要關帳", -pending));
         }
         return "[" + String.join(",", rows) + "]";
     }
 
-    private static String row(int number, String status, long minor) {
+    private static String rowJson(int number, String status, long minor) {
         return "{\"sno\":\"%s\",\"status\":\"%s\",\"amount\":\"%s\"}".formatted(number + 1, status, minor / CENTS);
     }
 
@@ -253,14 +253,14 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
         return dollars.matches("[0-9]{1,10}") ? Long.parseLong(dollars) * CENTS : 0;
     }
 
-    private static String joined(Map<String, String> fields) {
+    private static String formText(Map<String, String> fields) {
         return fields.entrySet().stream()
                 .map(field -> field.getKey() + "=" + field.getValue())
                 .collect(Collectors.joining("&"));
     }
 
     private static String checkMacValue(Map<String, String> sorted) {
-        String plain = "HashKey=" + HASH_KEY + "&" + joined(sorted);
+        String plain = "HashKey=" + HASH_KEY + "&" + formText(sorted);
         String encoded = URLEncoder.encode(plain + "&HashIV=" + HASH_IV, StandardCharsets.UTF_8)
                 .toLowerCase(Locale.ROOT)
                 .replace("%21", "!")

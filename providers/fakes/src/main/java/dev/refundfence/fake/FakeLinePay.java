@@ -18,8 +18,8 @@ public final class FakeLinePay extends FakeProviderWithoutKeys {
 
     private static final String CHANNEL_ID = "1650000001";
     private static final String CHANNEL_SECRET = "ourFakeChannelSecretOfLinePay001";
-    private static final long FIRST_PAYMENT = 2_026_010_100_000_000_000L;
-    private static final long FIRST_REFUND = 2_026_010_200_000_000_001L;
+    private static final long FIRST_PAYMENT_ID = 2_026_010_100_000_000_000L;
+    private static final long FIRST_REFUND_ID = 2_026_010_200_000_000_001L;
     private static final long ALL_THAT_IS_LEFT = -1;
 
     public FakeLinePay() throws IOException {
@@ -34,12 +34,12 @@ public final class FakeLinePay extends FakeProviderWithoutKeys {
 
     @Override
     public String paymentId(long number) {
-        return Long.toString(FIRST_PAYMENT + number);
+        return Long.toString(FIRST_PAYMENT_ID + number);
     }
 
     @Override
     String refundId(int number) {
-        return Long.toString(FIRST_REFUND + number);
+        return Long.toString(FIRST_REFUND_ID + number);
     }
 
     @Override
@@ -98,7 +98,7 @@ public final class FakeLinePay extends FakeProviderWithoutKeys {
         }
         List<String> shown = visibleRefunds(payment.id()).stream()
                 .filter(this::isPaidOrPending)
-                .map(refund -> json(refund, payment))
+                .map(refund -> refundJson(refund, payment))
                 .toList();
         return success("""
             [{"transactionId":%s,"transactionType":"PAYMENT","productName":"Order","currency":"%s","payStatus":"%s",\
@@ -125,7 +125,7 @@ public final class FakeLinePay extends FakeProviderWithoutKeys {
         return request.query().getOrDefault("transactionId", "");
     }
 
-    private static String json(Refund refund, Payment payment) {
+    private static String refundJson(Refund refund, Payment payment) {
         return "{\"refundTransactionId\":%s,\"transactionType\":\"%s\",\"refundAmount\":-%s,\"refundTransactionDate\":\"%s\"}"
                 .formatted(
                         refund.id(),

@@ -50,12 +50,12 @@ public final class FakeMollie extends FakeProvider {
 
     @Override
     void onRefundChanged(Refund refund) {
-        publishEvent(number -> event(number, "refund." + refund.status(), refund.id(), json(refund)));
+        publishEvent(number -> eventJson(number, "refund." + refund.status(), refund.id(), json(refund)));
     }
 
     @Override
     void onDisputeChanged(Payment payment, String status) {
-        publishEvent(number -> event(number, "chargeback." + status, "chb_" + payment.id(), chargeback(payment)));
+        publishEvent(number -> eventJson(number, "chargeback." + status, "chb_" + payment.id(), chargebackJson(payment)));
     }
 
     @Override
@@ -129,7 +129,7 @@ public final class FakeMollie extends FakeProvider {
     Reply read(Request request) {
         if (request.path().equals("/v2/refunds")) {
             return findRefund(request.query().getOrDefault("from", ""))
-                    .map(first -> page("refunds", List.of(json(first)), null))
+                    .map(first -> pageReply("refunds", List.of(json(first)), null))
                     .orElse(error(400, "Bad Request", "Invalid cursor value"));
         }
         Payment payment = payments.get(request.pathSegment(3));
@@ -145,9 +145,9 @@ public final class FakeMollie extends FakeProvider {
         return switch (request.pathSegment(4)) {
             case "refunds" -> refundsPage(payment, request);
             case "chargebacks" ->
-                page(
+                pageReply(
                         "chargebacks",
-                        disputes.containsKey(payment.id()) ? List.of(chargeback(payment)) : List.of(),
+                        disputes.containsKey(payment.id()) ? List.of(chargebackJson(payment)) : List.of(),
                         null);
             default -> new Reply(200, json(payment));
         };
@@ -171,7 +171,7 @@ public final class FakeMollie extends FakeProvider {
         List<Refund> rest = listRefunds(payment.id()).stream()
                 .dropWhile(refund -> from != null && !refund.id().equals(from))
                 .toList();
-        return page(
+        return pageReply(
                 "refunds",
                 rest.stream().limit(limit).map(this::json).toList(),
                 rest.size() > limit
@@ -179,7 +179,7 @@ public final class FakeMollie extends FakeProvider {
                         : null);
     }
 
-    private static Reply page(String name, List<String> items, @Nullable String next) {
+    private static Reply pageReply(String name, List<String> items, @Nullable String next) {
         return new Reply(
                 200,
                 "{\"count\":%s,\"_embedded\":{\"%s\":[%s]},\"_links\":{\"previous\":null,\"next\":%s}}"
@@ -198,12 +198,12 @@ public final class FakeMollie extends FakeProvider {
             """.formatted(
                 payment.id(),
                 payment.captured() < whole ? "authorized" : "paid",
-                amount(whole, payment),
+                amountJson(whole, payment),
                 authorised.containsKey(payment.id())
-                        ? "\"amountCaptured\":" + amount(payment.captured(), payment) + ","
+                        ? "\"amountCaptured\":" + amountJson(payment.captured(), payment) + ","
                         : "",
-                amount(refunded(payment.id()), payment),
-                "received".equals(dispute) ? "\"amountChargedBack\":" + amount(payment.captured(), payment) + "," : "",
+                amountJson(refunded(payment.id()), payment),
+                "received".equals(dispute) ? "\"amountChargedBack\":" + amountJson(payment.captured(), payment) + "," : "",
                 dispute == null ? "" : "\"chargebacks\":{\"href\":\"https://api.mollie.com\"}");
     }
 
@@ -213,28 +213,28 @@ public final class FakeMollie extends FakeProvider {
             "paymentId":"%s","createdAt":"%s"}\
             """.formatted(
                         refund.id(),
-                        amount(refund.amount(), payment(refund.payment())),
+                        amountJson(refund.amount(), payment(refund.payment())),
                         refund.status(),
                         refund.references().getOrDefault("metadata", "null"),
                         refund.payment(),
                         refund.createdAt().truncatedTo(ChronoUnit.SECONDS));
     }
 
-    private String chargeback(Payment payment) {
+    private String chargebackJson(Payment payment) {
         return "{\"resource\":\"chargeback\",\"id\":\"chb_%1$s\",\"amount\":%2$s,\"paymentId\":\"%1$s\",\"reversedAt\":%3$s}"
                 .formatted(
                         payment.id(),
-                        amount(payment.captured(), payment),
+                        amountJson(payment.captured(), payment),
                         "reversed".equals(disputes.get(payment.id())) ? "\"" + now() + "\"" : "null");
     }
 
-    private String event(int number, String type, String entityId, String entity) {
+    private String eventJson(int number, String type, String entityId, String entity) {
         return """
             {"resource":"event","id":"event_%s","type":"%s","entityId":"%s","createdAt":"%s","_embedded":{"entity":%s}}\
             """.formatted(number, type, entityId, now(), entity);
     }
 
-    private static String amount(long minor, Payment payment) {
+    private static String amountJson(long minor, Payment payment) {
         return "{\"currency\":\"%s\",\"value\":\"%s\"}"
                 .formatted(
                         payment.currency(),

@@ -9,17 +9,17 @@ import javax.crypto.Cipher;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake of NewebPay's API for card payments. It lists no refunds, and shows only what is left of a payment. It checks
- * the time stamp of a refund request but not that of a read, so that a test can move its clock and still read.
+ * A fake of NewebPay's API for card payments. A query shows no refunds, only the amount left to refund. The time stamp of a refund
+ * request is checked but that of a query is not, so that queries still work after a test has moved the fake's clock.
  */
 public final class FakeNewebPay extends FakeProviderWithoutKeys {
 
     private static final String MERCHANT = "MS100000001";
     private static final String HASH_KEY = "ourFakeHashKeyOfThirtyTwoLetters";
     private static final String HASH_IV = "ourFakeHashIvOf6";
-    private static final String CLOSE = "/API/CreditCard/Close";
-    private static final String TIME = "TimeStamp";
-    private static final long TOLERATED_SECONDS = 120;
+    private static final String REFUND_PATH = "/API/CreditCard/Close";
+    private static final String TIME_STAMP_FIELD = "TimeStamp";
+    private static final long MAX_CLOCK_SKEW_SECONDS = 120;
 
     public FakeNewebPay() throws IOException {
         super(true);
@@ -57,9 +57,9 @@ public final class FakeNewebPay extends FakeProviderWithoutKeys {
             return false;
         }
         Map<String, String> fields = Request.parseForm(request.body());
-        if (request.path().equals(CLOSE)) {
+        if (request.path().equals(REFUND_PATH)) {
             return MERCHANT.equals(fields.get("MerchantID_"))
-                    && !decrypted(request).isEmpty();
+                    && !decryptedFields(request).isEmpty();
         }
         String expected = Crypto.sha256UpperCaseHex("IV=%s&Amt=%s&MerchantID=%s&MerchantOrderNo=%s&Key=%s"
                 .formatted(
@@ -74,40 +74,40 @@ public final class FakeNewebPay extends FakeProviderWithoutKeys {
     @Override
     @Nullable
     Send readSend(Request request) {
-        if (!request.isPost() || !request.path().equals(CLOSE)) {
+        if (!request.isPost() || !request.path().equals(REFUND_PATH)) {
             return null;
         }
-        Map<String, String> fields = decrypted(request);
+        Map<String, String> fields = decryptedFields(request);
         if (!"2".equals(fields.get("CloseType")) || fields.containsKey("Cancel")) {
             return null;
         }
         return new Send(
                 fields.getOrDefault("MerchantOrderNo", "") + "/" + fields.getOrDefault("TradeNo", ""),
                 "",
-                number(fields, "Amt") * CENTS,
+                numberOrZero(fields, "Amt") * CENTS,
                 "",
-                Map.of(TIME, fields.getOrDefault(TIME, "")));
+                Map.of(TIME_STAMP_FIELD, fields.getOrDefault(TIME_STAMP_FIELD, "")));
     }
 
     @Override
     Reply execute(Send send) {
-        if (Math.abs(number(send.references(), TIME) - now().getEpochSecond()) > TOLERATED_SECONDS) {
-            return refused("TRA40014");
+        if (Math.abs(numberOrZero(send.references(), TIME_STAMP_FIELD) - now().getEpochSecond()) > MAX_CLOCK_SKEW_SECONDS) {
+            return errorReply("TRA40014");
         }
         if (!payments.containsKey(send.payment())) {
-            return refused("TRA10021");
+            return errorReply("TRA10021");
         }
         if (!isCaptured(send.payment())) {
-            return refused("TRA10035");
+            return errorReply("TRA10035");
         }
         return send.amount() > 0 && send.amount() <= refundable(send.payment())
                 ? createRefund(send)
-                : refused("TRA10036");
+                : errorReply("TRA10036");
     }
 
     @Override
     Reply successReply(Refund refund) {
-        return succeeded(refund.payment(), Math.ceilDiv(refund.amount(), CENTS), "");
+        return resultReply(refund.payment(), Math.ceilDiv(refund.amount(), CENTS), "");
     }
 
     @Override
@@ -121,15 +121,15 @@ public final class FakeNewebPay extends FakeProviderWithoutKeys {
                 .filter(payment -> payment.id().startsWith(order))
                 .findFirst()
                 .map(payment ->
-                        number(fields, "Amt") * CENTS == payment.captured() ? queryReply(payment) : refused("TRA10050"))
-                .orElse(refused("TRA10021"));
+                        numberOrZero(fields, "Amt") * CENTS == payment.captured() ? queryReply(payment) : errorReply("TRA10050"))
+                .orElse(errorReply("TRA10021"));
     }
 
     @Override
     Reply error(CommonError refusal) {
         return switch (refusal) {
-            case UNAUTHENTICATED -> refused("TRA10008");
-            case RATE_LIMITED -> refused("TRA10702");
+            case UNAUTHENTICATED -> errorReply("TRA10008");
+            case RATE_LIMITED -> errorReply("TRA10702");
             case NOT_FOUND -> new Reply(404, "<html>Not Found</html>");
             case KEY_IN_USE, KEY_OF_ANOTHER_REQUEST, INTERNAL -> new Reply(500, "<html>Server Error</html>");
         };
@@ -159,34 +159,35 @@ public final class FakeNewebPay extends FakeProviderWithoutKeys {
                         captured ? 3 : 0,
                         left / CENTS,
                         pending ? 1 : settled);
-        return succeeded(payment.id(), dollars, more);
+        return resultReply(payment.id(), dollars, more);
     }
 
-    /** {@code more}: further fields of the result, each after a comma. */
-    private static Reply succeeded(String payment, long dollars, String more) {
+    /** A success reply. {@code more} is JSON text with further fields of its {@code Result}, each preceded by a comma. */
+    private static Reply resultReply(String payment, long dollars, String more) {
         String[] numbers = payment.split("/", -1);
         return new Reply(200, """
             {"Status":"SUCCESS","Message":"成功","Result":{"MerchantID":"%s","Amt":%s,"MerchantOrderNo":"%s","TradeNo":"%s"%s}}\
             """.formatted(MERCHANT, dollars, numbers[0], numbers[1], more));
     }
 
-    private static Reply refused(String code) {
+    private static Reply errorReply(String code) {
         return new Reply(200, "{\"Status\":\"" + code + "\",\"Message\":\"失敗\",\"Result\":[]}");
     }
 
-    private static long number(Map<String, String> fields, String name) {
+    private static long numberOrZero(Map<String, String> fields, String name) {
         String value = fields.getOrDefault(name, "");
         return value.matches("[0-9]{1,12}") ? Long.parseLong(value) : 0;
     }
 
     /** The decrypted fields of the request; empty unless it was encrypted with this merchant's key and IV. */
-    private static Map<String, String> decrypted(Request request) {
+    private static Map<String, String> decryptedFields(Request request) {
         try {
             byte[] sent =
                     HexFormat.of().parseHex(Request.parseForm(request.body()).getOrDefault("PostData_", ""));
             byte[] plain = Crypto.aesCbc(Cipher.DECRYPT_MODE, HASH_KEY, HASH_IV, sent);
             Map<String, String> fields = Request.parseForm(new String(plain, StandardCharsets.UTF_8));
-            // A wrong IV garbles only the first block, in which our requests have this field.
+            // A wrong IV garbles only the first AES block. The adapter sends RespondType first, so checking that field
+            // detects it.
             return "JSON".equals(fields.get("RespondType")) ? fields : Map.of();
         } catch (IllegalArgumentException garbled) {
             return Map.of();

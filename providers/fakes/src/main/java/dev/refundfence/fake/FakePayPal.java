@@ -24,7 +24,7 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake of PayPal. Access tokens expire after nine hours, and idempotency keys after six. A repeated key gets the
+ * A fake of PayPal. Access tokens expire after nine hours, and idempotency keys after six hours. A repeated key gets the
  * refund's current status, and a repeated invoice id is refused. A dispute's status is {@code OPEN} or its outcome
  * code.
  */
@@ -39,21 +39,21 @@ public final class FakePayPal extends FakeProvider {
     /** The path at which the fake serves the certificate of {@link #KEY}. */
     public static final String CERTIFICATE = "/v1/notifications/certs/CERT-1";
 
-    private static final String API = "https://api.sandbox.paypal.com";
-    private static final String CLIENT = "fake-client";
+    private static final String API_URL = "https://api.sandbox.paypal.com";
+    private static final String CLIENT_ID = "fake-client";
     private static final String SECRET = "fake-secret";
-    private static final String TOKEN = "/v1/oauth2/token";
+    private static final String TOKEN_PATH = "/v1/oauth2/token";
     private static final Duration TOKEN_LIFE = Duration.ofHours(9);
-    private static final Set<String> WHOLE_UNITS = Set.of("HUF", "JPY", "TWD");
+    private static final Set<String> ZERO_DECIMAL_CURRENCIES = Set.of("HUF", "JPY", "TWD");
     private static final String UNPROCESSABLE_MESSAGE =
             "The requested action could not be performed, semantically incorrect, or failed business validation.";
 
-    private final Map<String, Instant> tokens = new ConcurrentHashMap<>();
-    private final Set<String> withoutOrder = new HashSet<>();
-    private final Set<String> sales = new HashSet<>();
-    private final Map<String, String> firstCaptures = new HashMap<>();
-    private final Map<String, List<String>> furtherCaptures = new HashMap<>();
-    private List<String> subscribed = List.of("*");
+    private final Map<String, Instant> expiryByToken = new ConcurrentHashMap<>();
+    private final Set<String> capturesWithoutOrder = new HashSet<>();
+    private final Set<String> subscriptionPayments = new HashSet<>();
+    private final Map<String, String> firstCaptureByFurther = new HashMap<>();
+    private final Map<String, List<String>> furtherCapturesByFirst = new HashMap<>();
+    private List<String> subscribedEventTypes = List.of("*");
 
     public FakePayPal() throws IOException {
         super(new StatusNames("COMPLETED", List.of("FAILED", "CANCELLED")), Duration.ofHours(6));
@@ -64,7 +64,7 @@ public final class FakePayPal extends FakeProvider {
     public Map<String, String> settings() {
         return Map.of(
                 "account", "MERCHANT1/test",
-                "client-id", CLIENT,
+                "client-id", CLIENT_ID,
                 "client-secret", SECRET,
                 "webhook-secrets", WEBHOOK_ID);
     }
@@ -96,36 +96,39 @@ public final class FakePayPal extends FakeProvider {
                         "paypal-auth-algo",
                         "SHA256withRSA",
                         "paypal-cert-url",
-                        API + CERTIFICATE),
+                        API_URL + CERTIFICATE),
                 event);
     }
 
     /** The id of the capture's order. */
     public synchronized String orderOf(String capture) {
-        return "O" + firstCaptures.getOrDefault(capture, capture);
+        return "O" + firstCaptureByFurther.getOrDefault(capture, capture);
     }
 
-    /** Adds a further capture to the order of a first one. At PayPal it is a payment of its own. */
+    /** Adds the capture {@code further} to the order of the capture {@code first}. Each capture is refunded as a separate payment. */
     public synchronized void captureInSameOrder(String first, String further, long captured) {
         capture(further, captured, payment(first).currency());
-        firstCaptures.put(further, first);
-        furtherCaptures.computeIfAbsent(first, any -> new ArrayList<>()).add(further);
+        firstCaptureByFurther.put(further, first);
+        furtherCapturesByFirst.computeIfAbsent(first, any -> new ArrayList<>()).add(further);
     }
 
     /** From now on the capture's order is not found, as can happen to an old order at PayPal. */
     public synchronized void forgetOrder(String payment) {
-        withoutOrder.add(payment);
+        capturesWithoutOrder.add(payment);
     }
 
-    /** Adds the payment of a subscription. It names no order, and its refunds are announced as {@code PAYMENT.SALE.REFUNDED}. */
+    /**
+     * Adds a subscription's payment, which PayPal calls a sale. It has no order, and the webhooks of its refunds have the type {@code
+     * PAYMENT.SALE.REFUNDED}.
+     */
     public synchronized void captureSale(String payment, long captured, String currency) {
         capture(payment, captured, currency);
-        sales.add(payment);
+        subscriptionPayments.add(payment);
     }
 
     /** Sets the event types that the API lists for the merchant's webhook. The default is {@code *}, all types. */
     public synchronized void subscribe(String... types) {
-        subscribed = List.of(types);
+        subscribedEventTypes = List.of(types);
     }
 
     @Override
@@ -135,8 +138,8 @@ public final class FakePayPal extends FakeProvider {
 
     @Override
     void onRefundChanged(Refund refund) {
-        if (sales.contains(refund.payment())) {
-            publishEvent(number -> event(number, "PAYMENT.SALE.REFUNDED", saleRefundJson(refund)));
+        if (subscriptionPayments.contains(refund.payment())) {
+            publishEvent(number -> eventJson(number, "PAYMENT.SALE.REFUNDED", saleRefundJson(refund)));
             return;
         }
         String type = switch (refund.status()) {
@@ -144,19 +147,19 @@ public final class FakePayPal extends FakeProvider {
             case "PENDING" -> "PAYMENT.REFUND.PENDING";
             default -> "PAYMENT.REFUND.FAILED";
         };
-        publishEvent(number -> event(number, type, json(refund)));
+        publishEvent(number -> eventJson(number, type, refundJson(refund)));
     }
 
     @Override
     void onDisputeChanged(Payment payment, String status) {
         String type = status.equals("OPEN") ? "CUSTOMER.DISPUTE.CREATED" : "CUSTOMER.DISPUTE.RESOLVED";
-        publishEvent(number -> event(number, type, dispute(payment)));
+        publishEvent(number -> eventJson(number, type, disputeJson(payment)));
     }
 
     @Override
     boolean isAuthenticated(Request request) {
-        Instant end = tokens.get(request.header("authorization"));
-        return Set.of(TOKEN, CERTIFICATE).contains(request.path()) || (end != null && end.isAfter(now()));
+        Instant end = expiryByToken.get(request.header("authorization"));
+        return Set.of(TOKEN_PATH, CERTIFICATE).contains(request.path()) || (end != null && end.isAfter(now()));
     }
 
     @Override
@@ -211,7 +214,7 @@ public final class FakePayPal extends FakeProvider {
 
     @Override
     Reply successReply(Refund refund) {
-        return new Reply(201, json(refund));
+        return new Reply(201, refundJson(refund));
     }
 
     @Override
@@ -221,8 +224,8 @@ public final class FakePayPal extends FakeProvider {
 
     @Override
     Reply read(Request request) {
-        if (request.path().equals(TOKEN)) {
-            return token(request);
+        if (request.path().equals(TOKEN_PATH)) {
+            return issueToken(request);
         }
         if (request.path().equals(CERTIFICATE)) {
             return new Reply(200, KEY.certificate());
@@ -230,7 +233,7 @@ public final class FakePayPal extends FakeProvider {
         if (request.path().equals("/v1/notifications/webhooks/" + WEBHOOK_ID)) {
             return new Reply(
                     200,
-                    subscribed.stream()
+                    subscribedEventTypes.stream()
                             .map(type -> "{\"name\":\"" + type + "\"}")
                             .collect(Collectors.joining(
                                     ",", "{\"url\":\"https://shop.example\",\"event_types\":[", "]}")));
@@ -243,12 +246,12 @@ public final class FakePayPal extends FakeProvider {
         String id = request.pathSegment(4);
         Optional<Payment> payment = Optional.ofNullable(payments.get(id.replaceFirst("^(O|PP-)", "")));
         Optional<String> found = switch (request.pathSegment(3)) {
-            case "refunds" -> findRefund(id).map(this::json);
-            case "captures" -> Optional.ofNullable(payments.get(id)).map(paid -> capture(paid, !sales.contains(id)));
+            case "refunds" -> findRefund(id).map(this::refundJson);
+            case "captures" -> Optional.ofNullable(payments.get(id)).map(paid -> captureJson(paid, !subscriptionPayments.contains(id)));
             case "orders" ->
-                payment.filter(paid -> id.equals(orderOf(paid.id())) && !withoutOrder.contains(paid.id()))
-                        .map(this::order);
-            case "disputes" -> payment.map(this::dispute);
+                payment.filter(paid -> id.equals(orderOf(paid.id())) && !capturesWithoutOrder.contains(paid.id()))
+                        .map(this::orderJson);
+            case "disputes" -> payment.map(this::disputeJson);
             default -> Optional.empty();
         };
         return found.map(body -> new Reply(200, body)).orElse(error(CommonError.NOT_FOUND));
@@ -279,19 +282,19 @@ public final class FakePayPal extends FakeProvider {
                 .findFirst();
     }
 
-    private Reply token(Request request) {
-        String login = Base64.getEncoder().encodeToString((CLIENT + ":" + SECRET).getBytes(StandardCharsets.UTF_8));
+    private Reply issueToken(Request request) {
+        String login = Base64.getEncoder().encodeToString((CLIENT_ID + ":" + SECRET).getBytes(StandardCharsets.UTF_8));
         if (!request.header("authorization").equals("Basic " + login)
                 || violates(ContractViolation.REFUSES_CREDENTIALS)) {
             return new Reply(401, "{\"error\":\"invalid_client\"}");
         }
         String token = UUID.randomUUID().toString();
-        tokens.put("Bearer " + token, now().plus(TOKEN_LIFE));
+        expiryByToken.put("Bearer " + token, now().plus(TOKEN_LIFE));
         return new Reply(200, "{\"access_token\":\"%s\",\"expires_in\":%s}".formatted(token, TOKEN_LIFE.toSeconds()));
     }
 
     /** A capture's JSON. {@code namesOrder} is false for a capture that is listed inside its order, and for a sale. */
-    private String capture(Payment payment, boolean namesOrder) {
+    private String captureJson(Payment payment, boolean namesOrder) {
         long left = refundable(payment.id());
         String order = ",\"supplementary_data\":{\"related_ids\":{\"order_id\":\"" + orderOf(payment.id()) + "\"}}";
         return """
@@ -299,17 +302,17 @@ public final class FakePayPal extends FakeProvider {
             """.formatted(
                         payment.id(),
                         left <= 0 ? "REFUNDED" : left < payment.captured() ? "PARTIALLY_REFUNDED" : "COMPLETED",
-                        amount(payment.captured(), payment),
+                        amountJson(payment.captured(), payment),
                         namesOrder ? order : "");
     }
 
-    private String order(Payment payment) {
-        List<String> ids = new ArrayList<>(furtherCaptures.getOrDefault(payment.id(), List.of()));
+    private String orderJson(Payment payment) {
+        List<String> ids = new ArrayList<>(furtherCapturesByFirst.getOrDefault(payment.id(), List.of()));
         ids.addFirst(payment.id());
-        String captures = ids.stream().map(id -> capture(payment(id), false)).collect(Collectors.joining(","));
+        String captures = ids.stream().map(id -> captureJson(payment(id), false)).collect(Collectors.joining(","));
         String listed = ids.stream()
                 .flatMap(id -> listRefunds(id).stream())
-                .map(this::json)
+                .map(this::refundJson)
                 .collect(Collectors.joining(","));
         return "{\"id\":\"O%s\",\"status\":\"COMPLETED\",\"purchase_units\":[{\"payments\":{\"captures\":[%s]%s}}]}"
                 .formatted(payment.id(), captures, listed.isEmpty() ? "" : ",\"refunds\":[" + listed + "]");
@@ -317,9 +320,9 @@ public final class FakePayPal extends FakeProvider {
 
     /**
      * A refund's JSON. Without a {@code custom_id} or {@code invoice_id} of its own, it shows the payment's. Its
-     * {@code total_refunded_amount} counts this refund and the earlier ones.
+     * {@code total_refunded_amount} is the sum of this refund and the payment's earlier ones, without those that failed.
      */
-    private String json(Refund refund) {
+    private String refundJson(Refund refund) {
         long total = refundsOf(refund.payment()).stream()
                 .filter(other -> isPaidOrPending(other) && other.id().compareTo(refund.id()) <= 0)
                 .mapToLong(Refund::amount)
@@ -331,12 +334,12 @@ public final class FakePayPal extends FakeProvider {
             """.formatted(
                         refund.id(),
                         refund.status(),
-                        amount(refund.amount(), payment(refund.payment())),
+                        amountJson(refund.amount(), payment(refund.payment())),
                         refund.references().getOrDefault("custom_id", "7f9c24e8-3b12-4fef-91e0-56a2b9d1c0aa"),
                         refund.references().getOrDefault("invoice_id", "invoice-1"),
                         localTime(refund.createdAt(), "America/Los_Angeles"),
-                        amount(total, payment(refund.payment())),
-                        API,
+                        amountJson(total, payment(refund.payment())),
+                        API_URL,
                         refund.payment());
     }
 
@@ -354,24 +357,24 @@ public final class FakePayPal extends FakeProvider {
                         refund.references().getOrDefault("invoice_id", ""));
     }
 
-    private String dispute(Payment payment) {
+    private String disputeJson(Payment payment) {
         String status = disputes.get(payment.id());
         return """
             {"dispute_id":"PP-%1$s","disputed_transactions":[{"seller_transaction_id":"%1$s"}],"dispute_amount":%2$s,\
             "dispute_life_cycle_stage":"CHARGEBACK","status":%3$s}\
             """.formatted(
                         payment.id(),
-                        amount(payment.captured(), payment),
+                        amountJson(payment.captured(), payment),
                         "OPEN".equals(status)
                                 ? "\"OPEN\""
                                 : "\"RESOLVED\",\"dispute_outcome\":{\"outcome_code\":\"" + status + "\"}");
     }
 
-    private static String event(int number, String type, String resource) {
+    private static String eventJson(int number, String type, String resource) {
         return "{\"id\":\"WH-%s\",\"event_type\":\"%s\",\"resource\":%s}".formatted(number, type, resource);
     }
 
-    private static String amount(long minor, Payment payment) {
+    private static String amountJson(long minor, Payment payment) {
         String currency = payment.currency();
         BigDecimal major =
                 BigDecimal.valueOf(minor, decimals(currency)).setScale(wireDecimals(currency), RoundingMode.UP);
@@ -379,7 +382,7 @@ public final class FakePayPal extends FakeProvider {
     }
 
     private static int wireDecimals(String currency) {
-        return WHOLE_UNITS.contains(currency) ? 0 : decimals(currency);
+        return ZERO_DECIMAL_CURRENCIES.contains(currency) ? 0 : decimals(currency);
     }
 
     private static Reply error(int status, String name, String message, String issue) {

@@ -44,9 +44,9 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     public enum Fault {
         REQUEST_IS_LOST,
         REPLY_IS_LOST,
-        /** A 500 after the refund was made. Stripe stores it under the key like any other reply. */
+        /** A 500 after the refund was made. The Stripe fake replays this 500 to a retry with the same idempotency key. */
         ERROR_AFTER_THE_REFUND,
-        /** A proxy's 502 after the refund was made; it is not stored under the key. */
+        /** A proxy's 502 after the refund was made; a retry with the same idempotency key does not get the 502 again. */
         BAD_GATEWAY,
         /** The reply shows one minor unit more than was refunded. */
         WRONG_AMOUNT,
@@ -54,12 +54,12 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         KEY_IN_USE
     }
 
-    /** A way in which the fake can break the provider's contract, for every request. */
+    /** A way in which the fake departs from the provider's documented behaviour, on every request from then on. */
     public enum ContractViolation {
         REFUSES_CREDENTIALS,
         REFUNDS_A_HUNDREDFOLD,
         IGNORES_KEYS,
-        /** No refund shows the reference that its request gave it. */
+        /** Refunds are stored without the metadata and merchant references that their requests had. */
         DROPS_REFERENCES,
         LISTS_NOTHING,
         FINDS_NO_ID,
@@ -78,11 +78,11 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     }
 
     /**
-     * A parsed request for a refund. {@code key} is its idempotency key. It and {@code currency} are empty if missing.
+     * A parsed request for a refund. The idempotency {@code key} and the {@code currency} are empty if the request has none.
      */
     record Send(String payment, String key, long amount, String currency, Map<String, String> references) {}
 
-    private record StoredReply(Send send, Reply reply, Instant until) {}
+    private record StoredReply(Send send, Reply reply, Instant expiresAt) {}
 
     private static final Duration REDELIVERY_INTERVAL = Duration.ofSeconds(1);
 
@@ -91,17 +91,17 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Duration keyLife;
-    private final Map<String, StoredReply> keys = new HashMap<>();
-    private final Map<String, Deque<Fault>> faults = new HashMap<>();
+    private final Map<String, StoredReply> repliesByKey = new HashMap<>();
+    private final Map<String, Deque<Fault>> queuedFaultsByPayment = new HashMap<>();
     private final Map<String, String> initialStatuses = new HashMap<>();
-    private final Map<String, Integer> hiddenListings = new HashMap<>();
-    private final Set<String> unfunded = new HashSet<>();
-    private final Map<String, Runnable> beforeReply = new ConcurrentHashMap<>();
+    private final Map<String, Integer> emptyListsLeftByPayment = new HashMap<>();
+    private final Set<String> paymentsLackingFunds = new HashSet<>();
+    private final Map<String, Runnable> actionsBeforeReply = new ConcurrentHashMap<>();
     private final Set<ContractViolation> violations = ConcurrentHashMap.newKeySet();
     private final List<String> events = new ArrayList<>();
-    private volatile Consumer<String> beforeRefund = payment -> {};
+    private volatile Consumer<String> refundRequestListener = payment -> {};
     private volatile BiConsumer<Request, Reply> observer = (request, reply) -> {};
-    private @Nullable URI receiver;
+    private @Nullable URI webhookUrl;
 
     FakeProvider(StatusNames statusNames, Duration keyLife) throws IOException {
         super(statusNames);
@@ -144,10 +144,10 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     /** Makes the refund or refuses it, by the provider's rules. */
     abstract Reply execute(Send send);
 
-    /** The reply to the request that has made this refund. */
+    /** The provider's reply to a request that has created this refund. */
     abstract Reply successReply(Refund refund);
 
-    /** Answers any other request. */
+    /** Answers a request that does not ask for a refund, such as a query for a payment. */
     abstract Reply read(Request request);
 
     abstract Reply error(CommonError refusal);
@@ -183,8 +183,8 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     }
 
     /**
-     * The environment variables that configure this fake as the application's provider {@code name}. They cut the
-     * contract's waits between look-ups from minutes and hours to less than a second.
+     * The environment variables that configure this fake as the application's provider {@code name}. They also cut its waits between
+     * look-ups of a refund from minutes and hours to less than a second.
      */
     public Map<String, String> environment(String name) {
         Map<String, String> all = new HashMap<>(settings());
@@ -200,9 +200,9 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         return all.keySet().stream().collect(Collectors.toMap(variable, all::get));
     }
 
-    /** From now on each event is sent there, and repeated until it is acknowledged. */
+    /** From now on each event is posted to this address as a webhook, and repeated until it is acknowledged. */
     public synchronized void sendWebhooksTo(URI address) {
-        receiver = address;
+        webhookUrl = address;
     }
 
     /** The bodies of all events so far, oldest first, whether or not they were sent. */
@@ -212,17 +212,17 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
 
     /** Queues faults for this payment's next refund requests, one per request. */
     public synchronized void injectFaults(String payment, Fault... next) {
-        faults.computeIfAbsent(payment, any -> new ArrayDeque<>()).addAll(List.of(next));
+        queuedFaultsByPayment.computeIfAbsent(payment, any -> new ArrayDeque<>()).addAll(List.of(next));
     }
 
-    /** From now on the fake breaks its contract in this way. */
+    /** From now on the fake misbehaves in this way. */
     public void violate(ContractViolation violation) {
         violations.add(violation);
     }
 
     /** Sets a listener that receives the payment of each refund request before the request is evaluated. */
     public void beforeRefunding(Consumer<String> listener) {
-        beforeRefund = listener;
+        refundRequestListener = listener;
     }
 
     /** Sets a listener that receives each request with its reply. */
@@ -240,12 +240,12 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
 
     /** The merchant's balance does not cover this payment's refunds, until {@link #topUp}. */
     public synchronized void simulateLowBalance(String payment) {
-        unfunded.add(payment);
+        paymentsLackingFunds.add(payment);
     }
 
     /** The balance covers this payment's refunds again. A provider that has queued one of them now pays it. */
     public synchronized void topUp(String payment) {
-        unfunded.remove(payment);
+        paymentsLackingFunds.remove(payment);
         replaceRefunds(payment, refund -> isQueued(refund) ? changeStatus(refund, statusNames.paid()) : refund);
     }
 
@@ -255,7 +255,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     }
 
     final boolean lacksFunds(Send send) {
-        return unfunded.contains(send.payment());
+        return paymentsLackingFunds.contains(send.payment());
     }
 
     /** Whether the refund waits at the provider for a top-up. */
@@ -263,9 +263,9 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         return false;
     }
 
-    /** The next {@code lists} listings of this payment's refunds are empty. */
+    /** The next {@code lists} requests that list this payment's refunds get an empty list. */
     public synchronized void hideRefunds(String payment, int lists) {
-        hiddenListings.put(payment, lists);
+        emptyListsLeftByPayment.put(payment, lists);
     }
 
     /**
@@ -273,12 +273,12 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
      * At Stripe, a request that lists the payment's refunds triggers it too.
      */
     public void beforeAnswering(String payment, Runnable action) {
-        beforeReply.put(payment, action);
+        actionsBeforeReply.put(payment, action);
     }
 
     /** Forgets all idempotency keys. */
     public synchronized void forgetKeys() {
-        keys.clear();
+        repliesByKey.clear();
     }
 
     /** Records the requested refund, and returns the reply of success. */
@@ -295,14 +295,14 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
                 status));
     }
 
-    /** The payment's refunds as a list shows them, newest first. */
+    /** The refunds to return to a list request, newest first; none while {@link #hideRefunds} or {@code LISTS_NOTHING} applies. */
     final List<Refund> listRefunds(String payment) {
         boolean hides =
-                hiddenListings.merge(payment, -1, Integer::sum) >= 0 || violates(ContractViolation.LISTS_NOTHING);
+                emptyListsLeftByPayment.merge(payment, -1, Integer::sum) >= 0 || violates(ContractViolation.LISTS_NOTHING);
         return hides ? List.of() : refundsOf(payment).reversed();
     }
 
-    /** The refund that a read by its id finds; always empty under {@link ContractViolation#FINDS_NO_ID}. */
+    /** The refund to return to a request for this id; always empty under {@link ContractViolation#FINDS_NO_ID}. */
     final Optional<Refund> findRefund(String id) {
         return refund(id).filter(found -> !violates(ContractViolation.FINDS_NO_ID));
     }
@@ -318,7 +318,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     final void publishEvent(IntFunction<String> event) {
         String body = event.apply(events.size());
         events.add(body);
-        URI address = receiver;
+        URI address = webhookUrl;
         if (address != null && !violates(ContractViolation.SENDS_NO_WEBHOOKS) && !threads.isShutdown()) {
             threads.execute(() -> deliver(body, address));
         }
@@ -362,28 +362,28 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         }
         Send send = readSend(request);
         if (send != null) {
-            beforeRefund.accept(send.payment());
+            refundRequestListener.accept(send.payment());
         }
         Reply reply;
         synchronized (this) {
-            reply = send == null ? read(request) : refund(send);
+            reply = send == null ? read(request) : answerRefundRequest(send);
         }
-        Runnable action = beforeReply.remove(send == null ? actionKey(request) : send.payment());
+        Runnable action = actionsBeforeReply.remove(send == null ? actionKey(request) : send.payment());
         if (action != null) {
             action.run();
         }
         return reply;
     }
 
-    /** The key under which {@link #beforeAnswering} registers an action for this read request. */
+    /** The key (a path or a payment id) of the {@link #beforeAnswering} action that this query triggers. */
     String actionKey(Request read) {
         return read.path();
     }
 
-    private Reply refund(Send send) {
-        Fault fault = faults.getOrDefault(send.payment(), new ArrayDeque<>()).poll();
-        StoredReply stored = violates(ContractViolation.IGNORES_KEYS) ? null : keys.get(send.key());
-        if (stored != null && !stored.until().isAfter(now())) {
+    private Reply answerRefundRequest(Send send) {
+        Fault fault = queuedFaultsByPayment.getOrDefault(send.payment(), new ArrayDeque<>()).poll();
+        StoredReply stored = violates(ContractViolation.IGNORES_KEYS) ? null : repliesByKey.get(send.key());
+        if (stored != null && !stored.expiresAt().isAfter(now())) {
             stored = null;
         }
         if (fault == Fault.REQUEST_IS_LOST) {
@@ -410,7 +410,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         Reply sent = fault == Fault.ERROR_AFTER_THE_REFUND ? error(CommonError.INTERNAL) : made;
         Reply kept = isStored(sent) ? sent : made;
         if (isStored(kept) && !send.key().isEmpty()) {
-            keys.put(send.key(), new StoredReply(send, kept, now().plus(keyLife)));
+            repliesByKey.put(send.key(), new StoredReply(send, kept, now().plus(keyLife)));
         }
         return sent;
     }

@@ -12,9 +12,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base of the fakes of the four Taiwanese providers. They replay no reply for a repeated request, send no webhooks,
- * and take whole Taiwan dollars. Their records are still in ISO 4217's minor units. A refund's status is
- * {@code pending}, {@code paid} or {@code cancelled}; these names are ours, not the providers'.
+ * The base of the fakes of the four Taiwanese providers. Those have no idempotency keys that replay a reply, send no webhooks, and take
+ * whole Taiwan dollars. The fakes still store amounts in ISO 4217's minor units. A refund's status is {@code pending}, {@code paid} or
+ * {@code cancelled}; these names are ours, not the providers'.
  */
 public abstract class FakeProviderWithoutKeys extends FakeProvider {
 
@@ -31,7 +31,7 @@ public abstract class FakeProviderWithoutKeys extends FakeProvider {
     private Duration visibleAfter = Duration.ZERO;
     private Instant lockedUntil = Instant.EPOCH;
 
-    /** {@code hasPendingRefunds}: whether a refund is pending until the provider's next batch. */
+    /** If {@code hasPendingRefunds}, a new refund is pending at first, as until a provider's daily batch; otherwise it is paid at once. */
     FakeProviderWithoutKeys(boolean hasPendingRefunds) throws IOException {
         super(new StatusNames(PAID, List.of("cancelled")), Duration.ZERO);
         this.hasPendingRefunds = hasPendingRefunds;
@@ -51,14 +51,14 @@ public abstract class FakeProviderWithoutKeys extends FakeProvider {
 
     /**
      * Sets how long a new refund stays pending, at a provider that has pending refunds (by default one second), and how
-     * long it stays invisible to reads (by default not at all).
+     * long it stays missing from queries for the payment (by default not at all).
      */
     public synchronized void setDelays(Duration pending, Duration invisible) {
         pendingFor = pending;
         visibleAfter = invisible;
     }
 
-    /** Refuses every request for this long. Only for a provider that has lock-outs. */
+    /** Refuses every request for this long, as after too many calls. Has no effect unless the fake overrides {@link #lockOutReply}. */
     public synchronized void lockOut(Duration time) {
         lockedUntil = now().plus(time);
     }
@@ -66,7 +66,7 @@ public abstract class FakeProviderWithoutKeys extends FakeProvider {
     @Override
     public Map<String, String> environment(String name) {
         Map<String, String> all = new HashMap<>(super.environment(name));
-        // Otherwise nothing would be sent for half an hour of each day.
+        // Turn off the daily pause in which the application sends no refunds because the real provider runs its batch.
         all.put("REFUNDS_PROVIDERS_" + name.toUpperCase(Locale.ROOT) + "_CONTRACT_NO_SENDS", "none");
         return all;
     }
@@ -86,7 +86,7 @@ public abstract class FakeProviderWithoutKeys extends FakeProvider {
         return !uncaptured.contains(payment);
     }
 
-    /** The refunds that a read shows now, the oldest first. Cancelled ones are among them. */
+    /** The refunds that a query for the payment shows now, the oldest first. Cancelled ones are among them. */
     final List<Refund> visibleRefunds(String payment) {
         return listRefunds(payment).reversed().stream()
                 .filter(refund -> !now().isBefore(refund.createdAt().plus(visibleAfter)))

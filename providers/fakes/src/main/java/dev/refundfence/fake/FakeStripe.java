@@ -22,19 +22,19 @@ public final class FakeStripe extends FakeProvider {
 
     private static final String API_KEY = "sk_test_fake";
     private static final String WEBHOOK_SECRET = "whsec_" + "s".repeat(32);
-    private static final String FAILED = "_failed";
-    private static final String ASKS_FOR_BANK_DETAILS =
+    private static final String FAILED_CHARGE_SUFFIX = "_failed";
+    private static final String BANK_DETAILS_NEXT_ACTION =
             "\"next_action\":{\"type\":\"display_details\",\"display_details\":{\"expires_at\":1800000000}},";
 
     private final Map<String, Long> applicationFees = new HashMap<>();
-    private final Set<String> withoutTotal = new HashSet<>();
-    private final Map<String, String> refusals = new HashMap<>();
-    private final Map<String, String> reasons = new HashMap<>();
+    private final Set<String> hiddenAmountRefunded = new HashSet<>();
+    private final Map<String, String> nextRefusalByPayment = new HashMap<>();
+    private final Map<String, String> refundReasonByPayment = new HashMap<>();
     private final Map<String, String> refundCurrencies = new HashMap<>();
     private final Map<String, Long> uncapturedAmounts = new HashMap<>();
-    private final Map<String, Long> overstated = new HashMap<>();
-    private final Set<String> failedAttempts = new HashSet<>();
-    private @Nullable String shownBalance;
+    private final Map<String, Long> overstatementByPayment = new HashMap<>();
+    private final Set<String> failedChargeIds = new HashSet<>();
+    private @Nullable String balanceJson;
 
     public FakeStripe() throws IOException {
         super(new StatusNames("succeeded", List.of("failed", "canceled")), Duration.ofDays(1));
@@ -61,7 +61,7 @@ public final class FakeStripe extends FakeProvider {
 
     /**
      * Adds a partly captured payment as Stripe showed it before API version 2025-03-31: the uncaptured {@code rest}
-     * appears as its first refund. Example: 60.00 captured of 100.00 shows a refund of 40.00.
+     * appears as its first refund. Example: with 100.00 authorised and 60.00 captured, it shows a refund of 40.00.
      */
     public synchronized void capturePartWithRestAsRefund(String payment, long captured, long rest, String currency) {
         capture(payment, captured, currency);
@@ -79,7 +79,7 @@ public final class FakeStripe extends FakeProvider {
      * change it.
      */
     public synchronized void showBalance(long available, String currency) {
-        shownBalance = "{\"object\":\"balance\",\"available\":[{\"amount\":%s,\"currency\":\"%s\"}],\"pending\":[]}"
+        balanceJson = "{\"object\":\"balance\",\"available\":[{\"amount\":%s,\"currency\":\"%s\"}],\"pending\":[]}"
                 .formatted(available, currency.toLowerCase(Locale.ROOT));
     }
 
@@ -90,8 +90,8 @@ public final class FakeStripe extends FakeProvider {
 
     /** Gives the payment intent an earlier charge that was declined, and returns that charge's id. */
     public synchronized String addFailedAttempt(String payment) {
-        failedAttempts.add(chargeOf(payment) + FAILED);
-        return chargeOf(payment) + FAILED;
+        failedChargeIds.add(chargeOf(payment) + FAILED_CHARGE_SUFFIX);
+        return chargeOf(payment) + FAILED_CHARGE_SUFFIX;
     }
 
     /** Adds a Connect destination charge, whose money went to a seller. {@code applicationFee}: zero for none. */
@@ -107,32 +107,32 @@ public final class FakeStripe extends FakeProvider {
 
     /** Every reply and event shows this payment's refunds with this many minor units more than was refunded. */
     public synchronized void overstateRefunds(String payment, long more) {
-        overstated.put(payment, more);
+        overstatementByPayment.put(payment, more);
     }
 
     /** From now on the payment's charge shows an {@code amount_refunded} of 0, whatever was refunded. */
     public synchronized void hideTotal(String payment) {
-        withoutTotal.add(payment);
+        hiddenAmountRefunded.add(payment);
     }
 
-    /** Runs the action once, after the next read of this payment was evaluated and before its reply. */
+    /** Runs the action once, during the next GET of this payment intent: after its reply is built and before that is sent. */
     public void afterReading(String payment, Runnable action) {
         beforeAnswering("/v1/payment_intents/" + payment, action);
     }
 
-    /** The next request for a refund of that payment that is executed gets a 400 with these fields. */
+    /** The next refund request for this payment, replays aside, gets a 400 whose {@code error} object has these JSON fields. */
     public synchronized void refuseNext(String payment, String errorFields) {
-        refusals.put(payment, errorFields);
+        nextRefusalByPayment.put(payment, errorFields);
     }
 
     /** From now on this payment's refunds that are pending or have failed show this as their {@code pending_reason} or {@code failure_reason}. */
     public synchronized void setRefundReason(String payment, String reason) {
-        reasons.put(payment, reason);
+        refundReasonByPayment.put(payment, reason);
     }
 
     /** The JSON of a Stripe event with this id about the payment's last refund. */
     public synchronized String event(String id, String type, String payment) {
-        return eventOf(id, type, json(refundsOf(payment).getLast()));
+        return eventJson(id, type, refundJson(refundsOf(payment).getLast()));
     }
 
     @Override
@@ -149,12 +149,12 @@ public final class FakeStripe extends FakeProvider {
 
     @Override
     void onRefundChanged(Refund refund) {
-        publishEvent(number -> eventOf("evt_" + number, "refund.updated", json(refund)));
+        publishEvent(number -> eventJson("evt_" + number, "refund.updated", refundJson(refund)));
     }
 
     @Override
     void onDisputeChanged(Payment payment, String status) {
-        publishEvent(number -> eventOf("evt_" + number, "charge.dispute.updated", dispute(payment)));
+        publishEvent(number -> eventJson("evt_" + number, "charge.dispute.updated", disputeJson(payment)));
     }
 
     @Override
@@ -180,14 +180,14 @@ public final class FakeStripe extends FakeProvider {
 
     @Override
     Reply execute(Send send) {
-        String refusal = refusals.remove(send.payment());
+        String refusal = nextRefusalByPayment.remove(send.payment());
         if (refusal != null) {
             return error(400, "invalid_request_error", refusal);
         }
         if (!payments.containsKey(send.payment())) {
             return error(CommonError.NOT_FOUND);
         }
-        String invalid = invalidParameter(send);
+        String invalid = parameterError(send);
         if (invalid != null) {
             return error(400, "invalid_request_error", "\"message\":\"" + invalid + "\"");
         }
@@ -209,7 +209,7 @@ public final class FakeStripe extends FakeProvider {
         return createRefund(send);
     }
 
-    private @Nullable String invalidParameter(Send send) {
+    private @Nullable String parameterError(Send send) {
         Map<String, String> fields = send.references();
         boolean reversesTransfer = "true".equals(fields.get("reverse_transfer"));
         if (reversesTransfer && !applicationFees.containsKey(send.payment())) {
@@ -229,7 +229,7 @@ public final class FakeStripe extends FakeProvider {
 
     @Override
     Reply successReply(Refund refund) {
-        return new Reply(200, json(refund));
+        return new Reply(200, refundJson(refund));
     }
 
     @Override
@@ -246,12 +246,12 @@ public final class FakeStripe extends FakeProvider {
     Reply read(Request request) {
         String named = namedPayment(request.query());
         if (request.pathSegment(2).equals("balance")) {
-            return shownBalance == null
+            return balanceJson == null
                     ? error(
                             403,
                             "invalid_request_error",
                             "\"message\":\"The provided key lacks the permission rak_balance_read\"")
-                    : new Reply(200, shownBalance);
+                    : new Reply(200, balanceJson);
         }
         if (request.pathSegment(2).equals("charges")) {
             return chargeById(request.pathSegment(3));
@@ -266,8 +266,8 @@ public final class FakeStripe extends FakeProvider {
             return error(CommonError.NOT_FOUND);
         }
         return request.pathSegment(2).equals("disputes")
-                ? list(List.of(dispute(payment)), false)
-                : intent(payment, "latest_charge".equals(request.query().get("expand[]")));
+                ? listReply(List.of(disputeJson(payment)), false)
+                : intentReply(payment, "latest_charge".equals(request.query().get("expand[]")));
     }
 
     @Override
@@ -289,10 +289,10 @@ public final class FakeStripe extends FakeProvider {
                 .dropWhile(refund -> after != null && !refund.id().equals(after))
                 .skip(after == null ? 0 : 1)
                 .toList();
-        return list(rest.stream().limit(limit).map(this::json).toList(), rest.size() > limit);
+        return listReply(rest.stream().limit(limit).map(this::refundJson).toList(), rest.size() > limit);
     }
 
-    /** Stripe refunds and lists by {@code charge} also where the charge has a payment intent. */
+    /** The payment that a request names by {@code payment_intent} or by {@code charge}; Stripe accepts either for the same payment. */
     private String namedPayment(Map<String, String> fields) {
         String intent = fields.getOrDefault("payment_intent", "");
         return fields.containsKey("charge") ? paymentOf(fields.get("charge")) : isCharge(intent) ? "" : intent;
@@ -307,24 +307,24 @@ public final class FakeStripe extends FakeProvider {
     }
 
     /** The id of the payment's payment intent as a JSON value; {@code null} for a charge without one. */
-    private static String intentOf(String payment) {
+    private static String intentIdJson(String payment) {
         return isCharge(payment) ? "null" : "\"" + payment + "\"";
     }
 
     private Reply chargeById(String id) {
-        if (failedAttempts.contains(id)) {
-            String payment = paymentOf(id.substring(0, id.length() - FAILED.length()));
+        if (failedChargeIds.contains(id)) {
+            String payment = paymentOf(id.substring(0, id.length() - FAILED_CHARGE_SUFFIX.length()));
             return new Reply(200, """
                 {"id":"%s","object":"charge","status":"failed","payment_intent":%s,"currency":"%s","amount":%s,\
                 "amount_captured":0,"amount_refunded":0,"disputed":false}\
                 """.formatted(
-                    id, intentOf(payment), currency(payment), payment(payment).captured()));
+                    id, intentIdJson(payment), currency(payment), payment(payment).captured()));
         }
         Payment payment = isCharge(id) ? payments.get(paymentOf(id)) : null;
-        return payment == null ? error(CommonError.NOT_FOUND) : new Reply(200, charge(payment));
+        return payment == null ? error(CommonError.NOT_FOUND) : new Reply(200, chargeJson(payment));
     }
 
-    private String charge(Payment payment) {
+    private String chargeJson(Payment payment) {
         String id = payment.id();
         long rest = uncapturedAmounts.getOrDefault(id, 0L);
         return """
@@ -332,17 +332,17 @@ public final class FakeStripe extends FakeProvider {
             "amount_captured":%s,"amount_refunded":%s,"disputed":%s,%s"application_fee_amount":%s}\
             """.formatted(
                         chargeOf(id),
-                        intentOf(id),
+                        intentIdJson(id),
                         currency(id),
                         authorised.getOrDefault(id, payment.captured() + rest),
                         payment.captured(),
-                        withoutTotal.contains(id) ? 0 : rest + refunded(id),
+                        hiddenAmountRefunded.contains(id) ? 0 : rest + refunded(id),
                         disputes.containsKey(id),
                         applicationFees.containsKey(id) ? "\"transfer\":\"tr_1\"," : "",
                         applicationFees.get(id));
     }
 
-    private Reply intent(Payment payment, boolean withCharge) {
+    private Reply intentReply(Payment payment, boolean withCharge) {
         String id = payment.id();
         return new Reply(200, """
             {"id":"%s","object":"payment_intent","amount_received":%s,"currency":"%s",%s"latest_charge":%s}\
@@ -351,10 +351,10 @@ public final class FakeStripe extends FakeProvider {
                         payment.captured(),
                         currency(id),
                         applicationFees.containsKey(id) ? "\"transfer_data\":{\"destination\":\"acct_seller\"}," : "",
-                        withCharge ? charge(payment) : "\"" + chargeOf(id) + "\""));
+                        withCharge ? chargeJson(payment) : "\"" + chargeOf(id) + "\""));
     }
 
-    private String dispute(Payment payment) {
+    private String disputeJson(Payment payment) {
         return """
             {"id":"dp_%1$s","object":"dispute","amount":%2$s,"currency":"%3$s","created":1700000000,\
             "payment_intent":%5$s,"charge":"%6$s","status":"%4$s"}\
@@ -363,16 +363,16 @@ public final class FakeStripe extends FakeProvider {
                         payment.captured(),
                         currency(payment.id()),
                         disputes.get(payment.id()),
-                        intentOf(payment.id()),
+                        intentIdJson(payment.id()),
                         chargeOf(payment.id()));
     }
 
-    private String json(Refund refund) {
+    private String refundJson(Refund refund) {
         String metadata = Stream.of("provider_key", "operation_key")
                 .filter(name -> refund.references().containsKey("metadata[" + name + "]"))
                 .map(name -> "\"" + name + "\":\"" + refund.references().get("metadata[" + name + "]") + "\"")
                 .collect(Collectors.joining(",", "{", "}"));
-        // Only another system's refund shows its time and its balance transaction.
+        // To keep the fake simple, only refunds added by refundByOtherSystem have "created" and "balance_transaction".
         String dated = refund.references().equals(OTHER_SYSTEMS_REFERENCES)
                 ? "\"created\":%s,\"balance_transaction\":\"txn_%s\","
                         .formatted(refund.createdAt().getEpochSecond(), refund.id())
@@ -382,9 +382,9 @@ public final class FakeStripe extends FakeProvider {
             %s%s"status":"%s"}\
             """.formatted(
                         refund.id(),
-                        refund.amount() + overstated.getOrDefault(refund.payment(), 0L),
+                        refund.amount() + overstatementByPayment.getOrDefault(refund.payment(), 0L),
                         refundCurrencies.getOrDefault(refund.payment(), currency(refund.payment())),
-                        intentOf(refund.payment()),
+                        intentIdJson(refund.payment()),
                         chargeOf(refund.payment()),
                         metadata,
                         dated,
@@ -393,9 +393,9 @@ public final class FakeStripe extends FakeProvider {
     }
 
     private String statusDetails(Refund refund) {
-        String reason = reasons.get(refund.payment());
+        String reason = refundReasonByPayment.get(refund.payment());
         return switch (refund.status()) {
-            case "requires_action" -> ASKS_FOR_BANK_DETAILS;
+            case "requires_action" -> BANK_DETAILS_NEXT_ACTION;
             case "pending" -> reason == null ? "" : "\"pending_reason\":\"" + reason + "\",";
             case "failed" -> reason == null ? "" : "\"failure_reason\":\"" + reason + "\",";
             default -> "";
@@ -406,12 +406,12 @@ public final class FakeStripe extends FakeProvider {
         return payment(payment).currency().toLowerCase(Locale.ROOT);
     }
 
-    private static String eventOf(String id, String type, String object) {
+    private static String eventJson(String id, String type, String object) {
         return "{\"id\":\"" + id + "\",\"object\":\"event\",\"type\":\"" + type + "\",\"data\":{\"object\":" + object
                 + "}}";
     }
 
-    private static Reply list(List<String> items, boolean hasMore) {
+    private static Reply listReply(List<String> items, boolean hasMore) {
         return new Reply(
                 200, "{\"object\":\"list\",\"has_more\":" + hasMore + ",\"data\":[" + String.join(",", items) + "]}");
     }

@@ -8,15 +8,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake of TapPay. It refuses a {@code bank_refund_id} that an earlier refund used, or an earlier request that came
- * before the capture. A request without an amount refunds all that is left. A read shows only totals, and the HTTP
- * status is always 200.
+ * A fake of TapPay. It refuses an idempotency key ({@code bank_refund_id}) that was used before, by a refund or by a request that was
+ * refused because the payment was not captured yet. A request without an amount refunds all that is left. A query for a payment shows the
+ * refunded sum but no single refunds, and the HTTP status is always 200.
  */
 public final class FakeTapPay extends FakeProviderWithoutKeys {
 
     private static final String MERCHANT_ID = "ourFake_CTBC";
     private static final String PARTNER_KEY = "partner_ourFakeKeyOfTapPay";
-    private static final String KEY = "bank_refund_id";
+    private static final String KEY_FIELD = "bank_refund_id";
     private static final long ALL_THAT_IS_LEFT = -1;
 
     private final Set<String> usedKeys = new HashSet<>();
@@ -63,12 +63,12 @@ public final class FakeTapPay extends FakeProviderWithoutKeys {
                 "",
                 dollars.isMissingNode() ? ALL_THAT_IS_LEFT : amount,
                 "",
-                Map.of(KEY, body.path(KEY).asText()));
+                Map.of(KEY_FIELD, body.path(KEY_FIELD).asText()));
     }
 
     @Override
     Reply execute(Send send) {
-        String key = send.references().getOrDefault(KEY, "");
+        String key = send.references().getOrDefault(KEY_FIELD, "");
         if (!key.matches("[A-Za-z0-9]{0,20}")) {
             return error(5, "The bank_refund_id has a wrong form");
         }
@@ -114,7 +114,7 @@ public final class FakeTapPay extends FakeProviderWithoutKeys {
         return new Reply(
                 200,
                 "{\"status\":2,\"msg\":\"End of list\",\"number_of_transactions\":%s,\"trade_records\":[%s]}"
-                        .formatted(payment == null ? 0 : 1, payment == null ? "" : json(payment)));
+                        .formatted(payment == null ? 0 : 1, payment == null ? "" : tradeRecordJson(payment)));
     }
 
     @Override
@@ -127,7 +127,7 @@ public final class FakeTapPay extends FakeProviderWithoutKeys {
         };
     }
 
-    private String json(Payment payment) {
+    private String tradeRecordJson(Payment payment) {
         long refunded = visibleRefunds(payment.id()).stream()
                 .filter(this::isPaidOrPending)
                 .mapToLong(Refund::amount)

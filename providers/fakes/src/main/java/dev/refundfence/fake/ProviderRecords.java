@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * A fake provider's payments, refunds and disputes: what has really happened to the money, whatever its replies said.
- * Amounts are in ISO 4217's minor units, and at Stripe in Stripe's. Thread-safe.
+ * A fake provider's payments, refunds and disputes: what has really happened to the money, whatever its replies said. Amounts are in ISO
+ * 4217's minor units, except that the Stripe fake uses Stripe's own. Thread-safe.
  */
 public abstract class ProviderRecords {
 
@@ -39,7 +39,7 @@ public abstract class ProviderRecords {
     /** The provider's names for a refund's status: one for a paid refund, and several for a failed or returned one. */
     record StatusNames(String paid, List<String> unpaid) {}
 
-    /** The references of a refund that another system has made. */
+    /** The merchant references and metadata of a refund added by {@link #refundByOtherSystem}. None of them is our idempotency key. */
     static final Map<String, String> OTHER_SYSTEMS_REFERENCES =
             Map.of("reference", "old-system/return-1", "invoice_id", "return-1", "metadata", "{\"return\":\"1\"}");
 
@@ -98,10 +98,10 @@ public abstract class ProviderRecords {
     public synchronized String refundByOtherSystem(
             String payment, long amount, Instant createdAt, boolean withWebhook) {
         InstantSource present = clock;
-        // The event must carry the refund's date too.
+        // Set the clock to createdAt for the moment, so that both the refund and its webhook show that time.
         clock = InstantSource.fixed(createdAt.minus(clockOffset));
         try {
-            Refund made = store(payment, amount, OTHER_SYSTEMS_REFERENCES, statusNames.paid());
+            Refund made = storeRefund(payment, amount, OTHER_SYSTEMS_REFERENCES, statusNames.paid());
             if (withWebhook) {
                 onRefundChanged(made);
             }
@@ -122,7 +122,7 @@ public abstract class ProviderRecords {
         refundsOf(payment).forEach(this::onRefundChanged);
     }
 
-    /** The bank returns all of this payment's refunds. */
+    /** Simulates the customer's bank sending back all of this payment's refunds, which then show as failed. */
     public void returnRefunds(String payment) {
         setStatus(payment, statusNames.unpaid().getFirst());
     }
@@ -170,12 +170,12 @@ public abstract class ProviderRecords {
     }
 
     Refund addRefund(String payment, long amount, Map<String, String> references, String status) {
-        Refund made = store(payment, amount, references, status);
+        Refund made = storeRefund(payment, amount, references, status);
         onRefundChanged(made);
         return made;
     }
 
-    private Refund store(String payment, long amount, Map<String, String> references, String status) {
+    private Refund storeRefund(String payment, long amount, Map<String, String> references, String status) {
         var made = new Refund(refundId(paymentByRefundId.size()), payment, amount, references, status, now());
         refundsByPayment.computeIfAbsent(payment, first -> new ArrayList<>()).add(made);
         paymentByRefundId.put(made.id(), payment);

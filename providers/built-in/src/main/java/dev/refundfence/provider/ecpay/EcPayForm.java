@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Writes, signs and reads the form text in which ECPay takes requests and answers about refunds and orders. */
+/** Writes, signs and parses the {@code name=value&...} text of ECPay's requests and replies. {@code CheckMacValue} is its signature. */
 final class EcPayForm {
 
     private static final Pattern FIELD = Pattern.compile("(\\w+)=(.*)");
-    private static final String SIGNATURE = "&CheckMacValue=";
+    private static final String SIGNATURE_PREFIX = "&CheckMacValue=";
 
     private EcPayForm() {}
 
@@ -35,7 +35,7 @@ final class EcPayForm {
     /** The {@code CheckMacValue} of fields that are already sorted and joined. */
     static String checkMacValue(String text, String hashKey, String hashIv) {
         String plain = "HashKey=" + hashKey + "&" + text + "&HashIV=" + hashIv;
-        // ECPay encodes as .NET does, which leaves three more characters alone than Java.
+        // ECPay URL-encodes as .NET does, which does not escape "!", "(" and ")". Java escapes them, so undo that.
         String encoded = URLEncoder.encode(plain, StandardCharsets.UTF_8)
                 .replace("%21", "!")
                 .replace("%28", "(")
@@ -47,10 +47,10 @@ final class EcPayForm {
     static @Nullable String signedText(String reply, String hashKey, String hashIv) {
         // A value may contain "&" and "=", which parsing would garble. So first check the signature of the reply as it
         // came, whose fields were sorted in every sample that we have seen. If that fails, parse and sort.
-        int end = reply.lastIndexOf(SIGNATURE);
+        int end = reply.lastIndexOf(SIGNATURE_PREFIX);
         if (end >= 0) {
             String asItCame = reply.substring(0, end);
-            String given = reply.substring(end + SIGNATURE.length()).strip();
+            String given = reply.substring(end + SIGNATURE_PREFIX.length()).strip();
             if (checkMacValue(asItCame, hashKey, hashIv).equals(given)) {
                 return asItCame;
             }

@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** ECPay's adapter, for the card calls of its all-in-one API. It only refunds, and never voids or captures. Thread-safe. */
+/**
+ * ECPay's adapter, for the card calls of its all-in-one API. It only refunds, and never voids or captures. Thread-safe. A refund names a
+ * payment by its two order numbers, and a query by {@code gwsr}, ECPay's name for the card authorisation's number.
+ */
 final class EcPayGateway extends HttpGateway {
 
     private static final int MAX_CONFIRMED_TRADES = 10_000;
@@ -28,11 +31,11 @@ final class EcPayGateway extends HttpGateway {
      */
     private static final Set<Integer> JSON_API_UNAVAILABLE = Set.of(400, 401, 404, 405);
 
-    private static final String UNCONFIRMED = "ECPay does not say whether the payment's gwsr belongs to its"
+    private static final String UNCONFIRMED_MESSAGE = "ECPay does not say whether the payment's gwsr belongs to its"
             + " MerchantTradeNo; send the refund only if ECPay's dashboard shows both on one order";
 
-    /** Payments whose three numbers ECPay has confirmed. They never change, and ECPay locks out frequent callers. */
-    private final Set<EcPayTrade> confirmed = ConcurrentHashMap.newKeySet();
+    /** Payments whose gwsr ECPay has confirmed to belong to their order. Cached, because ECPay locks out merchants who call too often. */
+    private final Set<EcPayTrade> confirmedTrades = ConcurrentHashMap.newKeySet();
 
     EcPayGateway(ProviderSettings settings) {
         super(settings);
@@ -78,16 +81,16 @@ final class EcPayGateway extends HttpGateway {
                 "CreditAmount", Long.toString(WholeDollars.toDollars(registered)),
                 "CreditCheckCode", settings.get("credit-check-code"));
         PaymentRead read = EcPayReplies.readResult(trade, post("/CreditDetail/QueryTrade/V2", fields));
-        if (!(read instanceof PaymentRead.Described shown) || confirmed.contains(trade)) {
+        if (!(read instanceof PaymentRead.Described shown) || confirmedTrades.contains(trade)) {
             return new PaymentResult(read);
         }
         try {
             return new PaymentResult(
-                    confirmGwsr(trade, registered)
+                    confirmAuthorisationNumber(trade, registered)
                             ? shown
                             : new PaymentRead.Described(
                                     shown.captured(),
-                                    UNCONFIRMED,
+                                    UNCONFIRMED_MESSAGE,
                                     false,
                                     shown.coverage(),
                                     null,
@@ -99,31 +102,31 @@ final class EcPayGateway extends HttpGateway {
     }
 
     /**
-     * Checks that the trade's gwsr, by which we read a payment, belongs to the order that we refund. Otherwise we would
-     * watch the wrong payment, and a paid refund would look unpaid after a lost reply. Returns false if ECPay names no
-     * gwsr for the order, and throws if it names another or does not answer.
+     * Checks that the gwsr belongs to the order that we refund. With another order's gwsr we would query the wrong payment, and after a
+     * lost reply a paid refund would look unpaid. Returns false if ECPay names no gwsr for the order, and throws if it names another or
+     * does not answer.
      */
-    private boolean confirmGwsr(EcPayTrade trade, Money registered) throws PaymentReadException {
+    private boolean confirmAuthorisationNumber(EcPayTrade trade, Money registered) throws PaymentReadException {
         Map<String, String> fields = Map.of(
                 "MerchantTradeNo", trade.merchantTradeNo(),
                 "TimeStamp", Long.toString(Instant.now().getEpochSecond()));
         String record = EcPayReplies.signedOrder(settings, post("/Cashier/QueryTradeInfo/V5", fields));
         String inRecord = EcPayOrder.gwsr(settings.get("merchant-id"), trade, registered, record);
-        String gwsr = inRecord.isEmpty() ? gwsrInCardDetail(trade) : inRecord;
+        String gwsr = inRecord.isEmpty() ? queryAuthorisationNumber(trade) : inRecord;
         if (gwsr.isEmpty()) {
             return false;
         }
         if (!gwsr.equals(trade.gwsr())) {
             throw EcPayOrder.misregistered("ECPay shows another gwsr for the payment's MerchantTradeNo");
         }
-        if (confirmed.size() >= MAX_CONFIRMED_TRADES) {
-            confirmed.clear();
+        if (confirmedTrades.size() >= MAX_CONFIRMED_TRADES) {
+            confirmedTrades.clear();
         }
-        confirmed.add(trade);
+        confirmedTrades.add(trade);
         return true;
     }
 
-    private String gwsrInCardDetail(EcPayTrade trade) throws PaymentReadException {
+    private String queryAuthorisationNumber(EcPayTrade trade) throws PaymentReadException {
         var cardDetail = new EcPayCardDetail(settings);
         HttpResult result = http.exchange(
                 HttpRequest.newBuilder(cardDetail.address())

@@ -12,29 +12,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Checks that a payment's three registered numbers match ECPay's record of the shop's order. */
+/**
+ * Checks the numbers that our caller registered for a payment against ECPay's record of the shop's order: {@code MerchantTradeNo}, {@code
+ * TradeNo} and {@code gwsr} (the card authorisation's number).
+ */
 final class EcPayOrder {
 
-    private static final String UNKNOWN_ORDER = "10200047";
-    private static final String PAID = "1";
-    private static final Pattern GWSR = Pattern.compile("(?:^|&)gwsr=0*([^&]*)");
+    private static final String STATUS_UNKNOWN_ORDER = "10200047";
+    private static final String STATUS_PAID = "1";
+    private static final Pattern AUTHORISATION_NUMBER_FIELD = Pattern.compile("(?:^|&)gwsr=0*([^&]*)");
 
     private EcPayOrder() {}
 
     /**
-     * The gwsr (the card authorisation's number) in the order's record. It is empty unless the order was made with
+     * The gwsr in the order's record. It is empty unless the order was made with
      * {@code NeedExtraPaidInfo=Y}. Throws if the record contradicts the registration. {@code signed} is the reply's
      * form text, sorted by field name.
      */
     static String gwsr(String merchantId, EcPayTrade trade, Money registered, String signed)
             throws PaymentReadException {
-        // ECPay does not encode ItemName and the CustomFields, so a customer could write "&gwsr=1" into them. The
-        // fields are sorted: the real gwsr comes before the last ItemName, and the other numbers after the last
-        // MerchantID. If two gwsr come before the ItemName, the reply counts as unreadable.
+        // ECPay does not encode ItemName and the CustomFields, so a customer could forge a field by writing "&gwsr=1"
+        // into them. The fields are sorted by name, so we take gwsr only from before the last ItemName, and the other
+        // numbers only from the last MerchantID on. A second gwsr before ItemName may be forged in a CustomField, so
+        // the reply is then rejected.
         int item = signed.lastIndexOf("&ItemName=");
         int merchant = signed.lastIndexOf("&MerchantID=");
         require(item >= 0 && merchant > item);
-        List<String> gwsrs = GWSR.matcher(signed.substring(0, item))
+        List<String> gwsrs = AUTHORISATION_NUMBER_FIELD.matcher(signed.substring(0, item))
                 .results()
                 .map(found -> found.group(1))
                 .toList();
@@ -43,7 +47,7 @@ final class EcPayOrder {
                 && merchantId.equals(rest.get("MerchantID"))
                 && trade.merchantTradeNo().equals(rest.get("MerchantTradeNo")));
 
-        if (required(rest.get("TradeStatus")).equals(UNKNOWN_ORDER)) {
+        if (required(rest.get("TradeStatus")).equals(STATUS_UNKNOWN_ORDER)) {
             throw misregistered("ECPay does not know the payment's MerchantTradeNo");
         }
         if (!trade.tradeNo().equals(rest.get("TradeNo"))) {
@@ -52,7 +56,7 @@ final class EcPayOrder {
         if (!gwsrs.isEmpty() && !gwsrs.getFirst().isEmpty()) {
             return gwsrs.getFirst();
         }
-        if (!PAID.equals(rest.get("TradeStatus"))) {
+        if (!STATUS_PAID.equals(rest.get("TradeStatus"))) {
             throw new PaymentReadException(
                     new NotSent(StopReason.CAPTURE_ENDED, "ECPay shows the payment's order as unpaid", null));
         }

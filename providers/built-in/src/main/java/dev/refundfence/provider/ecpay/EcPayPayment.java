@@ -20,47 +20,47 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Reads what ECPay shows of a card payment. Each row of {@code close_data} is a capture if it is positive, and one or several refunds if
- * it is negative.
+ * Parses ECPay's reply to a query for a card payment. Each row of the reply's {@code close_data} is a capture if its amount is positive,
+ * and one or several refunds if it is negative.
  */
 final class EcPayPayment {
 
     private enum State {
         AUTHORISED,
-        ON_ITS_WAY,
+        SETTLING,
         SETTLED,
         BEING_CANCELLED,
-        /** The row's operation was withdrawn. If that was the capture, the payment is still authorised. */
+        /** The capture or refund in this row was withdrawn. After a withdrawn capture the payment is still authorised. */
         WITHDRAWN,
-        ENDED
+        CANCELLED_OR_DECLINED
     }
 
     /** ECPay's statuses for "the bank is taking the money back" and "the bank has taken it back". */
-    private static final Set<String> CHARGEBACK = Set.of("銀行追回中", "銀行已追回");
+    private static final Set<String> CHARGEBACK_STATUSES = Set.of("銀行追回中", "銀行已追回");
 
-    // ECPay's statuses for a failed batch and for "unclear" are left out on purpose. They do not say where the money
-    // is, so such a payment counts as unreadable.
-    private static final Map<String, State> STATES = Map.of(
+    // ECPay's statuses for a failed batch and for "unclear" are left out on purpose. They do not say whether money
+    // moved, so parsing such a payment throws.
+    private static final Map<String, State> STATE_BY_STATUS_TEXT = Map.of(
             "已授權", State.AUTHORISED,
-            "要關帳", State.ON_ITS_WAY,
-            "關帳中", State.ON_ITS_WAY,
+            "要關帳", State.SETTLING,
+            "關帳中", State.SETTLING,
             "已關帳", State.SETTLED,
             "要取消", State.BEING_CANCELLED,
             "取消中", State.BEING_CANCELLED,
             "操作取消", State.WITHDRAWN,
-            "已取消", State.ENDED,
-            "未授權", State.ENDED,
-            "銀行拒絕", State.ENDED);
+            "已取消", State.CANCELLED_OR_DECLINED,
+            "未授權", State.CANCELLED_OR_DECLINED,
+            "銀行拒絕", State.CANCELLED_OR_DECLINED);
 
-    /** A row of {@code close_data}. {@code minor} has no sign, so it is positive for a refund too. */
-    private record Row(String word, State state, long minor) {
+    /** A row of {@code close_data}, with ECPay's text for its status. The amount in minor units is positive for a refund too. */
+    private record Row(String statusText, State state, long minor) {
 
         boolean isSettled() {
             return state == State.SETTLED;
         }
 
         boolean isPending() {
-            return state == State.ON_ITS_WAY || state == State.BEING_CANCELLED;
+            return state == State.SETTLING || state == State.BEING_CANCELLED;
         }
     }
 
@@ -70,13 +70,14 @@ final class EcPayPayment {
     static PaymentRead.Described parse(EcPayTrade trade, Json payment) throws PaymentReadException {
         require(payment.scalar("TradeID").replaceFirst("^0+", "").equals(trade.gwsr()));
         Money authorised = required(WholeDollars.parse(payment.scalar("amount")));
-        List<Row> captures = rows(payment, false);
-        List<Row> refunds = rows(payment, true);
-        State overall = state(payment.string("status"));
-        // Without its rows, a captured payment would look as if nothing were refunded.
+        List<Row> captures = parseRows(payment, false);
+        List<Row> refunds = parseRows(payment, true);
+        State overall = parseState(payment.string("status"));
+        // Reject a captured payment that has no capture row: its refund rows may be missing too, and it would look
+        // unrefunded.
         require(!captures.isEmpty() || (refunds.isEmpty() && overall != State.SETTLED));
         Capture capture =
-                capture(captures.isEmpty() ? overall : captures.getLast().state(), overall);
+                captureStatus(captures.isEmpty() ? overall : captures.getLast().state(), overall);
         long amount = capture == Capture.DONE
                 ? captures.stream().filter(Row::isSettled).mapToLong(Row::minor).sum()
                 : authorised.minor();
@@ -86,20 +87,20 @@ final class EcPayPayment {
                 .sum();
         require(amount > 0 && amount <= authorised.minor() && refunded <= amount);
         // A payment that is cancelled as a whole, yet captured and not fully refunded, contradicts itself.
-        require(overall != State.ENDED || capture != Capture.DONE || refunded == amount);
+        require(overall != State.CANCELLED_OR_DECLINED || capture != Capture.DONE || refunded == amount);
         String evidence = "{\"TradeID\":\"%s\",\"amount\":%s,\"status\":\"%s\",\"captures\":%s,\"refunds\":%s}"
                 .formatted(
                         trade.gwsr(),
                         WholeDollars.toDollars(authorised),
                         payment.string("status"),
-                        sums(captures),
-                        sums(refunds));
+                        sumsByStatusJson(captures),
+                        sumsByStatusJson(refunds));
         return new PaymentRead.Described(
                 new Money(amount, WholeDollars.TWD),
                 new RefundedTotal(capture, refunded, refunds.stream().anyMatch(Row::isPending), Map.of(), evidence));
     }
 
-    private static List<Row> rows(Json payment, boolean negative) throws PaymentReadException {
+    private static List<Row> parseRows(Json payment, boolean negative) throws PaymentReadException {
         List<Row> rows = new ArrayList<>();
         if (!payment.has("close_data")) {
             return rows;
@@ -108,7 +109,7 @@ final class EcPayPayment {
             String dollars = row.scalar("amount");
             boolean isNegative = dollars.startsWith("-");
             Money amount = required(WholeDollars.parse(isNegative ? dollars.substring(1) : dollars));
-            State state = state(row.string("status"));
+            State state = parseState(row.string("status"));
             require(state != State.AUTHORISED);
             if (isNegative == negative && amount.minor() > 0) {
                 rows.add(new Row(row.string("status"), state, amount.minor()));
@@ -117,26 +118,26 @@ final class EcPayPayment {
         return rows;
     }
 
-    private static State state(String word) throws PaymentReadException {
-        if (CHARGEBACK.contains(word)) {
+    private static State parseState(String word) throws PaymentReadException {
+        if (CHARGEBACK_STATUSES.contains(word)) {
             throw new PaymentReadException(
                     new NotSent(StopReason.DISPUTED, "ECPay shows a chargeback of the payment (" + word + ")", null));
         }
-        return required(STATES.get(word));
+        return required(STATE_BY_STATUS_TEXT.get(word));
     }
 
-    private static Capture capture(State lastCapture, State overall) {
+    private static Capture captureStatus(State lastCapture, State overall) {
         return switch (lastCapture) {
             case SETTLED -> Capture.DONE;
-            case BEING_CANCELLED, ENDED -> Capture.ENDED;
-            case AUTHORISED, ON_ITS_WAY, WITHDRAWN -> overall == State.ENDED ? Capture.ENDED : Capture.AWAITED;
+            case BEING_CANCELLED, CANCELLED_OR_DECLINED -> Capture.ENDED;
+            case AUTHORISED, SETTLING, WITHDRAWN -> overall == State.CANCELLED_OR_DECLINED ? Capture.ENDED : Capture.AWAITED;
         };
     }
 
     /** The rows' dollars summed by status, as JSON evidence that stays short however many rows there are. */
-    private static String sums(List<Row> rows) {
+    private static String sumsByStatusJson(List<Row> rows) {
         Map<String, Long> minor = new TreeMap<>();
-        rows.forEach(row -> minor.merge(row.word(), row.minor(), Long::sum));
+        rows.forEach(row -> minor.merge(row.statusText(), row.minor(), Long::sum));
         return minor.entrySet().stream()
                 .map(sum -> Json.quoted(sum.getKey()) + ":"
                         + WholeDollars.toDollars(new Money(sum.getValue(), WholeDollars.TWD)))

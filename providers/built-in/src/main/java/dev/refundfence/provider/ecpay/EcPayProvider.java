@@ -24,9 +24,10 @@ import java.util.List;
  */
 public final class EcPayProvider extends BuiltInProvider {
 
-    private static final String STAGING = "payment-stage.ecpay.com.tw";
+    private static final String STAGING_HOST = "payment-stage.ecpay.com.tw";
 
-    // The terms come first, because a look-up by difference is refused unless the payment is read.
+    // Capabilities must be set first: the contract rejects LookupWay.DIFFERENCE (finding a refund by the rise of the
+    // payment's refunded amount) unless the capabilities already say that payments are queried.
     private static final ProviderContract CONTRACT = ProviderContract.NO_GUARANTEES
             .with(new Capabilities(false, true, WholeDollars.EXPONENTS, true))
             .with(new LookupPromise(List.of(LookupWay.DIFFERENCE), Duration.ofMinutes(10), 3, Duration.ofHours(1), 3))
@@ -50,7 +51,7 @@ public final class EcPayProvider extends BuiltInProvider {
         if (!settings.get("merchant-id").matches("[0-9]{1,10}")) {
             errors.add("merchant-id must be the MerchantID from ECPay's dashboard, of up to 10 digits");
         } else {
-            settings.validateAccount("merchant-id", STAGING).ifPresent(errors::add);
+            settings.validateAccount("merchant-id", STAGING_HOST).ifPresent(errors::add);
         }
         if (!settings.get("hash-key").matches("\\p{Graph}{16}")) {
             errors.add("hash-key must be the HashKey for payments from ECPay's dashboard, of 16 characters");
@@ -71,6 +72,6 @@ public final class EcPayProvider extends BuiltInProvider {
 
     @Override
     public boolean isTest(ProviderSettings settings) {
-        return settings.isTestMode(STAGING);
+        return settings.isTestMode(STAGING_HOST);
     }
 }

@@ -27,15 +27,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Maps ECPay's replies to outcomes. It publishes no table of a refund's codes, so no refusal is final. */
+/** Maps ECPay's replies to outcomes. ECPay does not document its codes for refunds, so an operator reviews every declined refund. */
 final class EcPayReplies {
 
-    private static final Duration LOCK_OUT = Duration.ofMinutes(30);
+    private static final Duration LOCK_OUT_DURATION = Duration.ofMinutes(30);
     private static final String WRONG_CHECK_MAC_VALUE = "10200073";
     private static final Unknown UNREADABLE = new Unknown("unreadable_answer");
 
     /** A code such as {@code error_amount_R} in {@code RtnMsg}, which is otherwise free text. */
-    private static final Pattern CAUSE = Pattern.compile("error_[A-Za-z_]{1,30}");
+    private static final Pattern CAUSE_CODE = Pattern.compile("error_[A-Za-z_]{1,30}");
 
     private EcPayReplies() {}
 
@@ -43,19 +43,19 @@ final class EcPayReplies {
         return ProviderResult.fromHttp(http, reply -> {
             if (reply.status() != 200) {
                 String word = "http_" + reply.status();
-                // A 403 is ECPay's lock-out, but has no content that proves it. A proxy may have written it after the
-                // refund was made, so the outcome is unknown.
+                // ECPay answers 403 when it has locked us out for calling too often, so we pause our calls. But a proxy
+                // may have sent the 403 after ECPay made the refund, so the refund's outcome is unknown.
                 return new ProviderResult(
                         new Unknown(word),
                         new Reply(word, null, "{}"),
                         List.of(),
-                        reply.status() == 403 ? LOCK_OUT : null);
+                        reply.status() == 403 ? LOCK_OUT_DURATION : null);
             }
             Map<String, String> fields = EcPayForm.fields(reply.body());
             String code = fields.getOrDefault("RtnCode", "");
             return code.matches("-?[0-9]{1,10}")
                     ? new ProviderResult(
-                                    outcome(code, fields, merchantId, trade), new Reply(code, null, evidence(fields)))
+                                    outcome(code, fields, merchantId, trade), new Reply(code, null, evidenceJson(fields)))
                             .withReason(code.equals("1") ? "" : fields.getOrDefault("RtnMsg", ""))
                     : new ProviderResult(UNREADABLE, new Reply("http_200", null, "{}"));
         });
@@ -68,7 +68,7 @@ final class EcPayReplies {
             NotSent refusal =
                     WRONG_CHECK_MAC_VALUE.equals(EcPayForm.fields(text).get("RtnCode"))
                             ? new NotSent(StopReason.CREDENTIALS_REFUSED)
-                            : refusal(body.string("RtnMsg"));
+                            : queryRefusal(body.string("RtnMsg"));
             if (refusal != null) {
                 return new PaymentRead.NoAnswer(refusal);
             }
@@ -79,11 +79,11 @@ final class EcPayReplies {
         }
     }
 
-    /** The signed fields of ECPay's record of an order, in the order of their names. */
+    /** The form text of ECPay's reply to an order query, sorted by field name. Throws unless the reply's signature is valid. */
     static String signedOrder(ProviderSettings settings, HttpResult http) throws PaymentReadException {
         String text = PaymentReadException.requireOkBody(http, EcPayReplies::lockOut);
-        // A reply with an ItemName is no refusal. A customer could write the refusal's code into that field, and so
-        // pause every send.
+        // A reply with an ItemName describes an order, so do not look for the wrong-signature code in it. A customer
+        // could write that code into the item's name, and we would pause all refunds as if our credentials were wrong.
         if (!text.contains("ItemName=")
                 && WRONG_CHECK_MAC_VALUE.equals(EcPayForm.fields(text).get("RtnCode"))) {
             throw new PaymentReadException(new NotSent(StopReason.CREDENTIALS_REFUSED));
@@ -95,19 +95,19 @@ final class EcPayReplies {
             String code, Map<String, String> fields, String merchantId, EcPayTrade trade) {
         String order = fields.getOrDefault("MerchantTradeNo", "");
         String number = fields.getOrDefault("TradeNo", "");
-        boolean isOfAnother = differs(order, trade.merchantTradeNo())
-                || differs(number, trade.tradeNo())
-                || differs(fields.getOrDefault("MerchantID", ""), merchantId);
-        if (isOfAnother) {
+        boolean isAboutAnotherPayment = isPresentAndDiffers(order, trade.merchantTradeNo())
+                || isPresentAndDiffers(number, trade.tradeNo())
+                || isPresentAndDiffers(fields.getOrDefault("MerchantID", ""), merchantId);
+        if (isAboutAnotherPayment) {
             return code.equals("1") ? new Mismatch("another payment") : new Unknown("reply_about_another_payment");
         }
         return switch (code) {
             case "1" ->
                 order.isEmpty() || number.isEmpty() ? UNREADABLE : new Pending(null, "queued for ECPay's next batch");
-            // This code says only that an update has failed, and not whether money moved. Only the cause error_amount_R
-            // makes it a refusal.
+            // 10000002 ("update failed") does not say whether money moved. We treat it as a refusal only if RtnMsg also
+            // has error_amount_R.
             case "10000002" ->
-                cause(fields).equals("error_amount_R")
+                causeCode(fields).equals("error_amount_R")
                         ? new Declined(code, ReviewReason.REFUSAL_UNCLEAR, false)
                         : new Unknown("code_" + code);
             case "10100027" -> new Declined(code, ReviewReason.INSUFFICIENT_BALANCE, false);
@@ -116,19 +116,19 @@ final class EcPayReplies {
         };
     }
 
-    private static boolean differs(String named, String ours) {
+    private static boolean isPresentAndDiffers(String named, String ours) {
         return !named.isEmpty() && !named.equals(ours);
     }
 
-    private static String cause(Map<String, String> fields) {
-        Matcher cause = CAUSE.matcher(fields.getOrDefault("RtnMsg", ""));
+    private static String causeCode(Map<String, String> fields) {
+        Matcher cause = CAUSE_CODE.matcher(fields.getOrDefault("RtnMsg", ""));
         return cause.find() ? cause.group() : "";
     }
 
-    private static String evidence(Map<String, String> fields) {
+    private static String evidenceJson(Map<String, String> fields) {
         var kept = new StringJoiner(",", "{", "}");
         for (String name : List.of("RtnCode", "RtnMsg", "MerchantTradeNo", "TradeNo")) {
-            String value = name.equals("RtnMsg") ? cause(fields) : fields.getOrDefault(name, "");
+            String value = name.equals("RtnMsg") ? causeCode(fields) : fields.getOrDefault(name, "");
             if (value.matches("[\\w-]{1,40}")) {
                 kept.add(Json.quoted(name) + ":" + Json.quoted(value));
             }
@@ -139,11 +139,11 @@ final class EcPayReplies {
     static @Nullable NotSent lockOut(Replied reply) {
         return reply.status() == 403
                 ? new NotSent(
-                        StopReason.LOCKED_OUT, "ECPay answers 403, as it does after calls that came too fast", LOCK_OUT)
+                        StopReason.LOCKED_OUT, "ECPay answers 403, as it does after calls that came too fast", LOCK_OUT_DURATION)
                 : null;
     }
 
-    private static @Nullable NotSent refusal(String message) {
+    private static @Nullable NotSent queryRefusal(String message) {
         return switch (message) {
             case "error_Stop" ->
                 new NotSent(

@@ -4,17 +4,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The three numbers of a card payment. A refund names the first two, and a read only the third, so the gateway asks ECPay whether they belong together.
+ * ECPay's three numbers for a card payment. A refund request names the first two, and a query for the payment only the third.
  *
- * @param gwsr the number of the card's authorisation
+ * @param gwsr ECPay's name for the number of the card's authorisation
  */
 record EcPayTrade(String merchantTradeNo, String tradeNo, String gwsr) {
 
-    private static final Pattern ID = Pattern.compile("([A-Za-z0-9]{1,20})/([A-Za-z0-9]{1,20})/([1-9][0-9]{0,19})");
+    private static final Pattern PAYMENT_ID_FORMAT = Pattern.compile("([A-Za-z0-9]{1,20})/([A-Za-z0-9]{1,20})/([1-9][0-9]{0,19})");
 
-    /** Throws an {@link IllegalArgumentException} that describes the expected form. */
+    /** Parses {@code MerchantTradeNo/TradeNo/gwsr}. Throws {@link IllegalArgumentException} for another format. */
     static EcPayTrade of(String providerPaymentId) {
-        Matcher id = ID.matcher(providerPaymentId);
+        Matcher id = PAYMENT_ID_FORMAT.matcher(providerPaymentId);
         if (!id.matches()) {
             throw new IllegalArgumentException(
                     "must be MerchantTradeNo/TradeNo/gwsr of a card payment, such as A1001/2611251600101234/14788440;"

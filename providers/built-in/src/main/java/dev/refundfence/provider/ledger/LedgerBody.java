@@ -15,10 +15,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The body of a ledger reply or webhook: an entry, a list, a problem, or something unreadable. */
+/** The body of a reply or webhook of our wallet ledger: an entry (one debit or refund), a list of entries, an error, or unreadable text. */
 record LedgerBody(Json json, String text) {
 
-    // The fields stored as evidence. The wallet's balance is left out as personal data.
+    // The fields that we store as our record of what the ledger said. The wallet's balance is left out as personal
+    // data.
     private static final List<String> EVIDENCE_FIELDS = List.of(
             "op",
             "status",
@@ -33,16 +34,19 @@ record LedgerBody(Json json, String text) {
             "title",
             "detail");
 
-    private static final String EVENT_TIME = "timestamp";
+    private static final String EVENT_TIME_FIELD = "timestamp";
 
     static LedgerBody parse(String text) {
         return new LedgerBody(Json.parse(text), text);
     }
 
-    /** The entry in a webhook. Refund webhooks omit {@code op}, so it is added here, and so is the event's time. */
+    /**
+     * Extracts the entry from a refund webhook; any other webhook gives an empty body. The entry lacks {@code op} and the webhook's time,
+     * so both are added.
+     */
     static LedgerBody ofEvent(String text) {
         Json event = Json.parse(text);
-        Json entry = event.object("data").with("op", "REFUND").with(EVENT_TIME, event.string(EVENT_TIME));
+        Json entry = event.object("data").with("op", "REFUND").with(EVENT_TIME_FIELD, event.string(EVENT_TIME_FIELD));
         return event.string("type").startsWith("refund.") ? new LedgerBody(entry, text) : parse("");
     }
 
@@ -50,7 +54,7 @@ record LedgerBody(Json json, String text) {
     @Nullable
     Instant eventTime() {
         try {
-            Instant time = Instant.parse(string(EVENT_TIME));
+            Instant time = Instant.parse(string(EVENT_TIME_FIELD));
             return time.isAfter(Instant.EPOCH) ? time : null;
         } catch (DateTimeParseException none) {
             return null;
@@ -62,12 +66,12 @@ record LedgerBody(Json json, String text) {
         return Truncate.code(string("code"));
     }
 
-    /** The entry, if every field of one is there and has the right type; else null. */
+    /** The body as an entry; null if a required field is missing or has the wrong type. */
     @Nullable
     LedgerEntry entry() {
         Long amount = json.number("amount_minor");
         Long refunded = json.number("refunded_minor");
-        return hasText("op", "status", "tx_id", "account_id", "currency") && amount != null && refunded != null
+        return hasStringFields("op", "status", "tx_id", "account_id", "currency") && amount != null && refunded != null
                 ? new LedgerEntry(
                         string("op"),
                         string("status"),
@@ -110,25 +114,25 @@ record LedgerBody(Json json, String text) {
         String status = string("status").isEmpty() ? defaultStatus : string("status");
         return new Reply(
                 Truncate.code(status),
-                refunded(),
-                payload(),
+                refundedAmount(),
+                evidenceText(),
                 string("tx_id").isEmpty() ? null : string("tx_id"),
                 null,
                 hint,
                 null);
     }
 
-    private @Nullable Money refunded() {
+    private @Nullable Money refundedAmount() {
         Long minor = json.number("refunded_minor");
         return minor != null && Money.isCurrency(string("currency")) ? new Money(minor, string("currency")) : null;
     }
 
-    private String payload() {
+    private String evidenceText() {
         // A body that is no JSON object, such as a proxy's error page, is stored as it came.
         return Truncate.excerpt(json.has() ? json.retain(EVIDENCE_FIELDS).toJson() : text);
     }
 
-    private boolean hasText(String... fields) {
+    private boolean hasStringFields(String... fields) {
         return Stream.of(fields).allMatch(json::isString);
     }
 
@@ -139,12 +143,12 @@ record LedgerBody(Json json, String text) {
     /**
      * A complete ledger entry.
      *
-     * @param txId its key
-     * @param refTx the debit that it refers to; empty if none
+     * @param txId its id, which is the idempotency key of the request that made it
+     * @param refTx the id of the debit that it refunds; empty if none
      * @param accountId the wallet
      * @param amountMinor the requested amount
      * @param currency the currency of both amounts
-     * @param refundedMinor the amount that moved
+     * @param refundedMinor for a refund, the amount that was credited; for a debit, the sum refunded so far
      */
     record LedgerEntry(
             String op,
@@ -160,7 +164,7 @@ record LedgerBody(Json json, String text) {
             return new Money(amountMinor, currency);
         }
 
-        /** This entry as a refund. Its {@code tx_id} is both the provider's refund id and our key. */
+        /** This entry as a refund. Its {@code tx_id} is both the provider's refund id and our idempotency key. */
         ParsedRefund toParsedRefund(ReportedRefund.Status state, String reason) {
             Money requested = Money.isCurrency(currency) ? amount() : null;
             return new ParsedRefund(txId, txId, accountId + "/" + refTx, requested, state, reason);

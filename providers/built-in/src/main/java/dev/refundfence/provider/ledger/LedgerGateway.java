@@ -27,14 +27,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The ledger's adapter. It refunds a debit to its wallet, and looks a refund up by our key or in the debit's list. Thread-safe. */
+/**
+ * The adapter for our own wallet ledger, where a payment is a debit of a wallet, and each debit or refund is an entry. It sends refunds,
+ * and looks them up by our idempotency key or in the list of the debit's refunds. Thread-safe.
+ */
 public final class LedgerGateway extends HttpGateway {
 
     // An entry's id becomes a path segment, so "." and ".." are excluded.
     private static final Pattern TX_ID = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._:@-]{1,128}");
 
     private static final byte[] NO_BODY = {};
-    private static final int LARGEST_PAGE = 500;
+    private static final int MAX_PAGE_SIZE = 500;
 
     private final Signer signer;
 
@@ -45,8 +48,9 @@ public final class LedgerGateway extends HttpGateway {
 
     @Override
     public void requirePaymentId(String providerPaymentId) {
-        // If the debit is unknown, the ledger stores a cancelled entry under the debit's id. An id in the form of our
-        // keys could thus block the refund that has that key.
+        // Asked to refund a debit that it does not know, the ledger stores a cancelled entry under that debit's id.
+        // Debits and refunds share one range of ids, so a debit id shaped like our idempotency keys could block the
+        // refund with that key.
         if (LedgerPayment.of(providerPaymentId).debitTx().matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}")) {
             throw new IllegalArgumentException(
                     "provider_payment_id must name a debit; this has the form of a refund's key");
@@ -72,7 +76,7 @@ public final class LedgerGateway extends HttpGateway {
         byte[] body = storedRequest(send).getBytes(StandardCharsets.UTF_8);
         URI refunds = url("refunds");
         String key = send.providerKey().value();
-        HttpRequest.Builder refund = signed(refunds, Signable.of("POST", refunds, body, key))
+        HttpRequest.Builder refund = signedRequest(refunds, Signable.of("POST", refunds, body, key))
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", key);
         return LedgerReplies.sendResult(send, http.exchange(refund, "POST", body));
@@ -82,13 +86,13 @@ public final class LedgerGateway extends HttpGateway {
     public ProviderResult lookUp(SendRequest send, LookupWay way) {
         return switch (way) {
             case DIFFERENCE -> new ProviderResult(ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED, null);
-            // Our key is the ledger's own id of the entry.
+            // The ledger uses our idempotency key as the refund's id, so both ways are the same request.
             case PROVIDER_ID, MERCHANT_REFERENCE ->
                 LedgerReplies.lookUpResult(
                         send, get(url("transactions/" + send.providerKey().value())));
             case LIST_BY_PAYMENT -> {
                 String debit = LedgerPayment.of(send.providerPaymentId()).debitTx();
-                String list = "debits/" + debit + "/refunds?limit=" + LARGEST_PAGE;
+                String list = "debits/" + debit + "/refunds?limit=" + MAX_PAGE_SIZE;
                 yield LedgerReplies.fromList(
                         send,
                         contract().lookup().maxRequests(),
@@ -106,7 +110,7 @@ public final class LedgerGateway extends HttpGateway {
                 : new ProviderResult(new ProviderOutcome.NotFound("no id of the ledger's"), null);
     }
 
-    /** Reads the debit, and then lists its refunds. A debit that is missing, refused or of another wallet has captured nothing. */
+    /** Fetches the debit and lists its refunds. A debit that is missing, refused or of another wallet is reported as zero captured. */
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
         LedgerPayment payment = LedgerPayment.of(query.providerPaymentId());
@@ -149,11 +153,11 @@ public final class LedgerGateway extends HttpGateway {
     }
 
     private HttpResult get(URI what) {
-        return http.exchange(signed(what, Signable.of("GET", what, NO_BODY, null)), "GET", NO_BODY);
+        return http.exchange(signedRequest(what, Signable.of("GET", what, NO_BODY, null)), "GET", NO_BODY);
     }
 
     // A resend has the same body but a new signature, because the ledger rejects a replayed signature.
-    private HttpRequest.Builder signed(URI address, Signable signable) {
+    private HttpRequest.Builder signedRequest(URI address, Signable signable) {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(address).header("Accept", "application/json, application/problem+json");
         signer.sign(signable).forEach(request::header);
@@ -165,15 +169,15 @@ public final class LedgerGateway extends HttpGateway {
      * a slash.
      *
      * @param accountId the wallet
-     * @param debitTx the key of the debit
+     * @param debitTx the id of the debit
      */
     public record LedgerPayment(String accountId, String debitTx) {
 
-        private static final Pattern FORM = Pattern.compile("([A-Za-z0-9._:@-]{1,128})/(" + TX_ID + ")");
+        private static final Pattern PAYMENT_ID_FORMAT = Pattern.compile("([A-Za-z0-9._:@-]{1,128})/(" + TX_ID + ")");
 
         /** Parses a {@code provider_payment_id}. Throws {@link IllegalArgumentException} for another format. */
         public static LedgerPayment of(String text) {
-            Matcher matcher = FORM.matcher(text);
+            Matcher matcher = PAYMENT_ID_FORMAT.matcher(text);
             if (!matcher.matches()) {
                 throw new IllegalArgumentException(
                         "provider_payment_id of a ledger payment must be <account_id>/<tx_id of the debit>, not "

@@ -13,8 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The ledger as a provider. Its own settings are {@code caller} and {@code secret}. The ledger keeps each caller's keys apart, so another address
- * or caller is another account: a refund sent to one cannot be looked up at the other.
+ * Our own wallet ledger as a provider. Its settings {@code caller} and {@code secret} are the name and key with which we sign requests.
+ * The ledger shows a refund only to the caller that made it, so after a change of {@code caller} or of the ledger's address, earlier
+ * refunds cannot be looked up.
  */
 public final class LedgerProvider extends BuiltInProvider {
 

@@ -33,7 +33,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps the ledger's replies to outcomes.
+ * Maps the replies of our wallet ledger to outcomes. It stores each debit or refund as an entry, whose id is the idempotency key.
  *
  * <p><b>{@code NOTHING_TO_REFUND}, {@code EXCEEDS_REFUNDABLE} and {@code ALREADY_SETTLED}</b> are definite refusals here. With
  * other providers such a status may be caused by our own earlier send. But the ledger replies with the one permanent entry under
@@ -49,11 +49,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class LedgerReplies {
 
-    private static final Set<String> REFUSED_ENTRIES =
+    private static final Set<String> REFUSAL_STATUSES =
             Set.of("NOTHING_TO_REFUND", "EXCEEDS_REFUNDABLE", "ALREADY_SETTLED", "INSUFFICIENT_FUNDS");
 
     private static final Set<String> ALREADY_REFUNDED_STATUSES = Set.of("NOTHING_TO_REFUND", "EXCEEDS_REFUNDABLE");
-    private static final Set<String> REFUSED_REQUESTS = Set.of(
+    private static final Set<String> INVALID_REQUEST_CODES = Set.of(
             "ref_tx_invalid",
             "currency_invalid",
             "amount_invalid",
@@ -63,7 +63,7 @@ final class LedgerReplies {
 
     // Codes with which the ledger rejects a request before processing it. replayed_request is not among them, because
     // it means that a copy of the request was accepted.
-    private static final Set<String> REJECTED_UNPROCESSED =
+    private static final Set<String> UNPROCESSED_REQUEST_CODES =
             Set.of("signature_missing", "signature_invalid", "signature_expired", "rate_limited");
 
     private final SendRequest send;
@@ -75,11 +75,11 @@ final class LedgerReplies {
     }
 
     static ProviderResult sendResult(SendRequest send, HttpResult http) {
-        return new LedgerReplies(send, NextAction.SEND).read(http);
+        return new LedgerReplies(send, NextAction.SEND).interpret(http);
     }
 
     static ProviderResult lookUpResult(SendRequest send, HttpResult http) {
-        return new LedgerReplies(send, NextAction.RECONCILE).read(http);
+        return new LedgerReplies(send, NextAction.RECONCILE).interpret(http);
     }
 
     /** A webhook or a list item is interpreted like the reply to a look-up. */
@@ -97,10 +97,10 @@ final class LedgerReplies {
                         new ProviderEvent.RefundRef(entry.txId(), null),
                         send -> toEvent(send, body),
                         body.webhookReply(),
-                        reported(entry, body.eventTime()));
+                        toReportedRefund(entry, body.eventTime()));
     }
 
-    private static @Nullable ReportedRefund reported(LedgerEntry entry, @Nullable Instant createdNoLaterThan) {
+    private static @Nullable ReportedRefund toReportedRefund(LedgerEntry entry, @Nullable Instant createdNoLaterThan) {
         if (!entry.op().equals("REFUND") || !LedgerGateway.isTxId(entry.txId())) {
             return null;
         }
@@ -121,7 +121,7 @@ final class LedgerReplies {
             case "PENDING" -> ReportedRefund.Status.PENDING;
             case "FAILED", "RETURNED" -> ReportedRefund.Status.FAILED;
             default ->
-                REFUSED_ENTRIES.contains(entry.status()) ? ReportedRefund.Status.FAILED : ReportedRefund.Status.UNKNOWN;
+                REFUSAL_STATUSES.contains(entry.status()) ? ReportedRefund.Status.FAILED : ReportedRefund.Status.UNKNOWN;
         };
     }
 
@@ -159,10 +159,10 @@ final class LedgerReplies {
     /** Looks the refund up in a list. {@code fetch} requests the page after a cursor, or the first page. */
     static ProviderResult fromList(SendRequest send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
         return RefundListSearch.search(
-                send, maxRequests, fetch, body -> page(send, LedgerBody.parse(body)), http -> lookUpResult(send, http));
+                send, maxRequests, fetch, body -> parsePage(send, LedgerBody.parse(body)), http -> lookUpResult(send, http));
     }
 
-    private static RefundListSearch.Page page(SendRequest send, LedgerBody body) {
+    private static RefundListSearch.Page parsePage(SendRequest send, LedgerBody body) {
         List<LedgerBody> items = body.items();
         if (items == null) {
             return RefundListSearch.Page.unreadable(body.reply(200));
@@ -173,7 +173,8 @@ final class LedgerReplies {
             if (entry == null || !Money.isCurrency(entry.currency())) {
                 return RefundListSearch.Page.unreadable(body.reply(200));
             }
-            // An entry under another key is never our evidence, even if its id was recorded for our refund.
+            // Store the item as evidence about our refund only if it has our idempotency key. A match with the refund
+            // id that we have recorded is not enough.
             Reply evidence = entry.txId().equals(send.providerKey().value()) ? item.reply(200) : null;
             refunds.add(new ListedRefund(
                     entry.txId(),
@@ -188,11 +189,11 @@ final class LedgerReplies {
                 body.reply(200), refunds, body.nextCursor().isEmpty(), body.nextCursor());
     }
 
-    private ProviderResult read(HttpResult http) {
+    private ProviderResult interpret(HttpResult http) {
         return ProviderResult.fromHttp(http, reply -> {
             LedgerBody body = LedgerBody.parse(reply.body());
-            // The refusal does not say how much was refunded, and the debit may have taken nothing. A hint of zero only
-            // makes us list the debit's refunds.
+            // These refusals suggest that somebody else has refunded the debit, but give no amount. A PaymentHint of
+            // zero makes us list the debit's refunds without assuming that any money was refunded.
             PaymentHint hint = ALREADY_REFUNDED_STATUSES.contains(body.string("status"))
                     ? new PaymentHint(List.of(), new Money(0, send.amount().currency()))
                     : null;
@@ -212,11 +213,11 @@ final class LedgerReplies {
     }
 
     /**
-     * Only a rejection by the ledger itself proves that nothing was booked. A proxy may have forwarded the request and rejected
-     * the reply, and {@code replayed_request} means that a copy of the request was accepted.
+     * A 401, 403 or 429 proves that no refund was made only if it has one of the ledger's codes for an unprocessed request. Otherwise a
+     * proxy may have sent it after forwarding the request, or ({@code replayed_request}) a copy of the request was accepted.
      */
     private static ProviderOutcome rejectionOutcome(Replied reply, LedgerBody body) {
-        if (!REJECTED_UNPROCESSED.contains(body.code())) {
+        if (!UNPROCESSED_REQUEST_CODES.contains(body.code())) {
             return unknownOutcome(reply.status(), body);
         }
         return reply.status() == 429
@@ -224,14 +225,14 @@ final class LedgerReplies {
                 : new NotSent(StopReason.CREDENTIALS_REFUSED);
     }
 
-    /** Only the ledger's own code counts: a proxy's 404 says nothing about the entry. */
+    /** A look-up's 404 means "no such refund" only with the ledger's code {@code not_found}; any other 404 may come from a proxy. */
     private ProviderOutcome notFoundOutcome(LedgerBody body) {
         boolean isFromLedger = action == NextAction.RECONCILE && body.code().equals("not_found");
         return isFromLedger ? new NotFound("by our key") : unknownOutcome(404, body);
     }
 
     private ProviderOutcome invalidRequestOutcome(LedgerBody body) {
-        boolean refused = action == NextAction.SEND && REFUSED_REQUESTS.contains(body.code());
+        boolean refused = action == NextAction.SEND && INVALID_REQUEST_CODES.contains(body.code());
         return refused ? new Declined(body.code()) : unknownOutcome(422, body);
     }
 
@@ -249,18 +250,19 @@ final class LedgerReplies {
         ProviderOutcome outcome = entry.toParsedRefund(
                         status, status == ReportedRefund.Status.UNKNOWN ? entry.status() : code)
                 .comparedWith(send);
-        // A refund that the ledger had accepted is Failed and not Declined, even in the reply to a resend.
-        boolean isRefusal = action == NextAction.SEND && (isOk || REFUSED_ENTRIES.contains(entry.status()));
+        // Declined is for a refund that the ledger refused at once. One that it accepted and that failed later stays
+        // Failed, even in the reply to a resend.
+        boolean isRefusal = action == NextAction.SEND && (isOk || REFUSAL_STATUSES.contains(entry.status()));
         return switch (outcome) {
-            case Succeeded done when entry.refundedMinor() != entry.amountMinor() -> contradiction(entry);
-            case Failed ended when entry.refundedMinor() != 0 -> contradiction(entry);
+            case Succeeded done when entry.refundedMinor() != entry.amountMinor() -> refundedAmountMismatch(entry);
+            case Failed ended when entry.refundedMinor() != 0 -> refundedAmountMismatch(entry);
             case Failed ended when isRefusal -> new Declined(code);
             default -> outcome;
         };
     }
 
     /** For an entry whose refunded amount contradicts its status. */
-    private static Mismatch contradiction(LedgerEntry entry) {
+    private static Mismatch refundedAmountMismatch(LedgerEntry entry) {
         return new Mismatch("refunded_minor " + entry.refundedMinor());
     }
 

@@ -22,7 +22,7 @@ final class LedgerWebhooks implements WebhookReader {
     /** The most secrets that are accepted: the old and the new one during a rotation. */
     private static final int MAX_SECRETS = 2;
 
-    private static final String ID = "webhook-id";
+    private static final String ID_HEADER = "webhook-id";
 
     /** The clock difference that the Standard Webhooks library tolerates. It does not export that value. */
     private static final long TOLERANCE_SECONDS = 300;
@@ -53,7 +53,7 @@ final class LedgerWebhooks implements WebhookReader {
     @Override
     public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
         String time = String.join(",", headers.getOrDefault("webhook-timestamp", List.of()));
-        if (!headers.containsKey(ID) || !headers.containsKey("webhook-signature") || !time.matches("\\d{1,12}")) {
+        if (!headers.containsKey(ID_HEADER) || !headers.containsKey("webhook-signature") || !time.matches("\\d{1,12}")) {
             return new Forged("it lacks one of the three Webhook-* headers: let every proxy pass them on");
         }
         String text = WebhookReader.text(body);
@@ -61,7 +61,7 @@ final class LedgerWebhooks implements WebhookReader {
             return new Forged("its body is not UTF-8: let every proxy pass the body on unchanged");
         }
         if (verifiers.stream().anyMatch(verifier -> isSignedBy(verifier, headers, text))) {
-            String id = headers.getOrDefault(ID, List.of()).getFirst();
+            String id = headers.getOrDefault(ID_HEADER, List.of()).getFirst();
             ProviderEvent event = LedgerReplies.report(id, LedgerBody.ofEvent(text));
             return new Authentic(event == null ? ProviderEvent.unreadable(id, text) : event);
         }

@@ -22,7 +22,7 @@ final class LinePayGateway extends HttpGateway {
     /** Large, because LINE Pay's reply about a payment lists all its products and refunds. */
     private static final int MAX_BODY_BYTES = 1024 * 1024;
 
-    private static final String PAYMENTS = "/v4/payments";
+    private static final String PAYMENTS_PATH = "/v4/payments";
 
     LinePayGateway(ProviderSettings settings) {
         super(settings, MAX_BODY_BYTES);
@@ -51,29 +51,29 @@ final class LinePayGateway extends HttpGateway {
     public ProviderResult send(SendRequest send) {
         String body = storedRequest(send);
         requirePaymentId(send.providerPaymentId());
-        String path = PAYMENTS + "/" + send.providerPaymentId() + "/refund";
-        HttpResult result = http.exchange(signed(settings.request(path), path, body), "POST", body.getBytes(UTF_8));
+        String path = PAYMENTS_PATH + "/" + send.providerPaymentId() + "/refund";
+        HttpResult result = http.exchange(withSignatureHeaders(settings.request(path), path, body), "POST", body.getBytes(UTF_8));
         return ProviderResult.fromHttp(result, LinePayReplies::sendResult);
     }
 
     @Override
     public FoundPayment findPayment(String id) throws PaymentReadException {
-        return new FoundPayment(id, read(id).captured());
+        return new FoundPayment(id, queryPayment(id).captured());
     }
 
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
         try {
-            return new PaymentResult(read(query.providerPaymentId()));
+            return new PaymentResult(queryPayment(query.providerPaymentId()));
         } catch (PaymentReadException unread) {
             return new PaymentResult(new PaymentRead.NoAnswer(unread.notSent()));
         }
     }
 
-    private PaymentRead.Described read(String id) throws PaymentReadException {
+    private PaymentRead.Described queryPayment(String id) throws PaymentReadException {
         requirePaymentId(id);
         String parameters = "transactionId=" + id;
-        HttpRequest.Builder get = signed(settings.request(PAYMENTS + "?" + parameters), PAYMENTS, parameters);
+        HttpRequest.Builder get = withSignatureHeaders(settings.request(PAYMENTS_PATH + "?" + parameters), PAYMENTS_PATH, parameters);
         String body = PaymentReadException.requireOkBody(http.exchange(get, "GET", new byte[0]), error -> null);
         return LinePayPayment.read(id, Json.parse(body));
     }
@@ -84,7 +84,7 @@ final class LinePayGateway extends HttpGateway {
         return Base64.getEncoder().encodeToString(Hmac.sign(secret.getBytes(UTF_8), signed));
     }
 
-    private HttpRequest.Builder signed(HttpRequest.Builder request, String path, String content) {
+    private HttpRequest.Builder withSignatureHeaders(HttpRequest.Builder request, String path, String content) {
         String nonce = UUID.randomUUID().toString();
         String secret = settings.get(LinePayProvider.CHANNEL_SECRET);
         return request.header("Content-Type", "application/json")

@@ -20,24 +20,24 @@ import java.util.stream.Collectors;
 /** Reads LINE Pay's details of one payment. Amounts are minor units. */
 final class LinePayPayment {
 
-    /** As many refunds as fit into the 1,000 characters of a {@link RefundedTotal}'s evidence. */
+    /** How many refunds are listed in the excerpt of the reply that we store as evidence. More would exceed its 1,000 characters. */
     private static final int REFUNDS_IN_EVIDENCE = 15;
 
     private LinePayPayment() {}
 
     static PaymentRead.Described read(String id, Json body) throws PaymentReadException {
-        Json payment = payment(id, body);
-        long paid = paid(payment);
-        Map<String, Long> refunds = refunds(payment);
+        Json payment = extractPayment(id, body);
+        long paid = paidMinor(payment);
+        Map<String, Long> refunds = refundAmountsById(payment);
         long refunded = refunds.values().stream().mapToLong(Long::longValue).sum();
         require(refunded <= paid);
-        Capture capture = capture(payment, !refunds.isEmpty());
+        Capture capture = captureStatus(payment, !refunds.isEmpty());
         return new PaymentRead.Described(
                 new Money(paid, WholeDollars.TWD),
-                new RefundedTotal(capture, refunded, false, refunds, evidence(payment, paid, refunded, refunds)));
+                new RefundedTotal(capture, refunded, false, refunds, evidenceJson(payment, paid, refunded, refunds)));
     }
 
-    private static Json payment(String id, Json body) throws PaymentReadException {
+    private static Json extractPayment(String id, Json body) throws PaymentReadException {
         String code = LinePayReplies.code(body);
         if (!code.equals(LinePayReplies.SUCCESS)) {
             throw new PaymentReadException(LinePayReplies.readFailure(code));
@@ -66,7 +66,7 @@ final class LinePayPayment {
      * The payment's amount: the sum of {@code payInfo}, whose parts may be a card and points. Some replies lack that,
      * and have only the order's {@code packages}.
      */
-    private static long paid(Json payment) throws PaymentReadException {
+    private static long paidMinor(Json payment) throws PaymentReadException {
         long paid = 0;
         for (Json part : required(payment.items(payment.has("payInfo") ? "payInfo" : "packages"))) {
             paid += required(WholeDollars.parse(part.scalar("amount"))).minor();
@@ -75,9 +75,9 @@ final class LinePayPayment {
         return paid;
     }
 
-    private static Map<String, Long> refunds(Json payment) throws PaymentReadException {
+    private static Map<String, Long> refundAmountsById(Json payment) throws PaymentReadException {
         Map<String, Long> refunds = new HashMap<>();
-        // A payment without refunds has no refundList. A null list is not documented, so it counts as unreadable.
+        // A payment without refunds has no refundList. A null list is not documented, so the reply is rejected.
         require(!payment.isNull("refundList"));
         if (payment.has("refundList")) {
             for (Json refund : required(payment.items("refundList"))) {
@@ -92,9 +92,9 @@ final class LinePayPayment {
         return refunds;
     }
 
-    private static Capture capture(Json payment, boolean hasRefunds) throws PaymentReadException {
-        // Several of LINE Pay's samples have no payStatus. Such a payment counts as captured; if it is not, we expect
-        // LINE Pay to refuse the refund.
+    private static Capture captureStatus(Json payment, boolean hasRefunds) throws PaymentReadException {
+        // Several sample replies in LINE Pay's documentation have no payStatus. We treat such a payment as captured; if
+        // it is not, we expect LINE Pay to refuse the refund.
         if (!payment.has("payStatus") && (hasRefunds || payment.has("transactionType"))) {
             return Capture.DONE;
         }
@@ -107,22 +107,22 @@ final class LinePayPayment {
     }
 
     // The evidence lists only the newest refunds. A refund's id begins with its date, so those have the highest ids.
-    private static String evidence(Json payment, long paid, long refunded, Map<String, Long> refunds) {
+    private static String evidenceJson(Json payment, long paid, long refunded, Map<String, Long> refunds) {
         String newest = refunds.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByKey().reversed())
                 .limit(REFUNDS_IN_EVIDENCE)
-                .map(refund -> Json.quoted(refund.getKey()) + ":" + quoted(refund.getValue()))
+                .map(refund -> Json.quoted(refund.getKey()) + ":" + quotedAmount(refund.getValue()))
                 .collect(Collectors.joining(","));
         return "{\"payment\":%s,\"paid\":%s,\"refunded\":%s,\"refunds\":%s,\"newest\":{%s}}"
                 .formatted(
                         payment.extract("transactionId", "payStatus"),
-                        quoted(paid),
-                        quoted(refunded),
+                        quotedAmount(paid),
+                        quotedAmount(refunded),
                         refunds.size(),
                         newest);
     }
 
-    private static String quoted(long minor) {
+    private static String quotedAmount(long minor) {
         return Json.quoted(new Money(minor, WholeDollars.TWD).toString());
     }
 }

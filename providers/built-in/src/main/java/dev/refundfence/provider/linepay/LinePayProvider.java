@@ -21,7 +21,7 @@ public final class LinePayProvider extends BuiltInProvider {
     static final String CHANNEL_ID = "channel-id";
     static final String CHANNEL_SECRET = "channel-secret";
 
-    private static final String SANDBOX = "sandbox-api-pay.line.me";
+    private static final String SANDBOX_HOST = "sandbox-api-pay.line.me";
 
     private static final ProviderContract CONTRACT = new ProviderContract(
             ProviderContract.NO_GUARANTEES.key(),
@@ -45,7 +45,7 @@ public final class LinePayProvider extends BuiltInProvider {
         if (!channel.matches("[0-9]{1,20}")) {
             errors.add("channel-id must be the Channel ID from LINE Pay's merchant centre, which has only digits");
         } else {
-            settings.validateAccount(CHANNEL_ID, SANDBOX).ifPresent(errors::add);
+            settings.validateAccount(CHANNEL_ID, SANDBOX_HOST).ifPresent(errors::add);
         }
         if (!settings.get(CHANNEL_SECRET).matches("[!-~]{1,255}")) {
             errors.add("channel-secret must be the Channel Secret Key from LINE Pay's merchant centre, without spaces");
@@ -60,6 +60,6 @@ public final class LinePayProvider extends BuiltInProvider {
 
     @Override
     public boolean isTest(ProviderSettings settings) {
-        return settings.isTestMode(SANDBOX);
+        return settings.isTestMode(SANDBOX_HOST);
     }
 }

@@ -46,12 +46,12 @@ final class LinePayReplies {
             return new ProviderResult(
                     new Unknown(reply.status() == 200 ? UNREADABLE : status), new Reply(status, null, evidence));
         }
-        ProviderOutcome outcome = code.equals(SUCCESS) ? accepted(body) : refusal(code);
+        ProviderOutcome outcome = code.equals(SUCCESS) ? acceptedOutcome(body) : errorOutcome(code);
         return new ProviderResult(outcome, new Reply(code, null, evidence, outcome.namedRefundId(), null))
                 .withReason(code.equals(SUCCESS) ? "" : body.string("returnMessage"));
     }
 
-    /** Why a read whose code is not {@link #SUCCESS} shows no payment. */
+    /** The failure to report when a query for a payment returns this code instead of {@link #SUCCESS}. */
     static NotSent readFailure(String code) {
         if (code.equals("1150")) {
             return new NotSent(
@@ -59,25 +59,26 @@ final class LinePayReplies {
                     "LINE Pay does not know the payment; its id is wrong, or it is another channel's",
                     null);
         }
-        return refusal(code) instanceof NotSent credentials
+        return errorOutcome(code) instanceof NotSent credentials
                 ? credentials
                 : new NotSent("the payment could not be read: " + (code.isEmpty() ? UNREADABLE : "code_" + code));
     }
 
-    // The reply names no amount, so the refund is pending until the payment lists it with our amount.
-    private static ProviderOutcome accepted(Json body) {
+    // The reply names no amount, so the refund stays pending until a query for the payment lists it with the amount
+    // that we sent.
+    private static ProviderOutcome acceptedOutcome(Json body) {
         String id = body.scalar("info", "refundTransactionId");
         return isTransactionId(id)
                 ? new Pending(id, "LINE Pay has accepted it, and its amount is not confirmed yet")
                 : new Unknown(UNREADABLE);
     }
 
-    private static ProviderOutcome refusal(String code) {
+    private static ProviderOutcome errorOutcome(String code) {
         return switch (code) {
             case "1124", "1150", "1155", "1163" -> new Declined(code);
             case "1101", "1102", "1105" -> new Declined(code, ReviewReason.REFUSED_FOR_NOW, false);
-            // Too little is left, it is already refunded, or the payment's state forbids it. A new read of the payment
-            // may explain which money has left.
+            // Too little is left to refund, the payment is already refunded, or its state forbids a refund. Querying
+            // the payment again may show an earlier refund as the cause.
             case "1164", "1165", "1179" -> new Declined(code, ReviewReason.REFUSAL_UNCLEAR, false);
             case "2042" -> new Declined(code, ReviewReason.INSUFFICIENT_BALANCE, false);
             case "1104", "1106" -> new NotSent(StopReason.CREDENTIALS_REFUSED);

@@ -14,8 +14,10 @@ import java.time.Instant;
 /** NewebPay's adapter, for its card calls. It only refunds, and never voids or captures. Thread-safe. */
 final class NewebPayGateway extends HttpGateway {
 
-    /** The prefix of a composite shop's merchant id. Its payments are found only with {@code Gateway=Composite}. */
-    private static final String COMPOSITE = "MS5";
+    /**
+     * The merchant ids of what NewebPay calls composite shops begin with this. Queries for their payments need {@code Gateway=Composite}.
+     */
+    private static final String COMPOSITE_SHOP_PREFIX = "MS5";
 
     private final NewebPayKeys keys;
 
@@ -26,7 +28,7 @@ final class NewebPayGateway extends HttpGateway {
 
     @Override
     public void requirePaymentId(String providerPaymentId) {
-        trade(providerPaymentId);
+        parsePaymentId(providerPaymentId);
     }
 
     @Override
@@ -36,7 +38,7 @@ final class NewebPayGateway extends HttpGateway {
 
     @Override
     public String render(SendRequest send) {
-        NewebPayTrade trade = trade(send.providerPaymentId());
+        NewebPayTrade trade = parsePaymentId(send.providerPaymentId());
         // CloseType 2 refunds. CloseType 1 would capture the payment.
         return "Amt=%s&MerchantOrderNo=%s&TradeNo=%s&IndexType=1&CloseType=2"
                 .formatted(WholeDollars.toDollars(send.amount()), trade.orderNo(), trade.tradeNo());
@@ -50,7 +52,7 @@ final class NewebPayGateway extends HttpGateway {
     @Override
     public ProviderResult send(SendRequest send, SendContext sending) {
         String stored = storedRequest(send);
-        NewebPayTrade trade = trade(send.providerPaymentId());
+        NewebPayTrade trade = parsePaymentId(send.providerPaymentId());
         String form = "RespondType=JSON&Version=1.1&" + stored + "&TimeStamp="
                 + sending.begunAt().getEpochSecond();
         String body = "MerchantID_=" + trade.merchantId() + "&PostData_=" + keys.encrypted(form);
@@ -59,7 +61,7 @@ final class NewebPayGateway extends HttpGateway {
 
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
-        NewebPayTrade trade = trade(query.providerPaymentId());
+        NewebPayTrade trade = parsePaymentId(query.providerPaymentId());
         Money registered = query.registered();
         if (registered == null) {
             throw new IllegalArgumentException("NewebPay finds a payment only if it is told the payment's amount");
@@ -73,11 +75,11 @@ final class NewebPayGateway extends HttpGateway {
                                 trade.orderNo(),
                                 dollars,
                                 keys.checkValue(trade, dollars),
-                                trade.merchantId().startsWith(COMPOSITE) ? "&Gateway=Composite" : "");
+                                trade.merchantId().startsWith(COMPOSITE_SHOP_PREFIX) ? "&Gateway=Composite" : "");
         return new PaymentResult(NewebPayReplies.readResult(trade, keys, post("/API/QueryTradeInfo", body)));
     }
 
-    private NewebPayTrade trade(String providerPaymentId) {
+    private NewebPayTrade parsePaymentId(String providerPaymentId) {
         return NewebPayTrade.of(settings.get("merchant-id"), providerPaymentId);
     }
 

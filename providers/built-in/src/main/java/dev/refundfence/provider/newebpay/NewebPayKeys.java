@@ -10,7 +10,10 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Encrypts and signs with a merchant's HashKey and HashIV. It is no record, whose text would show them. Immutable. */
+/**
+ * Encrypts and signs with a merchant's HashKey and HashIV. Not a record, because its {@code toString} would print these secrets.
+ * Immutable.
+ */
 final class NewebPayKeys {
 
     private final String key;
@@ -21,7 +24,7 @@ final class NewebPayKeys {
         this.iv = iv;
     }
 
-    /** The value of {@code PostData_}. NewebPay prescribes the mode and the fixed IV. */
+    /** Encrypts a refund request's form text for its field {@code PostData_}. NewebPay prescribes AES-CBC and the fixed IV. */
     String encrypted(String form) {
         try {
             Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
@@ -32,13 +35,13 @@ final class NewebPayKeys {
         }
     }
 
-    /** The {@code CheckValue} of a query. */
+    /** The signature of a query for a payment, sent as its field {@code CheckValue}. */
     String checkValue(NewebPayTrade trade, long dollars) {
         return digest("IV=%s&Amt=%s&MerchantID=%s&MerchantOrderNo=%s&Key=%s"
                 .formatted(iv, dollars, trade.merchantId(), trade.orderNo(), key));
     }
 
-    /** Whether a reply's {@code CheckCode} is that of this payment. It covers no state and no balance. */
+    /** Verifies a reply's signature, {@code CheckCode}. It signs the payment's ids and amount, but not its status or refundable balance. */
     boolean isCheckCode(String given, NewebPayTrade trade, long dollars) {
         String expected = digest("HashIV=%s&Amt=%s&MerchantID=%s&MerchantOrderNo=%s&TradeNo=%s&HashKey=%s"
                 .formatted(iv, dollars, trade.merchantId(), trade.orderNo(), trade.tradeNo(), key));

@@ -15,12 +15,15 @@ import dev.refundfence.provider.WholeDollars;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads what NewebPay shows of a card payment: a state for its capture, one for its refunds, and what is left to refund. */
+/**
+ * Parses NewebPay's reply about a card payment: the state of its capture ({@code CloseStatus}), one state for all its refunds ({@code
+ * BackStatus}), and the amount left to refund ({@code BackBalance}).
+ */
 final class NewebPayPayment {
 
-    private static final String CARD = "CREDIT";
-    private static final String PAID = "1";
-    private static final String REFUNDED = "6";
+    private static final String PAYMENT_TYPE_CARD = "CREDIT";
+    private static final String STATUS_PAID = "1";
+    private static final String STATUS_REFUNDED = "6";
     private static final Set<String> UNPAID_FAILED_OR_VOIDED = Set.of("0", "2", "3");
 
     private enum Progress {
@@ -29,7 +32,7 @@ final class NewebPayPayment {
         DONE
     }
 
-    private static final Map<String, Progress> PROGRESS =
+    private static final Map<String, Progress> PROGRESS_BY_CODE =
             Map.of("0", Progress.NONE, "1", Progress.ON_ITS_WAY, "2", Progress.ON_ITS_WAY, "3", Progress.DONE);
 
     private NewebPayPayment() {}
@@ -43,23 +46,23 @@ final class NewebPayPayment {
             throw new PaymentReadException(new NotSent("the payment could not be read: its CheckCode is not valid"));
         }
         String type = result.string("PaymentType");
-        if (!type.isEmpty() && !type.equals(CARD)) {
-            throw unsupported("it was not paid by card, and only cards are refunded at NewebPay");
+        if (!type.isEmpty() && !type.equals(PAYMENT_TYPE_CARD)) {
+            throw unsupportedPaymentError("it was not paid by card, and only cards are refunded at NewebPay");
         }
         String evidence =
                 result.extract("TradeNo", "Amt", "TradeStatus", "CloseStatus", "CloseAmt", "BackStatus", "BackBalance");
         if (UNPAID_FAILED_OR_VOIDED.contains(result.scalar("TradeStatus"))) {
             return new PaymentRead.Described(amount, new RefundedTotal(Capture.ENDED, 0, false, Map.of(), evidence));
         }
-        require(type.equals(CARD));
-        return new PaymentRead.Described(amount, total(result, amount, evidence));
+        require(type.equals(PAYMENT_TYPE_CARD));
+        return new PaymentRead.Described(amount, refundedTotal(result, amount, evidence));
     }
 
-    private static RefundedTotal total(Json result, Money amount, String evidence) throws PaymentReadException {
-        Progress capturing = required(PROGRESS.get(result.scalar("CloseStatus")));
-        Progress refunding = required(PROGRESS.get(result.scalar("BackStatus")));
+    private static RefundedTotal refundedTotal(Json result, Money amount, String evidence) throws PaymentReadException {
+        Progress capturing = required(PROGRESS_BY_CODE.get(result.scalar("CloseStatus")));
+        Progress refunding = required(PROGRESS_BY_CODE.get(result.scalar("BackStatus")));
         String status = result.scalar("TradeStatus");
-        require(status.equals(PAID) || (status.equals(REFUNDED) && refunding != Progress.NONE));
+        require(status.equals(STATUS_PAID) || (status.equals(STATUS_REFUNDED) && refunding != Progress.NONE));
         Capture capture = capturing == Progress.DONE ? Capture.DONE : Capture.AWAITED;
         if (refunding == Progress.NONE) {
             if (capture == Capture.AWAITED) {
@@ -67,13 +70,13 @@ final class NewebPayPayment {
             }
             Money captured = WholeDollars.parse(result.scalar("CloseAmt"));
             if (captured != null && captured.minor() > 0 && captured.minor() < amount.minor()) {
-                throw unsupported("only a part of it was captured, and only whole payments are refunded at NewebPay");
+                throw unsupportedPaymentError("only a part of it was captured, and only whole payments are refunded at NewebPay");
             }
         }
         Money left = required(WholeDollars.parse(result.scalar("BackBalance")));
         long refunded = amount.minor() - left.minor();
-        // BackBalance must agree with BackStatus before and after a refund. While the refund is on its way, any balance
-        // is accepted, because we do not know at which point it falls.
+        // The refunded amount must be zero if BackStatus shows no refund, and positive if it shows a finished one.
+        // During a refund both are accepted, because we do not know when NewebPay lowers BackBalance.
         boolean agrees = switch (refunding) {
             case NONE -> refunded == 0;
             case ON_ITS_WAY -> refunded >= 0;
@@ -87,7 +90,7 @@ final class NewebPayPayment {
         return new RefundedTotal(capture, refunded, refunding == Progress.ON_ITS_WAY, Map.of(), evidence);
     }
 
-    private static PaymentReadException unsupported(String why) {
+    private static PaymentReadException unsupportedPaymentError(String why) {
         return new PaymentReadException(new NotSent(StopReason.PAYMENT_UNSUPPORTED, why, null));
     }
 }

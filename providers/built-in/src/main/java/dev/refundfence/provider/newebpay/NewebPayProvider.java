@@ -24,12 +24,13 @@ import java.util.List;
  */
 public final class NewebPayProvider extends BuiltInProvider {
 
-    private static final String STAGING = "ccore.newebpay.com";
+    private static final String STAGING_HOST = "ccore.newebpay.com";
 
-    // The terms come first, because a look-up by difference is refused unless the payment is read.
+    // Capabilities must be set first: the contract rejects LookupWay.DIFFERENCE (finding a refund by the rise of the
+    // payment's refunded amount) unless the capabilities already say that payments are queried.
     private static final ProviderContract CONTRACT = ProviderContract.NO_GUARANTEES
-            // No partial refunds: a payment has one BackStatus for all its refunds, and we do not know what that shows
-            // during a second one.
+            // No partial refunds: NewebPay has one status field (BackStatus) for all refunds of a payment, and we do
+            // not know what it shows during a second refund.
             .with(new Capabilities(false, false, WholeDollars.EXPONENTS, true))
             .with(new LookupPromise(List.of(LookupWay.DIFFERENCE), Duration.ofMinutes(10), 3, Duration.ofHours(1), 1))
             .with(new TimeLimits(
@@ -52,7 +53,7 @@ public final class NewebPayProvider extends BuiltInProvider {
         if (!settings.get("merchant-id").matches("[A-Za-z0-9]{1,20}")) {
             errors.add("merchant-id must be the shop's MerchantID from NewebPay's dashboard, such as MS…");
         } else {
-            settings.validateAccount("merchant-id", STAGING).ifPresent(errors::add);
+            settings.validateAccount("merchant-id", STAGING_HOST).ifPresent(errors::add);
         }
         if (!settings.get("hash-key").matches("\\p{Graph}{32}")) {
             errors.add("hash-key must be the shop's HashKey from NewebPay's dashboard, of 32 characters");
@@ -70,6 +71,6 @@ public final class NewebPayProvider extends BuiltInProvider {
 
     @Override
     public boolean isTest(ProviderSettings settings) {
-        return settings.isTestMode(STAGING);
+        return settings.isTestMode(STAGING_HOST);
     }
 }

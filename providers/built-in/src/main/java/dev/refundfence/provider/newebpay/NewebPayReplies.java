@@ -45,7 +45,7 @@ final class NewebPayReplies {
             if (code.equals(SUCCESS)) {
                 Money amount = WholeDollars.parse(result.scalar("Amt"));
                 return new ProviderResult(
-                        accepted(trade, result, requested, amount), new Reply(code, amount, evidence));
+                        acceptedOutcome(trade, result, requested, amount), new Reply(code, amount, evidence));
             }
             return new ProviderResult(
                             trade.isContradictedBy(result)
@@ -63,13 +63,13 @@ final class NewebPayReplies {
             require(CODE.matcher(code).matches());
             return code.equals(SUCCESS)
                     ? NewebPayPayment.parse(trade, keys, body.object("Result"))
-                    : new PaymentRead.NoAnswer(refusalOfRead(code));
+                    : new PaymentRead.NoAnswer(refusalOfQuery(code));
         } catch (PaymentReadException unread) {
             return new PaymentRead.NoAnswer(unread.notSent());
         }
     }
 
-    private static ProviderOutcome accepted(NewebPayTrade trade, Json result, Money requested, @Nullable Money amount) {
+    private static ProviderOutcome acceptedOutcome(NewebPayTrade trade, Json result, Money requested, @Nullable Money amount) {
         if (trade.isContradictedBy(result)) {
             return new Mismatch("another payment");
         }
@@ -81,8 +81,8 @@ final class NewebPayReplies {
                 : new Mismatch("amount " + amount);
     }
 
-    // TRA10045 is left unknown: it stands both for a refund that is under way, perhaps this one, and for one that has
-    // failed.
+    // The code TRA10045 maps to Unknown on purpose: NewebPay uses it both for a refund that is under way, perhaps the
+    // one that we sent, and for a refund that has failed.
     private static ProviderOutcome refusalOfSend(String code) {
         NotSent ofAccount = refusalOfAccount(code);
         if (ofAccount != null) {
@@ -91,8 +91,8 @@ final class NewebPayReplies {
         return switch (code) {
             case "TRA10021", "TRA20002", "TRA10029", "TRA10050", "TRA10058", "TRA10675" -> new Declined(code);
             case "TRA20028" -> new Declined(code, ReviewReason.INSUFFICIENT_BALANCE, false);
-            // The payment's state forbids it, another refund exists, or too little is left. A new read of the payment
-            // may explain the refusal.
+            // The payment's state forbids a refund, another refund exists, or too little is left to refund. Querying
+            // the payment again may show the cause.
             case "TRA10035",
                     "TRA10047",
                     "TRA10048",
@@ -102,14 +102,15 @@ final class NewebPayReplies {
                     "TRA10028",
                     "TRA10036",
                     "TRA10039" -> new Declined(code, ReviewReason.REFUSAL_UNCLEAR, false);
-            // A person must fix these: the payout's state, a suspended shop, or a clock.
+            // Causes that a person can fix before a retry: the state of NewebPay's payout to the shop, a suspended
+            // shop, or a clock that differs from NewebPay's.
             case "TRA10046", "TRA10077", "TRA10012", "TRA10013", "ACC10005", "TRA40014", "MEM40014" ->
                 new Declined(code, ReviewReason.REFUSED_FOR_NOW, false);
             default -> new Unknown("code_" + code);
         };
     }
 
-    private static NotSent refusalOfRead(String code) {
+    private static NotSent refusalOfQuery(String code) {
         NotSent ofAccount = refusalOfAccount(code);
         if (ofAccount != null) {
             return ofAccount;

@@ -7,11 +7,11 @@ import java.util.regex.Pattern;
 /** The numbers that identify a payment at NewebPay. None of them needs encoding in a form. */
 record NewebPayTrade(String merchantId, String orderNo, String tradeNo) {
 
-    private static final Pattern ID = Pattern.compile("(\\w{1,30})/([A-Za-z0-9]{1,20})");
+    private static final Pattern PAYMENT_ID_FORMAT = Pattern.compile("(\\w{1,30})/([A-Za-z0-9]{1,20})");
 
-    /** Throws an {@link IllegalArgumentException} that describes the expected form. */
+    /** Parses a payment id of the form {@code MerchantOrderNo/TradeNo}. Throws {@link IllegalArgumentException} for another form. */
     static NewebPayTrade of(String merchantId, String providerPaymentId) {
-        Matcher id = ID.matcher(providerPaymentId);
+        Matcher id = PAYMENT_ID_FORMAT.matcher(providerPaymentId);
         if (!id.matches()) {
             throw new IllegalArgumentException(
                     "must be MerchantOrderNo/TradeNo of a card payment, such as order_1001/26092714215835071");
@@ -19,21 +19,21 @@ record NewebPayTrade(String merchantId, String orderNo, String tradeNo) {
         return new NewebPayTrade(merchantId, id.group(1), id.group(2));
     }
 
-    /** Whether a reply's {@code Result} has both numbers of this payment, and no other shop. */
+    /** Whether a reply's {@code Result} has this payment's {@code orderNo} and {@code tradeNo}, and names no other merchant. */
     boolean isNamedIn(Json result) {
         return result.scalar("MerchantOrderNo").equals(orderNo)
                 && result.scalar("TradeNo").equals(tradeNo)
                 && !isContradictedBy(result);
     }
 
-    /** Whether a reply's {@code Result} names another merchant or payment. One that names none is no contradiction. */
+    /** Whether a reply's {@code Result} names another merchant or payment. Missing fields are ignored. */
     boolean isContradictedBy(Json result) {
-        return differs(result.scalar("MerchantID"), merchantId)
-                || differs(result.scalar("MerchantOrderNo"), orderNo)
-                || differs(result.scalar("TradeNo"), tradeNo);
+        return isPresentAndDiffers(result.scalar("MerchantID"), merchantId)
+                || isPresentAndDiffers(result.scalar("MerchantOrderNo"), orderNo)
+                || isPresentAndDiffers(result.scalar("TradeNo"), tradeNo);
     }
 
-    private static boolean differs(String named, String ours) {
+    private static boolean isPresentAndDiffers(String named, String ours) {
         return !named.isEmpty() && !named.equals(ours);
     }
 }

@@ -64,19 +64,19 @@ final class TapPayGateway extends HttpGateway {
 
     @Override
     public FoundPayment findPayment(String id) throws PaymentReadException {
-        return new FoundPayment(id, read(id).captured());
+        return new FoundPayment(id, queryPayment(id).captured());
     }
 
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
         try {
-            return new PaymentResult(read(query.providerPaymentId()));
+            return new PaymentResult(queryPayment(query.providerPaymentId()));
         } catch (PaymentReadException unread) {
             return new PaymentResult(new PaymentRead.NoAnswer(unread.notSent()));
         }
     }
 
-    private PaymentRead.Described read(String id) throws PaymentReadException {
+    private PaymentRead.Described queryPayment(String id) throws PaymentReadException {
         requirePaymentId(id);
         HttpResult result = post("/tpc/transaction/query", "{\"filters\":{\"rec_trade_id\":" + Json.quoted(id) + "}}");
         Json body = Json.parse(PaymentReadException.requireOkBody(result, error -> null));
@@ -84,8 +84,8 @@ final class TapPayGateway extends HttpGateway {
     }
 
     /**
-     * The idempotency key for a send. TapPay may not take a key again after a refusal, so each refusal, and nothing
-     * else, leads to a new derived key.
+     * The idempotency key to send as {@code bank_refund_id}. TapPay may reject the key of a request that it once refused, so we derive a
+     * new key from the number of refusals so far. A retry for any other reason keeps its key.
      */
     static String bankRefundId(ProviderKey key, int refusedBefore) {
         if (refusedBefore == 0) {

@@ -21,7 +21,7 @@ final class TapPayPayment {
     private TapPayPayment() {}
 
     static PaymentRead.Described read(String id, String merchant, Json body) throws PaymentReadException {
-        Json trade = trade(id, merchant, body);
+        Json trade = extractTradeRecord(id, merchant, body);
         Money paid = amount(trade, "original_amount");
         long refunded = amount(trade, "refunded_amount").minor();
         long left = amount(trade, "amount").minor();
@@ -38,10 +38,10 @@ final class TapPayPayment {
                 "refunded_amount",
                 "amount");
         return new PaymentRead.Described(
-                paid, new RefundedTotal(capture(trade, refunded, left), refunded, false, Map.of(), evidence));
+                paid, new RefundedTotal(captureStatus(trade, refunded, left), refunded, false, Map.of(), evidence));
     }
 
-    private static Json trade(String id, String merchant, Json body) throws PaymentReadException {
+    private static Json extractTradeRecord(String id, String merchant, Json body) throws PaymentReadException {
         String code = TapPayReplies.code(body);
         // Status 2 is a success too: it marks the last page of a list.
         if (!code.equals("0") && !code.equals("2")) {
@@ -53,7 +53,8 @@ final class TapPayPayment {
         }
         Json trade = found.getFirst();
         require(found.size() == 1 && trade.string("rec_trade_id").equals(id));
-        // One partner key reaches the payments of all the partner's merchants.
+        // The API key (TapPay's "partner key") can query the payments of several merchants, so check that this one is
+        // our merchant's.
         if (trade.has("merchant_id") && !trade.scalar("merchant_id").equals(merchant)) {
             throw new PaymentReadException(new NotSent(
                     StopReason.PAYMENT_NOT_FOUND,
@@ -73,7 +74,7 @@ final class TapPayPayment {
         return required(WholeDollars.parse(trade.scalar(field)));
     }
 
-    private static Capture capture(Json trade, long refunded, long left) throws PaymentReadException {
+    private static Capture captureStatus(Json trade, long refunded, long left) throws PaymentReadException {
         return switch (trade.scalar("record_status")) {
             case "0" -> Capture.AWAITED;
             case "1", "2" ->

@@ -25,10 +25,10 @@ public final class TapPayProvider extends BuiltInProvider {
     static final String PARTNER_KEY = "partner-key";
     static final int KEY_LENGTH = 20;
 
-    private static final String SANDBOX = "sandbox.tappaysdk.com";
+    private static final String SANDBOX_HOST = "sandbox.tappaysdk.com";
 
-    // No resend: TapPay's sandbox refuses a repeated key, but TapPay does not promise that, and the refusal does not
-    // say what became of the first request.
+    // After a lost reply the request is not sent again. TapPay's sandbox refuses a repeated idempotency key, but TapPay
+    // does not promise that, and its refusal does not say whether the first request made a refund.
     private static final ProviderContract CONTRACT = new ProviderContract(
             new KeyPromise(Alphabet.LETTERS_AND_DIGITS, KEY_LENGTH, Duration.ZERO, Resend.NO_PROMISE),
             new LookupPromise(List.of(LookupWay.DIFFERENCE), Duration.ofMinutes(1), 3, Duration.ofHours(1), 1),
@@ -48,11 +48,12 @@ public final class TapPayProvider extends BuiltInProvider {
     public List<String> validate(ProviderSettings settings) {
         List<String> errors = new ArrayList<>();
         String merchant = settings.get(MERCHANT_ID);
-        // The length limit catches a partner key in this setting, a secret that would be stored with every payment.
+        // The length limit rejects a secret partner key pasted here by mistake; the merchant id is stored with every
+        // payment.
         if (!merchant.matches("[!-~]{1,50}")) {
             errors.add("merchant-id must be the Merchant ID that took the payments, from TapPay's portal");
         } else {
-            settings.validateAccount(MERCHANT_ID, SANDBOX).ifPresent(errors::add);
+            settings.validateAccount(MERCHANT_ID, SANDBOX_HOST).ifPresent(errors::add);
         }
         if (!settings.get(PARTNER_KEY).matches("[A-Za-z0-9_-]{1,255}")) {
             errors.add("partner-key must be the Partner Key from TapPay's portal, partner_…");
@@ -67,6 +68,6 @@ public final class TapPayProvider extends BuiltInProvider {
 
     @Override
     public boolean isTest(ProviderSettings settings) {
-        return settings.isTestMode(SANDBOX);
+        return settings.isTestMode(SANDBOX_HOST);
     }
 }

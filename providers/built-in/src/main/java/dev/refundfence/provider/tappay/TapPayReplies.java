@@ -17,7 +17,7 @@ import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.WholeDollars;
 import java.util.regex.Pattern;
 
-/** Maps TapPay's status codes to outcomes. A code counts only in a reply with HTTP status 200. */
+/** Maps the {@code status} codes in TapPay's replies to outcomes. Unless the HTTP status is 200, a refund's outcome is unknown. */
 final class TapPayReplies {
 
     static final NotSent NOT_FOUND = new NotSent(
@@ -47,16 +47,17 @@ final class TapPayReplies {
             return new ProviderResult(
                     new Unknown(reply.status() == 200 ? UNREADABLE : status), new Reply(status, null, evidence));
         }
-        // Only the status decides. A refusal may have a refund_id too, although no refund exists.
+        // Success is decided by status 0 and not by the presence of a refund_id, which TapPay also puts into some
+        // refusals.
         return code.equals("0")
-                ? accepted(send, body, evidence)
-                : new ProviderResult(refusal(code), new Reply(code, null, evidence))
+                ? acceptedResult(send, body, evidence)
+                : new ProviderResult(errorOutcome(code), new Reply(code, null, evidence))
                         .withReason(body.string("msg") + " " + body.string("bank_result_msg"));
     }
 
-    /** Why a read that has failed with this code shows no payment. */
+    /** The failure to report when a query for a payment returns this error code. */
     static NotSent readFailure(String code) {
-        ProviderOutcome meaning = refusal(code);
+        ProviderOutcome meaning = errorOutcome(code);
         if (meaning instanceof Declined declined && declined.reviewReason() == null) {
             return NOT_FOUND;
         }
@@ -65,11 +66,11 @@ final class TapPayReplies {
                 : new NotSent("the payment could not be read: " + (code.isEmpty() ? UNREADABLE : "code_" + code));
     }
 
-    private static ProviderResult accepted(SendRequest send, Json body, String evidence) {
+    private static ProviderResult acceptedResult(SendRequest send, Json body, String evidence) {
         String id = body.string("refund_id");
         Money amount = WholeDollars.parse(body.scalar("refund_amount"));
-        // The reply may lack a currency. TWD is then assumed, because the read before the send has checked the
-        // payment's.
+        // The reply may lack a currency. TWD is then assumed, because before sending we queried the payment and checked
+        // that it is in TWD.
         String currency = body.has("currency") ? body.string("currency") : WholeDollars.TWD;
         if (!REFUND_ID.matcher(id).matches() || amount == null || !Money.isCurrency(currency)) {
             return new ProviderResult(new Unknown(UNREADABLE), new Reply("0", null, evidence));
@@ -87,7 +88,7 @@ final class TapPayReplies {
                 : new ProviderResult(new Mismatch("amount " + amount + " (" + id + ")"), reply);
     }
 
-    private static ProviderOutcome refusal(String code) {
+    private static ProviderOutcome errorOutcome(String code) {
         return switch (code) {
             case "4002", "11000" -> new Declined(code);
             case "92", "10010", "10024", "10050", "10051" -> new Declined(code, ReviewReason.REFUSAL_UNCLEAR, false);
