@@ -32,27 +32,27 @@ import java.util.stream.Stream;
  */
 public final class DifferenceCheck {
 
-    // These providers lock out an account that calls too often.
+    // The pause between reads of the payment. Providers without keys refuse all calls for a time if an account calls too often.
     private static final Duration READ_INTERVAL = Duration.ofSeconds(5);
 
     private final ProviderGateway gateway;
     private final ProviderContract contract;
-    private final PaymentUnderTest subject;
+    private final PaymentUnderTest testPayment;
     private final Money captured;
     private final Consumer<String> progress;
     private final Map<Promise, Finding> findings = new EnumMap<>(Promise.class);
 
     /** {@code captured} is the payment's amount. {@code progress} receives a line of text before each step. */
     public DifferenceCheck(
-            ProviderGateway gateway, PaymentUnderTest subject, Money captured, Consumer<String> progress) {
+            ProviderGateway gateway, PaymentUnderTest testPayment, Money captured, Consumer<String> progress) {
         this.gateway = gateway;
         this.contract = gateway.contract();
-        this.subject = subject;
+        this.testPayment = testPayment;
         this.captured = captured;
         this.progress = progress;
     }
 
-    /** Runs the check, and returns a finding for each promise that applies to a provider without keys. */
+    /** Runs the check, and returns a finding for each guarantee ({@link Promise}) that applies to a provider without idempotency keys. */
     public List<Finding> run() throws InterruptedException {
         PaymentRead read = readPayment();
         findings.put(Promise.PREREQUISITES, Prerequisites.check(gateway, read));
@@ -65,7 +65,7 @@ public final class DifferenceCheck {
             case PaymentRead.Described shown -> {
                 addFinding(Promise.CREDENTIALS, KEPT, "The payment can be read.");
                 if (shown.unsupportedReason() == null) {
-                    refund(shown.captured(), Objects.requireNonNull(shown.total()));
+                    refundAndCheckTotal(shown.captured(), Objects.requireNonNull(shown.total()));
                 }
             }
         }
@@ -78,11 +78,11 @@ public final class DifferenceCheck {
     private PaymentRead readPayment() {
         progress.accept("reading the payment");
         return gateway.readPayment(new PaymentQuery(
-                        subject.provider(), gateway.account(), subject.payment(), captured, null, null, captured))
+                        testPayment.provider(), gateway.account(), testPayment.payment(), captured, null, null, captured))
                 .read();
     }
 
-    private void refund(Money shown, RefundedTotal before) throws InterruptedException {
+    private void refundAndCheckTotal(Money shown, RefundedTotal before) throws InterruptedException {
 
         if (!shown.equals(captured)) {
             addFinding(
@@ -109,7 +109,7 @@ public final class DifferenceCheck {
                     ? new Money(ProviderCheck.smallestAmountMinor(contract, captured.currency()), captured.currency())
                     : captured;
             progress.accept("refunding " + amount);
-            ProviderOutcome outcome = gateway.send(ProviderCheck.sendRequest(gateway, subject, amount))
+            ProviderOutcome outcome = gateway.send(ProviderCheck.sendRequest(gateway, testPayment, amount))
                     .outcome();
             if (outcome instanceof ProviderOutcome.Succeeded || outcome instanceof ProviderOutcome.Pending) {
                 awaitHigherTotal(before, amount);
@@ -147,7 +147,7 @@ public final class DifferenceCheck {
             boolean isLate = now != null
                     && !now.pending()
                     && waited.compareTo(contract.lookup().visibilityDelay()) >= 0;
-            if (isLate || waited.compareTo(subject.maxWait()) >= 0) {
+            if (isLate || waited.compareTo(testPayment.maxWait()) >= 0) {
                 addFinding(
                         Promise.AMOUNTS,
                         NOT_CHECKABLE,
@@ -159,7 +159,7 @@ public final class DifferenceCheck {
                                 + (isLate ? "Raise contract.visibility-delay." : "Give a longer --wait."));
                 return;
             }
-            Thread.sleep(Collections.min(List.of(READ_INTERVAL, subject.maxWait())));
+            Thread.sleep(Collections.min(List.of(READ_INTERVAL, testPayment.maxWait())));
         }
     }
 

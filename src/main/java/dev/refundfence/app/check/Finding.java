@@ -3,7 +3,7 @@ package dev.refundfence.app.check;
 import java.util.Locale;
 
 /**
- * What {@code ./refunds provider check} has observed about one of a provider's promises.
+ * What {@code ./refunds provider check} has observed about one guarantee that we expect of a payment provider.
  *
  * @param text what was observed, and what to do about it; it contains no secret
  */
@@ -31,7 +31,7 @@ public record Finding(Promise promise, Verdict verdict, String text) {
         }
     }
 
-    /** Whether the provider has kept a promise. */
+    /** Whether the provider behaved in the check as we expect, or the check could not tell. */
     public enum Verdict {
         KEPT,
         BROKEN,

@@ -13,8 +13,8 @@ import dev.refundfence.rules.SendRules;
 import java.util.List;
 
 /**
- * Checks that a provider's account and its payments are set up so that they can be refunded. The test payment must have
- * been taken in the same way as the real ones. Each page in docs/providers lists these prerequisites.
+ * Checks that a provider's account and its payments are set up so that they can be refunded. It inspects one test payment, so the result
+ * holds only for real payments that are taken in the same way. Each page in docs/providers lists these prerequisites.
  */
 final class Prerequisites {
 
@@ -27,7 +27,7 @@ final class Prerequisites {
                 SendRules.Effect effect =
                         SendRules.consequence(missing.notSent().reason()).effect();
                 yield effect == SendRules.Effect.REVIEW || effect == SendRules.Effect.FAIL
-                        ? unrefundable(missing.notSent().why())
+                        ? unrefundableFinding(missing.notSent().why())
                         : finding(NOT_CHECKABLE, "The payment could not be read.");
             }
             case PaymentRead.Described shown -> check(gateway, shown);
@@ -37,7 +37,7 @@ final class Prerequisites {
     private static Finding check(ProviderGateway gateway, PaymentRead.Described shown) {
         String unsupported = shown.unsupportedReason();
         if (unsupported != null) {
-            return unrefundable(unsupported);
+            return unrefundableFinding(unsupported);
         }
         RefundedTotal total = shown.total();
         if (shown.captured().minor() == 0 || (total != null && total.capture() != RefundedTotal.Capture.DONE)) {
@@ -49,7 +49,7 @@ final class Prerequisites {
                 : finding(BROKEN, String.join(" ", unmet));
     }
 
-    private static Finding unrefundable(String why) {
+    private static Finding unrefundableFinding(String why) {
         return finding(BROKEN, "Each refund of such a payment would go to review: " + why + ".");
     }
 

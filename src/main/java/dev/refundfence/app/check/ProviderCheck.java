@@ -44,8 +44,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes two tiny refunds of a test payment through the real adapter, and compares what happens with the provider's
- * contract. It uses no database. Use an instance once, on one thread.
+ * Makes two tiny refunds of a test payment through the real adapter, and compares what happens with the provider's contract, our list of
+ * what the provider guarantees. It uses no database. Use an instance once, on one thread.
  */
 public final class ProviderCheck {
 
@@ -55,7 +55,7 @@ public final class ProviderCheck {
 
     private final ProviderGateway gateway;
     private final ProviderContract contract;
-    private final PaymentUnderTest subject;
+    private final PaymentUnderTest testPayment;
     private final Consumer<String> progress;
     private final Map<Promise, Finding> findings = new EnumMap<>(Promise.class);
 
@@ -69,26 +69,26 @@ public final class ProviderCheck {
             String provider, String payment, @Nullable String currency, Duration maxWait) {}
 
     /** {@code progress} receives a line of text before each step. */
-    public ProviderCheck(ProviderGateway gateway, PaymentUnderTest subject, Consumer<String> progress) {
+    public ProviderCheck(ProviderGateway gateway, PaymentUnderTest testPayment, Consumer<String> progress) {
         this.gateway = gateway;
         this.contract = gateway.contract();
-        this.subject = subject;
+        this.testPayment = testPayment;
         this.progress = progress;
     }
 
     /**
-     * Runs it, and returns a finding for each promise.
+     * Runs the check, and returns a finding for each guarantee in {@link Promise}.
      *
      * @param listener null if no webhook can reach this process
      * @throws IllegalArgumentException for a malformed payment id, or a currency that is missing or is not the payment's
      */
     public List<Finding> run(@Nullable WebhookListener listener) throws InterruptedException {
-        Money smallest = readPayment();
-        SendRequest first = smallest == null ? null : sendRequest(smallest, 1);
-        String id = first == null ? null : sendFirst(first);
+        Money smallest = readPaymentAndChooseAmount();
+        SendRequest first = smallest == null ? null : nthRefundRequest(smallest, 1);
+        String id = first == null ? null : sendFirstRefund(first);
         if (first != null && smallest != null && id != null) {
             checkResend(first, id);
-            SendRequest second = sendRequest(smallest, 2);
+            SendRequest second = nthRefundRequest(smallest, 2);
             checkLostReply(second);
             checkLookUpById(id);
             awaitWebhook(listener, first, id);
@@ -100,13 +100,13 @@ public final class ProviderCheck {
     }
 
     /** Reads the payment, and returns the amount for the first test refund; null if the payment cannot be read. */
-    private @Nullable Money readPayment() {
-        String currency = subject.currency();
+    private @Nullable Money readPaymentAndChooseAmount() {
+        String currency = testPayment.currency();
         int earlierRefunds = 0;
         if (contract.capabilities().readsPayment()) {
             progress.accept("reading the payment");
             PaymentResult result = gateway.readPayment(new PaymentQuery(
-                    subject.provider(), gateway.account(), subject.payment(), new Money(0, "EUR"), null, null));
+                    testPayment.provider(), gateway.account(), testPayment.payment(), new Money(0, "EUR"), null, null));
             findings.put(Promise.PREREQUISITES, Prerequisites.check(gateway, result.read()));
             if (!(result.read() instanceof PaymentRead.Described shown)) {
                 addCredentialsFinding(((PaymentRead.NoAnswer) result.read()).notSent());
@@ -127,13 +127,13 @@ public final class ProviderCheck {
         }
         if (currency == null || !Money.isCurrency(currency)) {
             throw new IllegalArgumentException("--currency must name the payment's currency, such as EUR, because "
-                    + subject.provider() + " is not asked for it");
+                    + testPayment.provider() + " is not asked for it");
         }
-        // Some providers refuse a second refund of one amount, so each run on a payment takes new amounts.
+        // Some providers refuse a payment's second refund of the same amount, so the amount grows with the number of earlier refunds.
         return new Money(smallestAmountMinor(contract, currency) * (earlierRefunds + 1), currency);
     }
 
-    /** The smallest amount that the provider takes, in minor units. */
+    /** The smallest amount that the provider can refund in this currency, in minor units. */
     static long smallestAmountMinor(ProviderContract contract, String currency) {
         int decimals = Money.decimals(currency);
         return BigDecimal.ONE
@@ -141,20 +141,20 @@ public final class ProviderCheck {
                 .longValueExact();
     }
 
-    private SendRequest sendRequest(Money smallest, int number) {
+    private SendRequest nthRefundRequest(Money smallest, int number) {
         long minor = smallest.minor() + (number - 1) * smallestAmountMinor(contract, smallest.currency());
-        return sendRequest(gateway, subject, new Money(minor, smallest.currency()));
+        return sendRequest(gateway, testPayment, new Money(minor, smallest.currency()));
     }
 
-    /** Builds a send request under a new random key, with the provider's request body already rendered. */
-    static SendRequest sendRequest(ProviderGateway gateway, PaymentUnderTest subject, Money amount) {
+    /** Builds the request for one test refund, under a new random idempotency key, with the provider's request body already rendered. */
+    static SendRequest sendRequest(ProviderGateway gateway, PaymentUnderTest testPayment, Money amount) {
         var key = new RefundKey(
                 new Caller("provider-check"), new OperationKey(UUID.randomUUID().toString()));
         Function<@Nullable String, SendRequest> withRenderedRequest = request -> new SendRequest(
                 key,
-                subject.provider(),
+                testPayment.provider(),
                 gateway.contract().key().keyOf(key),
-                subject.payment(),
+                testPayment.payment(),
                 amount,
                 null,
                 request,
@@ -163,7 +163,7 @@ public final class ProviderCheck {
     }
 
     /** Sends the first test refund, and returns the provider's id of it; null if it was not made as requested. */
-    private @Nullable String sendFirst(SendRequest send) {
+    private @Nullable String sendFirstRefund(SendRequest send) {
         progress.accept("refunding " + send.amount());
         ProviderOutcome outcome = gateway.send(send).outcome();
         if (outcome instanceof NotSent notSent) {
@@ -286,7 +286,7 @@ public final class ProviderCheck {
                 return;
             }
             boolean isLate = found instanceof NotFound && waited.compareTo(promised) >= 0;
-            if (isLate || waited.compareTo(subject.maxWait()) >= 0) {
+            if (isLate || waited.compareTo(testPayment.maxWait()) >= 0) {
                 addFinding(Promise.LOST_REPLY, NOT_CHECKABLE, "The refund has not shown; see the next row.");
                 String seen = "After " + waited.toSeconds() + " s the result is: " + found.text() + ". ";
                 addFinding(
@@ -298,7 +298,7 @@ public final class ProviderCheck {
                                         : "Give a --wait above " + promised.toSeconds() + "."));
                 return;
             }
-            Thread.sleep(Collections.min(List.of(LOOK_UP_INTERVAL, subject.maxWait())));
+            Thread.sleep(Collections.min(List.of(LOOK_UP_INTERVAL, testPayment.maxWait())));
         }
     }
 
@@ -334,20 +334,20 @@ public final class ProviderCheck {
                 Promise.WEBHOOK,
                 BROKEN,
                 "None came for " + id + ". Check its address and events, or give a longer --wait.");
-        long end = System.nanoTime() + subject.maxWait().toNanos();
-        WebhookMessage message = listener.next(subject.maxWait());
+        long end = System.nanoTime() + testPayment.maxWait().toNanos();
+        WebhookMessage message = listener.next(testPayment.maxWait());
         for (; message != null; message = listener.next(Duration.ofNanos(end - System.nanoTime()))) {
             if (message instanceof WebhookMessage.Rejected rejected) {
                 addFinding(Promise.WEBHOOK, BROKEN, "One was refused: " + rejected.why() + ".");
             } else if (message instanceof Authentic(ProviderEvent event)
                     && id.equals(event.refundRef().providerRefundId())) {
-                checkWebhook(event, send);
+                checkWebhookContent(event, send);
                 return;
             }
         }
     }
 
-    private void checkWebhook(ProviderEvent event, SendRequest send) {
+    private void checkWebhookContent(ProviderEvent event, SendRequest send) {
         ProviderOutcome reported = event.outcomeFor().apply(send);
         addFinding(
                 Promise.WEBHOOK,
@@ -363,7 +363,8 @@ public final class ProviderCheck {
             addFinding(
                     Promise.AMOUNTS, NOT_CHECKABLE, "The refund has " + reported.text() + ". " + ADVICE_OTHER_PAYMENT);
         }
-        // At a provider without a look-up, only our key in the webhook can identify a refund whose reply was lost.
+        // At a provider that cannot be searched without its own refund id, only our idempotency key in the webhook identifies a refund
+        // whose reply was lost.
         if (!contract.lookup().findsWithoutId()
                 && !send.providerKey().value().equals(event.refundRef().providerKey())) {
             addFinding(Promise.LOST_REPLY, BROKEN, "The webhook lacks our key. " + ADVICE_REPORT);

@@ -20,7 +20,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Receives a provider's webhooks on this machine while a check runs, and stores nothing. Thread-safe. */
+/** Receives a provider's webhooks on this machine while {@code ./refunds provider check} runs, and stores nothing. Thread-safe. */
 public final class WebhookListener implements AutoCloseable {
 
     private static final int QUEUE_CAPACITY = 1_000;
@@ -41,7 +41,7 @@ public final class WebhookListener implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    /** The next message; null if none comes in that time. The messages of a batch are returned one by one. */
+    /** The next webhook message; null if none comes within {@code wait}. Messages that share one request are returned one by one. */
     @Nullable
     WebhookMessage next(Duration wait) throws InterruptedException {
         return received.poll(wait.toNanos(), TimeUnit.NANOSECONDS);

@@ -28,8 +28,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The commands' HTTP client for the callers' API or the operator API. Paths are relative to that API, start with a
- * slash or a question mark, and are percent-encoded. Thread-safe.
+ * The commands' HTTP client for the API of callers (services that request refunds) or of operators (people). Paths are relative to that
+ * API, start with a slash or a question mark, and are percent-encoded. Thread-safe.
  *
  * <p>Every request is sent once. If no response comes, {@link NoResponseException} is thrown, and the application may
  * still have carried the request out. The methods that return JSON also check it with {@link #requireSuccess}.
@@ -61,12 +61,12 @@ final class ApiClient {
         this.credentials = credentials;
     }
 
-    /** A client for the operator API, with the login that the environment or the local stack provides. */
+    /** A client for the operator API, with the login from environment variables or from the services that {@code ./refunds up} started. */
     static ApiClient forOperator() {
         return OperatorLogin.find(System.getenv(), LocalStack.folder()).apiClient();
     }
 
-    /** A client for the callers' API, with the login that the environment or the local stack provides. */
+    /** A client for the callers' API, with the login from environment variables or from the services that {@code ./refunds up} started. */
     static ApiClient forCaller() {
         return CallerLogin.find(System.getenv(), LocalStack.folder()).apiClient();
     }
@@ -91,7 +91,7 @@ final class ApiClient {
     /** Sends {@code body} as JSON, or no body if it is null. Returns the response whatever its status. */
     Reply send(HttpMethod method, String path, @Nullable Map<String, Object> body) {
         byte[] json = body == null ? null : JsonMapper.shared().writeValueAsBytes(body);
-        var request = request(method, path, json == null ? null : Sha256.digest(json), READ_TIMEOUT);
+        var request = newRequest(method, path, json == null ? null : Sha256.digest(json), READ_TIMEOUT);
         if (json != null) {
             request.contentType(MediaType.APPLICATION_JSON).body(json);
         }
@@ -101,16 +101,16 @@ final class ApiClient {
     /** Posts a CSV file of any size. {@code progress} receives the number of bytes that were sent so far. */
     Reply upload(String path, InputFile csv, LongConsumer progress) throws IOException {
         // The Content-Length lets the application tell a broken connection from the end of the file.
-        var request = request(HttpMethod.POST, path, csv.sha256(), TRANSFER_TIMEOUT)
+        var request = newRequest(HttpMethod.POST, path, csv.sha256(), TRANSFER_TIMEOUT)
                 .contentType(new MediaType("text", "csv"))
                 .contentLength(csv.size())
-                .body(into -> copy(csv.path(), into, progress));
+                .body(into -> copyWithProgress(csv.path(), into, progress));
         return exchange(HttpMethod.POST, path, request, null);
     }
 
     /** Gets a response that may take minutes. If {@code file} is not null, a successful body is written there. */
     Reply download(String path, @Nullable Path file) {
-        return exchange(HttpMethod.GET, path, request(HttpMethod.GET, path, null, TRANSFER_TIMEOUT), file);
+        return exchange(HttpMethod.GET, path, newRequest(HttpMethod.GET, path, null, TRANSFER_TIMEOUT), file);
     }
 
     /** Returns the response's JSON. Throws {@link RefusedException} unless the status is 2xx and the body is JSON. */
@@ -127,7 +127,7 @@ final class ApiClient {
         return json;
     }
 
-    private RestClient.RequestBodySpec request(
+    private RestClient.RequestBodySpec newRequest(
             HttpMethod method, String path, byte @Nullable [] bodySha256, Duration timeout) {
         URI address = URI.create(url + basePath + path);
         JdkClientHttpRequestFactory factory = new JdkClientHttpRequestFactory(http);
@@ -140,7 +140,7 @@ final class ApiClient {
                 .headers(headers -> credentials.addTo(headers, method, address, bodySha256));
     }
 
-    private static void copy(Path file, OutputStream into, LongConsumer progress) throws IOException {
+    private static void copyWithProgress(Path file, OutputStream into, LongConsumer progress) throws IOException {
         try (InputStream bytes = Files.newInputStream(file)) {
             byte[] chunk = new byte[64 * 1024];
             long total = 0;
@@ -154,7 +154,7 @@ final class ApiClient {
 
     private Reply exchange(HttpMethod method, String path, RestClient.RequestBodySpec request, @Nullable Path file) {
         try {
-            return Objects.requireNonNull(request.exchange((sent, response) -> read(response, file)));
+            return Objects.requireNonNull(request.exchange((sent, response) -> readReply(response, file)));
         } catch (ResourceAccessException failure) {
             String message = failure.getCause() instanceof ConnectException
                     ? "nobody answers at " + url
@@ -166,7 +166,7 @@ final class ApiClient {
         }
     }
 
-    private static Reply read(ClientHttpResponse response, @Nullable Path file) throws IOException {
+    private static Reply readReply(ClientHttpResponse response, @Nullable Path file) throws IOException {
         int status = response.getStatusCode().value();
         if (file != null && response.getStatusCode().is2xxSuccessful()) {
             Files.copy(response.getBody(), file, StandardCopyOption.REPLACE_EXISTING);

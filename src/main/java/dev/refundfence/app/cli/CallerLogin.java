@@ -7,20 +7,20 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * A caller's credentials and the application's address. They come from the environment or the running stack, never
- * from arguments, which other processes can read.
+ * The credentials of a caller, a service that requests refunds, and the application's address. They come from environment variables or from
+ * the local services that {@code ./refunds up} started, never from arguments, which other processes can read.
  */
 record CallerLogin(String url, String caller, String secret) {
 
     /** Throws an {@link IllegalArgumentException} that names any missing variable. */
-    static CallerLogin find(Map<String, String> environment, Path folder) {
-        String url = LocalStack.applicationUrl(environment, folder);
+    static CallerLogin find(Map<String, String> environment, Path stackFolder) {
+        String url = LocalStack.applicationUrl(environment, stackFolder);
         String caller = environment.get("REFUNDS_CALLER");
         String secret = environment.get("REFUNDS_SECRET");
         if (caller != null && secret != null) {
             return new CallerLogin(url, caller, secret);
         }
-        return LocalStack.running(folder)
+        return LocalStack.running(stackFolder)
                 .flatMap(LocalStack::caller)
                 .filter(login -> secret == null && (caller == null || caller.equals(login.name())))
                 .map(login -> new CallerLogin(url, login.name(), login.secret()))

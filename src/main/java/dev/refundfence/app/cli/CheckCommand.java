@@ -48,10 +48,10 @@ final class CheckCommand extends PrintingCommand {
             subcommands = CheckCommand.class)
     static final class ProviderGroup {}
 
-    private static final int LAST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     @Parameters(paramLabel = "NAME", description = "The provider's configured name, such as stripe.")
-    private String name;
+    private String providerName;
 
     @Option(
             names = "--payment",
@@ -71,13 +71,13 @@ final class CheckCommand extends PrintingCommand {
             paramLabel = "MINOR",
             description =
                     "Its amount in minor units, at a provider without keys: 150000 for NT$1,500. One refund is made there.")
-    private @Nullable Long captured;
+    private @Nullable Long capturedMinor;
 
     @Option(
             names = "--listen",
             paramLabel = "PORT",
             description = "Take the webhooks on this port of 127.0.0.1, at any path. Adyen needs it.")
-    private @Nullable Integer port;
+    private @Nullable Integer webhookPort;
 
     @Option(
             names = "--wait",
@@ -87,12 +87,12 @@ final class CheckCommand extends PrintingCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        ProviderProperties provider = provider();
+        ProviderProperties provider = loadProviderSettings();
         ProviderType type = provider.installedType();
         ProviderSettings settings = provider.settings();
         if (!type.isTest(settings)) {
             throw new IllegalArgumentException(
-                    "the check makes refunds, and the settings of " + name + " are not those of a test account");
+                    "the check makes refunds, and the settings of " + providerName + " are not those of a test account");
         }
         if (waitSeconds < 1) {
             throw new IllegalArgumentException("--wait must be at least 1");
@@ -103,12 +103,12 @@ final class CheckCommand extends PrintingCommand {
         } catch (IllegalArgumentException malformed) {
             throw new IllegalArgumentException("--payment " + malformed.getMessage(), malformed);
         }
-        var subject = new PaymentUnderTest(name, payment, currency, Duration.ofSeconds(waitSeconds));
+        var subject = new PaymentUnderTest(providerName, payment, currency, Duration.ofSeconds(waitSeconds));
         String where =
                 " of %s, in the test account %s at %s.".formatted(payment, settings.account(), settings.baseUrl());
         List<Finding> findings;
         if (gateway.contract().looksUpByDifference()) {
-            Money amount = captured(gateway);
+            Money amount = parseCapturedAmount(gateway);
             printProgress("This refunds "
                     + (gateway.contract().capabilities().partialRefunds() ? "the smallest amount" : "all") + where);
             findings = new DifferenceCheck(gateway, subject, amount, step -> printProgress("  " + step)).run();
@@ -119,7 +119,7 @@ final class CheckCommand extends PrintingCommand {
             }
         }
         print(
-                json(type, findings),
+                toJson(type, findings),
                 () -> findings.forEach(finding -> out().printf(
                                 "%-31s %-14s %s%n",
                                 finding.promise().title(),
@@ -132,12 +132,12 @@ final class CheckCommand extends PrintingCommand {
         return failed ? ExitStatus.FAILURE : ExitStatus.SUCCESS;
     }
 
-    private Money captured(ProviderGateway gateway) {
-        if (captured == null || captured < 1 || captured > Money.MAX_MINOR) {
+    private Money parseCapturedAmount(ProviderGateway gateway) {
+        if (capturedMinor == null || capturedMinor < 1 || capturedMinor > Money.MAX_MINOR) {
             throw new IllegalArgumentException(
                     "--captured must be the payment's amount in minor units, such as 150000 for NT$1,500");
         }
-        var amount = new Money(captured, Objects.requireNonNullElse(currency, WholeDollars.TWD));
+        var amount = new Money(capturedMinor, Objects.requireNonNullElse(currency, WholeDollars.TWD));
         String validationError = gateway.contract().capabilities().amountError(amount);
         if (validationError != null) {
             throw new IllegalArgumentException("--captured: " + validationError);
@@ -145,28 +145,28 @@ final class CheckCommand extends PrintingCommand {
         return amount;
     }
 
-    private ProviderProperties provider() {
+    private ProviderProperties loadProviderSettings() {
         var environment = new StandardEnvironment();
         ConfigDataEnvironmentPostProcessor.applyTo(environment);
-        return SettingsCheck.provider(Binder.get(environment), name);
+        return SettingsCheck.provider(Binder.get(environment), providerName);
     }
 
     private @Nullable WebhookListener webhookListener(ProviderType type, ProviderSettings settings) {
-        if (port == null) {
+        if (webhookPort == null) {
             return null;
         }
-        if (port < 1 || port > LAST_PORT || settings.webhookSecrets().isEmpty()) {
+        if (webhookPort < 1 || webhookPort > MAX_PORT || settings.webhookSecrets().isEmpty()) {
             throw new IllegalArgumentException(
                     "--listen needs a port from 1 to 65535, and the setting webhook-secrets");
         }
         try {
-            return new WebhookListener(type.webhookReader(settings), port);
+            return new WebhookListener(type.webhookReader(settings), webhookPort);
         } catch (IOException taken) {
-            throw new IllegalArgumentException("--listen needs a free port, which " + port + " is not", taken);
+            throw new IllegalArgumentException("--listen needs a free port, which " + webhookPort + " is not", taken);
         }
     }
 
-    private static String json(ProviderType type, List<Finding> findings) {
+    private static String toJson(ProviderType type, List<Finding> findings) {
         return findings.stream()
                 .map(finding -> "{\"promise\":\"%s\",\"verdict\":\"%s\",\"text\":%s}"
                         .formatted(

@@ -18,8 +18,8 @@ import java.util.Properties;
 import java.util.stream.Stream;
 
 /**
- * Reads the address and the logins of a stack that {@code ./refunds up} started, so that commands need no configuration on a developer's
- * machine. The module {@code services} writes these files.
+ * Reads the address and the logins of the local stack, the application and its services as {@code ./refunds up} started them, so that
+ * commands need no configuration on a developer's machine. The module {@code services} writes the files that are read here.
  */
 public final class LocalStack {
     /** A caller's name and signing secret, or an operator's name and password. */
@@ -41,7 +41,7 @@ public final class LocalStack {
         this.state = state;
     }
 
-    /** The project's folder: {@code refunds.home} as the launcher sets it, else the working directory. */
+    /** The project's folder: {@code refunds.home} as the script {@code ./refunds} sets it, else the working directory. */
     public static Path home() {
         return Path.of(System.getProperty("refunds.home", "")).toAbsolutePath().normalize();
     }
@@ -52,7 +52,7 @@ public final class LocalStack {
     }
 
     /**
-     * Finds a running stack: the one in this folder, or else the newest that {@code ./refunds demo --keep} has left
+     * Finds a running stack: the one whose files are in {@code folder}, or else the newest that {@code ./refunds demo --keep} has left
      * running. Empty if there is neither.
      */
     static Optional<LocalStack> running(Path folder) {
@@ -60,12 +60,12 @@ public final class LocalStack {
                 folder.resolveSibling("demo").toFile().listFiles(File::isDirectory), new File[0]);
         return Stream.concat(
                         Stream.of(folder), Stream.of(demos).map(File::toPath).sorted(Comparator.reverseOrder()))
-                .flatMap(candidate -> ifOwnerIsAlive(candidate).stream())
+                .flatMap(candidate -> findIfRunning(candidate).stream())
                 .findFirst();
     }
 
-    /** Empty unless the process that owns the stack in this folder is alive. */
-    private static Optional<LocalStack> ifOwnerIsAlive(Path folder) {
+    /** The stack whose files are in {@code folder}; empty unless the process that started it is still running. */
+    private static Optional<LocalStack> findIfRunning(Path folder) {
         Properties state = read(folder.resolve("stack.properties"));
         if (state.isEmpty()) {
             return Optional.empty();
@@ -112,12 +112,12 @@ public final class LocalStack {
                         new DatabaseLogin(url, all.getProperty("database.user"), all.getProperty("database.password")));
     }
 
-    private List<Login> logins(String kind) {
+    private List<Login> logins(String keyPrefix) {
         Properties all = read(folder.resolve(LOGINS_FILE));
         return all.stringPropertyNames().stream()
-                .filter(name -> name.startsWith(kind))
+                .filter(name -> name.startsWith(keyPrefix))
                 .sorted()
-                .map(name -> new Login(name.substring(kind.length()), all.getProperty(name)))
+                .map(name -> new Login(name.substring(keyPrefix.length()), all.getProperty(name)))
                 .toList();
     }
 

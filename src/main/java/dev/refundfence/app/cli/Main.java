@@ -59,8 +59,8 @@ public final class Main implements Runnable {
     }
 
     /**
-     * Like {@link #main}, for the developers' command line, which has more commands. The supplier is called only after
-     * logging is configured.
+     * Like {@link #main}, but runs the supplied command line, so that the developers' tools can add commands. The supplier is called only
+     * after logging is configured.
      */
     public static void execute(Supplier<CommandLine> commandLine, String[] arguments) {
         // Libraries format numbers and change case in the default locale, which must not depend on the machine.

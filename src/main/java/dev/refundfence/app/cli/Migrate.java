@@ -25,10 +25,10 @@ final class Migrate implements Callable<Integer> {
     @Override
     public Integer call() {
         DatabaseStartup.migrate(
-                required("REFUNDS_DB_URL"),
-                required("REFUNDS_DB_MIGRATION_USER"),
+                requiredVariable("REFUNDS_DB_URL"),
+                requiredVariable("REFUNDS_DB_MIGRATION_USER"),
                 migrationPassword(),
-                required("REFUNDS_DB_USER"),
+                requiredVariable("REFUNDS_DB_USER"),
                 System.getenv().getOrDefault("REFUNDS_DB_PASSWORD", ""));
         System.out.println("the tables are up to date");
         return ExitStatus.SUCCESS;
@@ -46,7 +46,7 @@ final class Migrate implements Callable<Integer> {
         }
     }
 
-    private static String required(String variable) {
+    private static String requiredVariable(String variable) {
         String value = System.getenv().getOrDefault(variable, "");
         if (value.isBlank()) {
             throw new IllegalArgumentException(

@@ -7,17 +7,17 @@ import java.util.regex.Pattern;
 import org.springframework.http.HttpHeaders;
 
 /**
- * An operator's credentials and the application's address. They come from the environment or the running stack, never
- * from arguments, which other processes can read.
+ * An operator's credentials and the application's address. They come from environment variables or from the local services that {@code
+ * ./refunds up} started, never from arguments, which other processes can read.
  */
 record OperatorLogin(String url, String name, String authorization) {
 
-    private static final Pattern LOOPBACK = Pattern.compile("http://(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?(/.*)?");
+    private static final Pattern LOOPBACK_URL = Pattern.compile("http://(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?(/.*)?");
 
     /** Throws an {@link IllegalArgumentException} that names any missing variable. */
-    static OperatorLogin find(Map<String, String> environment, Path folder) {
-        String url = LocalStack.applicationUrl(environment, folder);
-        if (!url.startsWith("https://") && !LOOPBACK.matcher(url).matches()) {
+    static OperatorLogin find(Map<String, String> environment, Path stackFolder) {
+        String url = LocalStack.applicationUrl(environment, stackFolder);
+        if (!url.startsWith("https://") && !LOOPBACK_URL.matcher(url).matches()) {
             throw new IllegalArgumentException(
                     "REFUNDS_URL must begin with https:// unless it names this machine (127.0.0.1, [::1], localhost):"
                             + " your password would travel unencrypted");
@@ -35,7 +35,7 @@ record OperatorLogin(String url, String name, String authorization) {
         if (name != null && password != null) {
             return withPassword(url, name, password);
         }
-        return LocalStack.running(folder).stream()
+        return LocalStack.running(stackFolder).stream()
                 .flatMap(stack -> stack.operators().stream())
                 .filter(operator -> name == null || operator.name().equals(name))
                 .findFirst()

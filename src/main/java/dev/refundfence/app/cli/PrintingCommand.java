@@ -17,12 +17,12 @@ abstract class PrintingCommand implements Callable<Integer> {
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON.")
     boolean json;
 
-    /** Prints {@code answer} with {@code --json}, and otherwise runs {@code text}. Returns {@link ExitStatus#SUCCESS}. */
-    int print(Object answer, Runnable text) {
+    /** Prints {@code answer} if {@code --json} is given, and otherwise runs {@code printText}. Returns {@link ExitStatus#SUCCESS}. */
+    int print(Object answer, Runnable printText) {
         if (json) {
             out().println(answer);
         } else {
-            text.run();
+            printText.run();
         }
         out().flush();
         return ExitStatus.SUCCESS;

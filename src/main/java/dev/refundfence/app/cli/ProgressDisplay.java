@@ -11,30 +11,29 @@ import picocli.CommandLine.Help.Ansi;
 /** A progress bar. Without a terminal it prints a line every few seconds, and nothing in the first second. Thread-safe. */
 public final class ProgressDisplay implements AutoCloseable {
 
-    private static final int ON_A_TERMINAL_MILLIS = 200;
-    private static final int ELSEWHERE_MILLIS = 5_000;
+    private static final int TERMINAL_REFRESH_MILLIS = 200;
+    private static final int NON_TERMINAL_REFRESH_MILLIS = 5_000;
 
     private final ProgressBar bar;
     private String lastLine = "";
 
-    /** {@code all} is the total number of steps. */
-    public ProgressDisplay(String task, long all) {
+    public ProgressDisplay(String task, long totalSteps) {
         ProgressBarBuilder builder = new ProgressBarBuilder()
                 .setTaskName(task)
-                .setInitialMax(all)
+                .setInitialMax(totalSteps)
                 // Keeps the elapsed time running while no step is made.
                 .continuousUpdate();
         bar = Ansi.AUTO.enabled()
                 ? builder.setStyle(ProgressBarStyle.ASCII)
-                        .setUpdateIntervalMillis(ON_A_TERMINAL_MILLIS)
+                        .setUpdateIntervalMillis(TERMINAL_REFRESH_MILLIS)
                         .build()
-                : builder.setRenderer((progress, width) -> line(progress))
+                : builder.setRenderer((progress, width) -> formatLine(progress))
                         .setConsumer(new DelegatingProgressBarConsumer(this::print))
-                        .setUpdateIntervalMillis(ELSEWHERE_MILLIS)
+                        .setUpdateIntervalMillis(NON_TERMINAL_REFRESH_MILLIS)
                         .build();
     }
 
-    private static String line(ProgressState progress) {
+    private static String formatLine(ProgressState progress) {
         if (progress.getTotalElapsed().toSeconds() < 1) {
             return "";
         }

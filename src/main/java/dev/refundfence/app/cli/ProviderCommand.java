@@ -13,8 +13,8 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Base of {@code pause}, {@code resume} and {@code rate-limit}. Each changes a provider's controls, which are its pause
- * and its rate limit, and then prints them.
+ * Base of {@code pause}, {@code resume} and {@code rate-limit}. Each changes a provider's controls (whether sending refunds to it is paused
+ * and how many requests a second it gets), and then prints them.
  */
 abstract class ProviderCommand extends PrintingCommand {
 

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
             "Any --key=value is a setting of the application too, e.g. --server.port=8080."
         })
 final class Serve implements Callable<Integer> {
-    /** Returned instead of an exit status: the JVM keeps running. */
+    /** Returned instead of an exit status, so that {@link Main} does not exit and the server keeps running. */
     static final int RUNNING = -1;
 
     @Parameters(arity = "0..*", paramLabel = "SETTING", description = "--key=value")

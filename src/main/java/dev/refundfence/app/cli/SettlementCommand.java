@@ -53,7 +53,7 @@ final class SettlementCommand extends PrintingCommand {
             names = "--refunds",
             paramLabel = "N",
             description = "Refuse the file unless it has this many refunds, as the provider's summary shows.")
-    private @Nullable Long refunds;
+    private @Nullable Long expectedRefundCount;
 
     @Option(names = "--force", description = "Accept a file that seems to be cut off, or to be of another account.")
     private boolean force;
@@ -79,14 +79,14 @@ final class SettlementCommand extends PrintingCommand {
             api.get("/providers/" + encode(provider));
             printProgress("checking " + input.size() / 1_000_000 + " MB");
         }
-        String path = awaitStatement(api, upload(api, input));
+        String path = awaitComparison(api, upload(api, input));
         if (isLarge) {
             printProgress("making the statement");
         }
-        JsonNode statement = statement(api, path);
+        JsonNode statement = fetchStatement(api, path);
         if (reason != null) {
             saveExplanations(api, path, statement, reason);
-            statement = statement(api, path);
+            statement = fetchStatement(api, path);
         }
         print(statement, new StatementText(out(), statement)::print);
         return statement.path("open").asLong() == 0 ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
@@ -107,9 +107,10 @@ final class SettlementCommand extends PrintingCommand {
 
     private JsonNode upload(ApiClient api, InputFile input) throws IOException {
         String path = "/settlements/" + encode(provider) + "?force=" + force + "&name=" + encode(input.name())
-                + (refunds == null ? "" : "&refunds=" + refunds);
+                + (expectedRefundCount == null ? "" : "&refunds=" + expectedRefundCount);
         Reply reply = api.upload(path, input, sent -> {});
-        // A refused file gets exit status 2 through IllegalArgumentException, because 1 means an open difference.
+        // A refused file gets exit status 2 through IllegalArgumentException, because 1 means that the file and our records have an
+        // unexplained difference.
         if (reply.code().equals(OperatorProblem.FILE_DOUBTFUL.word())) {
             throw new IllegalArgumentException(reply.detail() + ". If the file is right, add --force");
         }
@@ -120,13 +121,13 @@ final class SettlementCommand extends PrintingCommand {
         return api.requireSuccess(reply);
     }
 
-    private JsonNode statement(ApiClient api, String path) {
+    private JsonNode fetchStatement(ApiClient api, String path) {
         String query = since == null ? "" : "?since=" + encode(since);
         return api.requireSuccess(api.download(path + "/statement" + query, null));
     }
 
     /** Waits until the application has stored and compared the file, and returns the file's path in the API. */
-    private String awaitStatement(ApiClient api, JsonNode uploaded) throws InterruptedException {
+    private String awaitComparison(ApiClient api, JsonNode uploaded) throws InterruptedException {
         String path = "/settlements/" + uploaded.path("id").asLong();
         JsonNode current = uploaded;
         for (int polls = 0; !current.path("state").asString().equals(SettlementFile.DONE); polls++) {

@@ -32,7 +32,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** Uploads a file as a batch, and follows it to its result (docs/how-to/submit-files.md). The service keeps all state. */
+/**
+ * Uploads a CSV file of refund requests as a batch, and polls the batch until it ends or needs an operator (docs/how-to/submit-files.md).
+ * The service keeps all state, so an interrupted command can be run again.
+ */
 @Command(
         name = "submit",
         mixinStandardHelpOptions = true,
@@ -48,11 +51,11 @@ import tools.jackson.databind.JsonNode;
             "After 3 or 4, run the same command again."
         })
 final class Submit implements Callable<Integer> {
-    private static final Duration FIRST_POLL = Duration.ofMillis(100);
-    private static final Duration SLOWEST_POLL = Duration.ofSeconds(2);
-    private static final Duration LONGEST_OUTAGE = Duration.ofMinutes(5);
-    private static final int LINES_SHOWN = 20;
-    private static final Set<String> CODES_FOR_ANOTHER_APPROVER = Set.of("own_batch", "role_missing");
+    private static final Duration MIN_POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration MAX_TOLERATED_OUTAGE = Duration.ofMinutes(5);
+    private static final int MAX_PREVIEW_LINES = 20;
+    private static final Set<String> NEEDS_OTHER_APPROVER_CODES = Set.of("own_batch", "role_missing");
 
     @Spec
     private CommandSpec spec;
@@ -66,7 +69,7 @@ final class Submit implements Callable<Integer> {
     private boolean yes;
 
     @Option(names = "--pay-repeats", description = "With --yes, start even if some lines look like a repeated run.")
-    private boolean payRepeats;
+    private boolean payLikelyDuplicates;
 
     @Option(
             names = "--caller",
@@ -75,7 +78,7 @@ final class Submit implements Callable<Integer> {
     private @Nullable String caller;
 
     @Option(names = "--result", paramLabel = "FILE", description = "Where to save the result (FILE.result.csv).")
-    private @Nullable Path result;
+    private @Nullable Path resultFile;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -101,7 +104,7 @@ final class Submit implements Callable<Integer> {
                 print(
                         mayStart
                                 ? "nothing was paid; to start the batch, run this again with --yes"
-                                        + (looksRepeated(batch) ? " --pay-repeats" : "")
+                                        + (hasLikelyDuplicates(batch) ? " --pay-repeats" : "")
                                 : approvalNeededText(batch));
             }
         }
@@ -109,8 +112,8 @@ final class Submit implements Callable<Integer> {
                 api,
                 batch,
                 "paying",
-                Submit::progressesUnattended,
-                now -> now.path("lines").asLong() - linesWithOutcome(now, "waiting"));
+                Submit::hasAutomaticWorkLeft,
+                now -> now.path("lines").asLong() - countWithOutcome(now, "waiting"));
         return reportResult(api, batch);
     }
 
@@ -126,11 +129,11 @@ final class Submit implements Callable<Integer> {
         if (reply.status() == 413 || reply.status() == 422) {
             throw new IllegalArgumentException(reply.code() + ": " + reply.detail());
         }
-        return requireFinalAnswer(reply);
+        return throwIfTemporaryError(reply);
     }
 
     /** Returns the reply, or throws {@link NoResponseException} for a temporary error that is worth a retry. */
-    private static Reply requireFinalAnswer(Reply reply) {
+    private static Reply throwIfTemporaryError(Reply reply) {
         if (reply.status() >= 500 || reply.status() == 429 || reply.code().equals("replayed_request")) {
             throw new NoResponseException(
                     "status " + reply.status() + " " + reply.detail() + "; run the same command again");
@@ -151,18 +154,18 @@ final class Submit implements Callable<Integer> {
         JsonNode batch = first;
         long answeredAt = System.nanoTime();
         try (ProgressDisplay bar = new ProgressDisplay(task, first.path("lines").asLong())) {
-            for (long pause = FIRST_POLL.toMillis();
+            for (long pause = MIN_POLL_INTERVAL.toMillis();
                     condition.test(batch);
-                    pause = Math.min(2 * pause, SLOWEST_POLL.toMillis())) {
+                    pause = Math.min(2 * pause, MAX_POLL_INTERVAL.toMillis())) {
                 Thread.sleep(pause);
                 try {
-                    Reply reply = requireFinalAnswer(api.send(HttpMethod.GET, "/batches/" + first.path("id"), null));
+                    Reply reply = throwIfTemporaryError(api.send(HttpMethod.GET, "/batches/" + first.path("id"), null));
                     batch = api.requireSuccess(reply);
                     answeredAt = System.nanoTime();
                     bar.stepTo(done.applyAsLong(batch));
                     bar.setMessage(hasState(batch, "running") ? formatCounts(batch.at("/progress/outcomes")) : "");
                 } catch (NoResponseException outage) {
-                    if (System.nanoTime() - answeredAt > LONGEST_OUTAGE.toNanos()) {
+                    if (System.nanoTime() - answeredAt > MAX_TOLERATED_OUTAGE.toNanos()) {
                         throw outage;
                     }
                     bar.setMessage("no answer; trying again");
@@ -173,9 +176,9 @@ final class Submit implements Callable<Integer> {
     }
 
     /** Whether the batch still has work that needs no operator's decision. */
-    private static boolean progressesUnattended(JsonNode batch) {
+    private static boolean hasAutomaticWorkLeft(JsonNode batch) {
         boolean hasOnlyDecisionsLeft =
-                linesWithOutcome(batch, "waiting") == 0 && linesWithOutcome(batch, "needs_person") > 0;
+                countWithOutcome(batch, "waiting") == 0 && countWithOutcome(batch, "needs_person") > 0;
         return (hasState(batch, "running") || hasState(batch, "cancelled"))
                 && !batch.hasNonNull("ended_at")
                 && !hasOnlyDecisionsLeft;
@@ -202,22 +205,22 @@ final class Submit implements Callable<Integer> {
         });
         long seconds = preview.path("seconds").asLong();
         print("sending takes at least " + (seconds < 120 ? seconds + " s" : seconds / 60 + " min"));
-        printLines(api, batch, "refused", "are refused, and will not be paid");
-        printLines(
+        printLinesWithVerdict(api, batch, "refused", "are refused, and will not be paid");
+        printLinesWithVerdict(
                 api,
                 batch,
                 "looks_repeated",
                 "WILL BE PAID, although their payments already have a refund of that amount");
     }
 
-    private void printLines(ApiClient api, JsonNode batch, String verdict, String meaning) {
+    private void printLinesWithVerdict(ApiClient api, JsonNode batch, String verdict, String meaning) {
         long all = batch.at("/preview/verdicts/" + verdict).asLong();
         if (all == 0) {
             return;
         }
-        print(all + " lines " + meaning + (all > LINES_SHOWN ? "; the first " + LINES_SHOWN + ":" : ":"));
+        print(all + " lines " + meaning + (all > MAX_PREVIEW_LINES ? "; the first " + MAX_PREVIEW_LINES + ":" : ":"));
         for (JsonNode line : api.get(
-                        "/batches/" + batch.path("id") + "/lines?verdict=" + verdict + "&limit=" + LINES_SHOWN)
+                        "/batches/" + batch.path("id") + "/lines?verdict=" + verdict + "&limit=" + MAX_PREVIEW_LINES)
                 .path("items")) {
             print(("  line " + line.path("line") + " "
                             + line.path("operation_key").asString("-") + " "
@@ -227,15 +230,15 @@ final class Submit implements Callable<Integer> {
         }
     }
 
-    private static boolean looksRepeated(JsonNode batch) {
+    private static boolean hasLikelyDuplicates(JsonNode batch) {
         return batch.at("/preview/verdicts/looks_repeated").asLong() > 0;
     }
 
-    // --yes alone does not confirm lines that look like a repeated run: nobody reads a script's preview, and a second
-    // export of the same refunds with new keys would pay every line again.
+    // --yes alone does not confirm lines whose payments already have a refund of that amount. Nobody reads a script's preview, and the same
+    // refunds, exported again under new idempotency keys, would be paid twice.
     private boolean isConfirmed(JsonNode batch) throws IOException {
         if (yes || !Ansi.AUTO.enabled() || file.equals("-")) {
-            return yes && (payRepeats || !looksRepeated(batch));
+            return yes && (payLikelyDuplicates || !hasLikelyDuplicates(batch));
         }
         print("Type yes to pay this:");
         return "yes"
@@ -245,8 +248,8 @@ final class Submit implements Callable<Integer> {
 
     private JsonNode start(ApiClient api, JsonNode batch) {
         Map<String, Object> body = Map.of("digest", batch.path("digest").asString());
-        Reply reply = requireFinalAnswer(api.send(HttpMethod.POST, "/batches/" + batch.path("id") + "/start", body));
-        if (CODES_FOR_ANOTHER_APPROVER.contains(reply.code())) {
+        Reply reply = throwIfTemporaryError(api.send(HttpMethod.POST, "/batches/" + batch.path("id") + "/start", body));
+        if (NEEDS_OTHER_APPROVER_CODES.contains(reply.code())) {
             print(approvalNeededText(batch));
             return batch;
         }
@@ -269,7 +272,7 @@ final class Submit implements Callable<Integer> {
                                         .strip() + ")"
                         : "")
                 + ": " + formatCounts(batch.at("/progress/outcomes")));
-        if (linesWithOutcome(batch, "needs_person") > 0) {
+        if (countWithOutcome(batch, "needs_person") > 0) {
             print("an operator must decide: " + formatCounts(batch.at("/progress/needs_person")));
         }
         if (!batch.path("checked_lines").equals(batch.path("lines"))) {
@@ -280,16 +283,16 @@ final class Submit implements Callable<Integer> {
         if (!batch.hasNonNull("ended_at")) {
             return ExitStatus.NEEDS_OPERATOR;
         }
-        // The result file is counted, and not the batch's outcomes, because a line that was skipped for its known key
-        // is paid only if the earlier refund under that key has succeeded.
+        // A line is skipped if an earlier refund has its idempotency key. Only the result file, and not the batch's outcome counts, shows
+        // whether that refund has succeeded, so paid lines are counted in the file.
         long unpaid = batch.path("lines").asLong() - countSucceededLines(saved);
         print(unpaid == 0 ? "every line is paid" : unpaid + " lines are not paid; the result says why");
         return unpaid == 0 ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
     }
 
     private Path saveResult(ApiClient api, JsonNode batch) throws IOException {
-        Path target = result != null
-                ? result
+        Path target = resultFile != null
+                ? resultFile
                 : Path.of((file.equals("-") ? "batch-" + batch.path("id") : file.replaceFirst("(?i)\\.csv$", ""))
                         + ".result.csv");
         // The download has a temporary name until it is complete.
@@ -300,7 +303,7 @@ final class Submit implements Callable<Integer> {
             throw new RefusedException("cannot write " + target + "; run this again with --result FILE");
         }
         try {
-            Reply reply = requireFinalAnswer(api.download("/batches/" + batch.path("id") + "/result", part));
+            Reply reply = throwIfTemporaryError(api.download("/batches/" + batch.path("id") + "/result", part));
             if (!reply.isSuccess()) {
                 throw new RefusedException(reply.code() + ": " + reply.detail());
             }
@@ -310,8 +313,8 @@ final class Submit implements Callable<Integer> {
         }
     }
 
-    private static long countSucceededLines(Path result) throws IOException {
-        try (CsvFile csv = new CsvFile(TextFiles.open(result))) {
+    private static long countSucceededLines(Path resultFile) throws IOException {
+        try (CsvFile csv = new CsvFile(TextFiles.open(resultFile))) {
             int state = csv.header().indexOf("refund_state");
             long lines = 0;
             for (CsvRow row = csv.next(); row != null; row = csv.next()) {
@@ -325,7 +328,7 @@ final class Submit implements Callable<Integer> {
         return batch.path("state").asString().equals(state);
     }
 
-    private static long linesWithOutcome(JsonNode batch, String outcome) {
+    private static long countWithOutcome(JsonNode batch, String outcome) {
         return batch.at("/progress/outcomes/" + outcome).asLong();
     }
 

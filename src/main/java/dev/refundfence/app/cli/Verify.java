@@ -12,8 +12,8 @@ import picocli.CommandLine.Command;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Checks our records for consistency. It reads the database directly, so that a restored backup can be checked before
- * the application runs on it.
+ * Recomputes the values stored in our database from their underlying rows, and reports each difference. It reads the database directly, so
+ * that a restored backup can be checked before the application runs on it.
  */
 @Command(
         name = "verify",
@@ -31,7 +31,7 @@ final class Verify extends PrintingCommand {
     @Override
     public Integer call() {
         Findings findings = DatabaseStartup.audit(
-                login(System.getenv()),
+                findDatabaseLogin(System.getenv()),
                 audit -> new Findings(audit.findInconsistencies(), audit.openCases(), audit.webhookGaps()));
         return report(findings, out());
     }
@@ -65,7 +65,7 @@ final class Verify extends PrintingCommand {
         return differences.isEmpty() ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
     }
 
-    private static DatabaseLogin login(Map<String, String> environment) {
+    private static DatabaseLogin findDatabaseLogin(Map<String, String> environment) {
         String url = environment.get("REFUNDS_DB_URL");
         if (url != null) {
             return new DatabaseLogin(

@@ -10,8 +10,8 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Lists the webhook gaps, and lets two operators accept one. A gap is a period whose webhooks from one provider may
- * have been lost in a database failover.
+ * Lists the webhook gaps: periods whose webhooks from one provider may have been lost in a database failover. One operator proposes to
+ * accept that risk and a second approves, which releases the refunds that wait because of the gap.
  */
 @Command(
         name = "webhook-gap",

@@ -30,8 +30,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Publishes the backlog counts from the database. They are read on a timer, so a slow database never delays a scrape.
- * While the database is unavailable the gauges are removed, because stale values would look healthy.
+ * Publishes counts of unfinished work, such as open refunds and refunds that wait for an operator, as gauges from the database. The counts
+ * are read on a timer, so a slow database never delays a scrape. While the database is unavailable the gauges are removed, because stale
+ * values would look healthy.
  */
 @Component
 class BacklogGauges {
@@ -57,7 +58,7 @@ class BacklogGauges {
         this.databaseUp = registry.gauge("refund.database.up", new AtomicInteger(1));
     }
 
-    // Fixed rate, because all fixed-delay tasks share one thread, which a long sweep would block.
+    // Fixed rate, because all fixed-delay tasks share one thread, which a long housekeeping task would block.
     @Scheduled(fixedRate = 15_000)
     void read() {
         try {
@@ -75,12 +76,12 @@ class BacklogGauges {
         publish(
                 "refund.jobs.open",
                 open.jobs().stream().collect(Collectors.toMap(BacklogGauges::tags, JobCount::count)));
-        publish("refund.oldest.open.age", rows("provider", open.oldest()));
-        publish("refund.review.open", rows("reason", withEveryReason(open.reviews())));
-        publish("refund.held", rows("reason", open.held()));
-        publish("refund.oldest.held.age", rows("reason", open.longestHeld()));
-        publish("refund.provider.paused", rows("provider", paused(open)));
-        publish("refund.balance.missing", missing(open.alerts().lowBalances()));
+        publish("refund.oldest.open.age", keyedByTag("provider", open.oldest()));
+        publish("refund.review.open", keyedByTag("reason", withEveryReason(open.reviews())));
+        publish("refund.held", keyedByTag("reason", open.held()));
+        publish("refund.oldest.held.age", keyedByTag("reason", open.longestHeld()));
+        publish("refund.provider.paused", keyedByTag("provider", pausedFlagsByProvider(open)));
+        publish("refund.balance.missing", missingBalances(open.alerts().lowBalances()));
         publish("refund.orphans.open", Map.of(Tags.empty(), open.alerts().orphans()));
         publish("refund.events.dead", Map.of(Tags.empty(), open.alerts().deadEvents()));
     }
@@ -93,10 +94,10 @@ class BacklogGauges {
                 .<Row<?>>map(tags ->
                         Row.of(tags, () -> values.getOrDefault(name, Map.of()).getOrDefault(tags, 0L)))
                 .toList();
-        gauges.computeIfAbsent(name, this::gauge).register(rows);
+        gauges.computeIfAbsent(name, this::newGauge).register(rows);
     }
 
-    private MultiGauge gauge(String name) {
+    private MultiGauge newGauge(String name) {
         return MultiGauge.builder(name)
                 .baseUnit(name.endsWith(".age") ? "seconds" : null)
                 .register(registry);
@@ -106,20 +107,20 @@ class BacklogGauges {
         return Tags.of("provider", jobs.provider(), "state", jobs.state().word());
     }
 
-    private static Map<Tags, Long> rows(String tag, Map<String, Long> counts) {
+    private static Map<Tags, Long> keyedByTag(String tag, Map<String, Long> counts) {
         return counts.entrySet().stream()
                 .collect(Collectors.toMap(count -> Tags.of(tag, count.getKey()), Map.Entry::getValue));
     }
 
-    // In major units, such as euros, because an alert's text shows the value as it is.
-    private static Map<Tags, BigDecimal> missing(List<LowBalance> balances) {
+    // The sum of the refunds that wait for money in our balance at each provider. In major units, because alerts print it unconverted.
+    private static Map<Tags, BigDecimal> missingBalances(List<LowBalance> balances) {
         return balances.stream()
                 .collect(Collectors.toMap(
                         low -> Tags.of("provider", low.provider(), "currency", low.currency()),
                         low -> BigDecimal.valueOf(low.missingMinor(), Money.decimals(low.currency()))));
     }
 
-    // Reports zero for unused reasons, so that alerts and dashboards see a value instead of a gap.
+    // Reports zero for each review reason that has no open review, so that alerts and dashboards see a value instead of a gap.
     private static Map<String, Long> withEveryReason(Map<String, Long> reviews) {
         Map<String, Long> every = new HashMap<>();
         Arrays.stream(ReviewReason.values()).forEach(reason -> every.put(reason.word(), 0L));
@@ -128,7 +129,7 @@ class BacklogGauges {
         return every;
     }
 
-    private static Map<String, Long> paused(Backlog open) {
+    private static Map<String, Long> pausedFlagsByProvider(Backlog open) {
         Map<String, Long> paused = new HashMap<>();
         open.jobs().forEach(jobs -> paused.put(jobs.provider(), 0L));
         open.alerts().paused().forEach((provider, isPaused) -> paused.put(provider, isPaused ? 1L : 0L));

@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 public final class ProviderCallObserver {
 
     /** The tag {@code kind} for each method of {@link ProviderGateway} that makes requests. */
-    private static final Map<String, String> KINDS = Map.of(
+    private static final Map<String, String> KIND_TAG_BY_METHOD = Map.of(
             "send", "send",
             "lookUp", "lookup",
             "find", "lookup",
@@ -41,7 +41,7 @@ public final class ProviderCallObserver {
     /** Wraps {@code gateway} in a proxy that measures its calls, and changes no result or exception. */
     public ProviderGateway observe(String provider, ProviderGateway gateway) {
         var proxy = new ProxyFactory(ProviderGateway.class, (MethodInterceptor) call -> {
-            String kind = KINDS.get(call.getMethod().getName());
+            String kind = KIND_TAG_BY_METHOD.get(call.getMethod().getName());
             return kind == null ? call.proceed() : observe(provider, kind, call);
         });
         proxy.setTarget(gateway);
@@ -59,21 +59,21 @@ public final class ProviderCallObserver {
         String outcome = "error";
         try (Observation.Scope scope = observation.openScope()) {
             Object result = call.proceed();
-            outcome = outcome(result);
+            outcome = outcomeTag(result);
             return result;
         } catch (PaymentReadException unread) {
-            outcome = outcome(unread.notSent());
+            outcome = outcomeTag(unread.notSent());
             throw unread;
         } finally {
             observation.lowCardinalityKeyValue("outcome", outcome).stop();
         }
     }
 
-    private static String outcome(@Nullable Object result) {
+    private static String outcomeTag(@Nullable Object result) {
         return switch (result) {
             case ProviderResult reply -> reply.outcome().word();
-            case PaymentResult payment -> outcome(payment.read());
-            case PaymentRead.NoAnswer missing -> outcome(missing.notSent());
+            case PaymentResult payment -> outcomeTag(payment.read());
+            case PaymentRead.NoAnswer missing -> outcomeTag(missing.notSent());
             case NotSent unread -> unread.reason() == StopReason.PAYMENT_NOT_FOUND ? "not_found" : "not_shown";
             case null -> "none";
             default -> "shown";

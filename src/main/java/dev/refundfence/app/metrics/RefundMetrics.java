@@ -14,11 +14,13 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.springframework.stereotype.Component;
 
-/** Turns the store's metric events into the meters listed in {@code docs/reference/metrics.md}. Thread-safe. */
+/**
+ * Turns the events that the database layer reports about refunds into the meters listed in {@code docs/reference/metrics.md}. Thread-safe.
+ */
 @Component
 class RefundMetrics implements Consumer<MetricEvent> {
 
-    private static final Duration[] TIMES_TO_CLOSE = {
+    private static final Duration[] TIME_TO_CLOSE_BUCKETS = {
         Duration.ofSeconds(1),
         Duration.ofSeconds(5),
         Duration.ofSeconds(30),
@@ -56,70 +58,70 @@ class RefundMetrics implements Consumer<MetricEvent> {
     @Override
     public void accept(MetricEvent event) {
         switch (event) {
-            case MetricEvent.RefundRequested asked -> onRequest(asked.answer());
+            case MetricEvent.RefundRequested asked -> countRefundRequest(asked.answer());
             case MetricEvent.ClaimRequested claim ->
-                count("refund.claims", "answer", claim.answer().result().word());
-            case MetricEvent.CallRequested call -> onBeginCall(call.answer());
+                increment("refund.claims", "answer", claim.answer().result().word());
+            case MetricEvent.CallRequested call -> countRefusedCall(call.answer());
             case MetricEvent.WriteRequested write -> {
                 if (write.answer().result() == WriteAnswer.Result.SUPERSEDED) {
-                    count("refund.stale.attempts.blocked", "cause", "write");
+                    increment("refund.stale.attempts.blocked", "cause", "write");
                 }
             }
-            case MetricEvent.LateReply late -> count("refund.stale.attempts.blocked", "cause", "call_result");
-            case MetricEvent.TakenOver taken -> count("refund.takeovers");
+            case MetricEvent.LateReply late -> increment("refund.stale.attempts.blocked", "cause", "call_result");
+            case MetricEvent.TakenOver taken -> increment("refund.takeovers");
             case MetricEvent.EvidenceStored seen ->
-                count("refund.observations", "kind", seen.kind(), "matched", String.valueOf(seen.matched()));
-            case MetricEvent.StateChanged moved -> onMoved(moved);
-            case MetricEvent.AdmissionExpired ranOut -> count("refund.admissions.expired");
+                increment("refund.observations", "kind", seen.kind(), "matched", String.valueOf(seen.matched()));
+            case MetricEvent.StateChanged moved -> onStateChanged(moved);
+            case MetricEvent.AdmissionExpired ranOut -> increment("refund.admissions.expired");
         }
     }
 
-    // Repeated requests are not counted.
-    private void onRequest(AcceptAnswer answer) {
+    // A repeat of a refund request that was already accepted is not counted.
+    private void countRefundRequest(AcceptAnswer answer) {
         switch (answer) {
-            case AcceptAnswer.Accepted a -> count("refund.requests", "answer", "accepted");
+            case AcceptAnswer.Accepted a -> increment("refund.requests", "answer", "accepted");
             case AcceptAnswer.AlreadyAccepted a -> {}
             case AcceptAnswer.Refused r ->
-                count("refund.requests", "answer", r.code().word());
-            case AcceptAnswer.Conflict c -> count("refund.requests", "answer", "operation_key_conflict");
+                increment("refund.requests", "answer", r.code().word());
+            case AcceptAnswer.Conflict c -> increment("refund.requests", "answer", "operation_key_conflict");
         }
     }
 
-    private void onBeginCall(BeginAnswer answer) {
+    private void countRefusedCall(BeginAnswer answer) {
         switch (answer) {
             case BeginAnswer.Begun begun -> {}
             case BeginAnswer.ReadFirst read -> {}
-            case BeginAnswer.AlreadyBegun copy -> count("refund.calls.refused", "why", "already_begun");
+            case BeginAnswer.AlreadyBegun copy -> increment("refund.calls.refused", "why", "already_begun");
             case BeginAnswer.Superseded stale -> {
-                count("refund.calls.refused", "why", "superseded");
-                count("refund.stale.attempts.blocked", "cause", "begin");
+                increment("refund.calls.refused", "why", "superseded");
+                increment("refund.stale.attempts.blocked", "cause", "begin");
             }
             case BeginAnswer.Refused refused -> {
-                count("refund.calls.refused", "why", refused.reason().word());
+                increment("refund.calls.refused", "why", refused.reason().word());
                 if (refused.reason() == StopReason.KEY_TOO_OLD) {
-                    count("refund.key.expired");
+                    increment("refund.key.expired");
                 }
             }
         }
     }
 
-    private void onMoved(MetricEvent.StateChanged moved) {
+    private void onStateChanged(MetricEvent.StateChanged moved) {
         if (moved.state() == RefundState.RETURNED) {
-            count("refund.returned");
+            increment("refund.returned");
         } else if (moved.state().isClosed()) {
             Timer.builder("refund.time.to.close")
                     .tag("state", moved.state().word())
-                    .serviceLevelObjectives(TIMES_TO_CLOSE)
+                    .serviceLevelObjectives(TIME_TO_CLOSE_BUCKETS)
                     .register(registry)
                     .record(moved.sinceAccepted());
         } else if (ReviewReason.NO_RESEND_GUARANTEE.word().equals(moved.reviewReason())) {
-            // Most provider keys expire during an outage. The refund then goes to review without a refused send, so
-            // onBeginCall does not count it.
-            count("refund.key.expired");
+            // The provider may have forgotten our idempotency key, usually during an outage, so the refund went to manual review instead of
+            // being resent. No call was attempted, so countRefusedCall has not counted this expiry.
+            increment("refund.key.expired");
         }
     }
 
-    private void count(String name, String... tags) {
+    private void increment(String name, String... tags) {
         registry.counter(name, tags).increment();
     }
 }

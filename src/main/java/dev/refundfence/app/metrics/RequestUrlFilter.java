@@ -4,7 +4,10 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationFilter;
 import org.springframework.stereotype.Component;
 
-/** Removes the URL from a request's span, which keeps the route. Anybody can write the path, and a payment's id may be an email address. */
+/**
+ * Removes the URL from an HTTP request's tracing span, and leaves only the route's pattern. The URL is untrusted text and may be personal
+ * data, because a payment's id may be an email address.
+ */
 @Component
 class RequestUrlFilter implements ObservationFilter {
 

@@ -23,8 +23,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Checks every 15 seconds whether refunds are due but not being sent; see {@link Standstills}. The metrics and the
- * desk's banner show the same last result. Thread-safe.
+ * Checks every 15 seconds for standstills, in which refunds are due but not being sent, and for uploaded batches that make no progress. The
+ * metrics and the warning on the operators' web pages both show the last result. Thread-safe.
  */
 @Component
 public final class StandstillMonitor {
@@ -34,7 +34,7 @@ public final class StandstillMonitor {
     private final Supplier<Report> standstills;
     private final MultiGauge standstillGauge;
     private final MultiGauge queueWaitGauge;
-    private volatile Report last = Report.EMPTY;
+    private volatile Report lastReport = Report.EMPTY;
 
     @Autowired
     public StandstillMonitor(Standstills standstills, MeterRegistry registry) {
@@ -52,21 +52,21 @@ public final class StandstillMonitor {
     @Scheduled(fixedRate = 15_000)
     public synchronized void check() {
         try {
-            last = standstills.get();
+            lastReport = standstills.get();
         } catch (DatabaseFailedException unavailable) {
             LOG.debug("cannot look for a standstill: {}", unavailable.getMessage());
-            last = Report.EMPTY;
+            lastReport = Report.EMPTY;
         }
-        Stream<Tags> accounts = last.standstills().stream().map(found -> tags(found.provider(), found.cause()));
-        Stream<Tags> batches = last.stuckBatches().stream().map(id -> tags("", Cause.BATCH_STUCK));
+        Stream<Tags> accounts = lastReport.standstills().stream().map(found -> tags(found.provider(), found.cause()));
+        Stream<Tags> batches = lastReport.stuckBatches().stream().map(id -> tags("", Cause.BATCH_STUCK));
         standstillGauge.register(Stream.concat(accounts, batches)
                 .distinct()
                 .<Row<?>>map(tags -> Row.of(tags, 1))
                 .toList());
-        queueWaitGauge.register(last.queueWaits().keySet().stream()
+        queueWaitGauge.register(lastReport.queueWaits().keySet().stream()
                 .<Row<?>>map(provider -> Row.of(
                         Tags.of("provider", provider),
-                        () -> last.queueWaits()
+                        () -> lastReport.queueWaits()
                                 .getOrDefault(provider, Duration.ZERO)
                                 .toSeconds()))
                 .toList());
@@ -78,12 +78,12 @@ public final class StandstillMonitor {
 
     /** The ids of the batches that were stuck at the last check. Reads only memory. */
     public List<Long> stuckBatches() {
-        return last.stuckBatches();
+        return lastReport.stuckBatches();
     }
 
     /** The standstills of the last check. Reads only memory. */
     public Map<Cause, List<Standstill>> byCause() {
-        return last.standstills().stream()
+        return lastReport.standstills().stream()
                 .collect(Collectors.groupingBy(Standstill::cause, TreeMap::new, Collectors.toList()));
     }
 }

@@ -18,26 +18,27 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Overrides for a provider's contract. A null value keeps the adapter's default.
+ * Overrides for a provider's contract, which is our list of what the provider guarantees. A look-up asks the provider for a refund's
+ * status. A null value keeps the adapter's default.
  *
- * @param keyLife How long the provider remembers our key. With {@code 0s}, nothing is ever sent again.
+ * @param keyLife How long the provider remembers our idempotency key. With {@code 0s}, a refund whose reply was lost is never sent again.
  * @param visibilityDelay how long until a refund appears in look-ups
  * @param notFoundTimes how many empty look-ups are needed before a refund counts as absent
- * @param notFoundSpan The least time that those empty look-ups must span.
+ * @param notFoundSpan The least time that must pass between the first and the last of those empty look-ups.
  * @param maxRequestsPerLookup how many requests one look-up may make
  * @param polling The delays between look-ups of a pending refund, such as {@code 1s,5s,1m}. The last one repeats.
- * @param pollingWithWebhooks The same while {@code webhook-secrets} is set, so that a look-up only makes up for a lost
- *     webhook. If you set only {@code polling}, that applies with webhooks too.
+ * @param pollingWithWebhooks The delays that replace {@code polling} while {@code webhook-secrets} is set, when a look-up is needed only if
+ *     a webhook is lost. If you set only {@code polling}, that applies with webhooks too.
  * @param pendingFor how long a refund may be pending before it goes to review
  * @param unknownFor how long an outcome may be unknown before the refund goes to review
- * @param maxInFlight the longest time after which an accepted request may still execute
- * @param webhookIsProof whether an authentic webhook is proof without a look-up
- * @param onlyRefunder Whether nobody else refunds on this account, not even in the dashboard. It is off by default, and
- *     only for a provider without keys (see docs/explanation/providers-without-keys.md).
- * @param onlyRefunderSince Declares {@code only-refunder} anew, after a refund from outside has ended it: the time from
- *     which nobody else refunds, such as {@code 2027-01-15T09:00:00Z}.
- * @param noSends The time of the provider's daily batch, in which nothing is sent, such as {@code 20:05-20:35
- *     Asia/Taipei}, or {@code none}.
+ * @param maxInFlight how long after we have sent a request the provider may still execute it
+ * @param webhookIsProof whether an authentic webhook alone decides a refund's result, without a look-up to confirm it
+ * @param onlyRefunder Whether nobody else refunds on this account, not even in the dashboard. It is off by default, and only for a provider
+ *     without idempotency keys (see docs/explanation/providers-without-keys.md).
+ * @param onlyRefunderSince The time from which nobody else refunds, such as {@code 2027-01-15T09:00:00Z}. A refund that was made elsewhere
+ *     turns {@code only-refunder} off; a later time here turns it on again.
+ * @param noSends The time of the provider's daily batch, in which no refund is sent to it, such as {@code 20:05-20:35 Asia/Taipei}, or
+ *     {@code none}.
  */
 record ContractSettings(
         @Nullable Duration keyLife,
@@ -55,7 +56,7 @@ record ContractSettings(
         @Nullable Instant onlyRefunderSince,
         @Nullable String noSends) {
 
-    private static final Pattern WINDOW = Pattern.compile("(\\d\\d:\\d\\d)-(\\d\\d:\\d\\d) (\\S+)");
+    private static final Pattern DAILY_WINDOW = Pattern.compile("(\\d\\d:\\d\\d)-(\\d\\d:\\d\\d) (\\S+)");
 
     /** Applies the overrides. An invalid value throws an {@link IllegalArgumentException} that names its key. */
     ProviderContract applyTo(ProviderContract contract) {
@@ -84,15 +85,15 @@ record ContractSettings(
                 .with(new AccountTerms(
                         orDefault(onlyRefunder, contract.account().onlyRefunder()),
                         orDefault(onlyRefunderSince, contract.account().onlyRefunderSince()),
-                        noSends == null ? contract.account().noSends() : window(noSends)));
+                        noSends == null ? contract.account().noSends() : parseDailyWindow(noSends)));
     }
 
-    private static AccountTerms.@Nullable DailyWindow window(String text) {
+    private static AccountTerms.@Nullable DailyWindow parseDailyWindow(String text) {
         if (text.equals("none")) {
             return null;
         }
         var error = "contract.no-sends must be like 20:05-20:35 Asia/Taipei, or none";
-        Matcher parts = WINDOW.matcher(text);
+        Matcher parts = DAILY_WINDOW.matcher(text);
         if (!parts.matches()) {
             throw new IllegalArgumentException(error);
         }

@@ -17,15 +17,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.bind.Name;
 
 /**
- * The settings under {@code refunds.providers.<name>}. Immutable. Call the other methods only if {@link #validate} finds
- * no error.
+ * The settings under {@code refunds.providers.<name>}. The provider's contract is our list of its guarantees and limits, and the ledger is
+ * our own reference provider. Immutable. Call the other methods only if {@link #validate} finds no error.
  *
  * @param type One of the types in the next table, or one that you have added. The default is the provider's name.
- * @param enabled Whether it is called. A disabled provider needs no other setting.
+ * @param enabled Whether this instance calls the provider. A disabled provider needs no other setting.
  * @param baseUrl The address of its API. The default is {@code http://127.0.0.1:8090} for the ledger, the test address
  *     for Adyen, and the live address for the others.
- * @param account The merchant account, mode and region that the payments were taken with. Every built-in type but the
- *     ledger requires it, in the form that its page gives.
+ * @param account The merchant account, mode and region that the payments were taken with. Every built-in type but the ledger requires it,
+ *     in the form that its page in docs/providers gives.
  * @param webhookSecrets The secret that signs its webhooks, or two during a rotation: {@code whsec_…} at Stripe and the
  *     ledger, and the webhook's id at PayPal. Adyen requires it. Without one, {@code POST /webhooks/<name>} is refused.
  * @param connectTimeout How long connecting may take. The default is its contract's.
@@ -33,13 +33,13 @@ import org.springframework.boot.context.properties.bind.Name;
  *     default is its contract's.
  * @param requestsPerSecond The rate limit for all requests to the provider, across all instances. The default is its
  *     contract's.
- * @param settlementFormat The report that {@code ./refunds settlement} takes besides the plain form: {@code stripe},
- *     {@code adyen}, {@code paypal}, or one that you have added. The default is the one named like its type, if there
- *     is one.
- * @param settlementDelay How long after its booking a refund may be in no settlement file before it counts as missing.
- *     Make it longer than the time between payouts.
+ * @param settlementFormat The report that {@code ./refunds settlement} takes besides our own CSV format: {@code stripe}, {@code adyen},
+ *     {@code paypal}, or one that you have added. The default is the one named like its type, if there is one.
+ * @param settlementDelay How long after we record a refund as paid it may be absent from the provider's settlement files before it is
+ *     reported as missing. Make it longer than the time between payouts.
  * @param contract overrides for the provider's contract
- * @param values all of the provider's settings as text, for those that only its type knows; the empty name binds them
+ * @param values all of the provider's settings as text, including those that only its adapter knows; the empty name binds them from the
+ *     provider's own prefix
  */
 public record ProviderProperties(
         @DefaultValue("") String type,
@@ -96,7 +96,7 @@ public record ProviderProperties(
         return new ProviderSettings(address, account, agreed, webhookSecrets, values);
     }
 
-    /** The format of the provider's own settlement files; our plain format if it has none. */
+    /** The format of the provider's own settlement files; our own CSV format if it has none. */
     public ReportFormat reportFormat() {
         Map<String, ReportFormat> formats = InstalledProviders.formats();
         return Objects.requireNonNull(formats.getOrDefault(

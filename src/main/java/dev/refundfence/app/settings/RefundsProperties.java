@@ -22,15 +22,17 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The settings under {@code refunds.*}. Immutable; {@link #validate} validates them.
+ * The settings under {@code refunds.*}. A caller is a service that requests refunds, and the desk is the web application in which operators
+ * decide refunds that need a person. Immutable.
  *
- * @param lease How long a claim holds a refund before another worker may take it over. It is longer for a provider
- *     whose time-outs need that: its longest look-up, or its read and its send, plus 5s.
- * @param sweepEvery The pause after each pass of the sweep, which lifts left-over holds, follows up top-ups, matches
- *     early evidence, and erases expired text.
- * @param admissionTimeout How long a refund that the dispatcher has admitted waits for its claim. Then it is admitted
- *     again, and a stuck workflow run is replaced. Keep it above Temporal's workflow task time-out of 10s. Refunds in
- *     review that have lost their workflow run are looked for at this interval too.
+ * @param lease How long a worker that has claimed a refund has it to itself before another worker may take it over. It is longer for a
+ *     provider whose time-outs need that: the time for its longest look-up, or for reading the payment and sending the refund, plus 5s.
+ * @param sweepEvery The pause after each pass of housekeeping. A pass releases refunds that waited because of a database failover or a low
+ *     balance at the provider, matches providers' reports that came before their refund was known, and erases personal text whose retention
+ *     has ended.
+ * @param admissionTimeout How long a refund that the dispatcher has released from its queue waits for a worker to claim it. Then it is
+ *     released again, and a stuck workflow run is replaced. Keep it above Temporal's workflow task time-out of 10s. Refunds in review that
+ *     have lost their workflow run are looked for at this interval too.
  * @param retention How long text that may be personal is kept: reasons, metadata, providers' replies, operators' notes
  *     and the lines of uploaded files (see docs/how-to/retention.md). Give all instances the same value.
  * @param db the database
@@ -47,24 +49,24 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("refunds")
 public record RefundsProperties(
-        @DefaultValue("30s") @DurationMin(nanos = 1, message = LONGER)
+        @DefaultValue("30s") @DurationMin(nanos = 1, message = POSITIVE_RULE)
         Duration lease,
 
-        @DefaultValue("5s") @DurationMin(nanos = 1, message = LONGER)
+        @DefaultValue("5s") @DurationMin(nanos = 1, message = POSITIVE_RULE)
         Duration sweepEvery,
 
-        @DefaultValue("15s") @DurationMin(nanos = 1, message = LONGER)
+        @DefaultValue("15s") @DurationMin(nanos = 1, message = POSITIVE_RULE)
         Duration admissionTimeout,
 
         @DefaultValue("540d")
-        @DurationMin(days = 1, message = RETENTION)
-        @DurationMax(days = 36_500, message = RETENTION)
+        @DurationMin(days = 1, message = RETENTION_RULE)
+        @DurationMax(days = 36_500, message = RETENTION_RULE)
         Duration retention,
 
         @DefaultValue @Valid Db db,
         @DefaultValue Map<String, @Valid CallerSettings> callers,
 
-        @DefaultValue("300s") @DurationMin(nanos = 1, message = LONGER)
+        @DefaultValue("300s") @DurationMin(nanos = 1, message = POSITIVE_RULE)
         Duration signatureWindow,
 
         @DefaultValue("false") boolean allowUnsignedRequests,
@@ -78,8 +80,8 @@ public record RefundsProperties(
         @DefaultValue Review review,
         @DefaultValue Approval approval) {
 
-    private static final String LONGER = "must be longer than zero, for example 30s";
-    private static final String RETENTION = "must be 1d to 36500d";
+    private static final String POSITIVE_RULE = "must be longer than zero, for example 30s";
+    private static final String RETENTION_RULE = "must be 1d to 36500d";
 
     /** Defaults each provider's {@code type} to its name. */
     public RefundsProperties {
@@ -95,16 +97,17 @@ public record RefundsProperties(
      * @param user Required. The application's database user, who cannot rewrite the append-only tables.
      * @param password That user's password.
      * @param migrationPassword Must be empty in the process that serves. Only {@code ./refunds migrate} may have it.
-     * @param requestTimeout how long an HTTP request waits for the database before it gets a 503, and behind its
-     *     sender's other requests before it gets a 429
-     * @param checkEvery How often each instance checks that the database has lost nothing and is still its namespace's
-     *     (see docs/explanation/failover.md). Give all instances the same value.
-     * @param postFailoverWindow For how long after you adopt a new database a caller may still repeat a request that the failover
-     *     has lost.
-     * @param maxHeartbeatGap If no instance has left a heartbeat for longer, sends wait until an approver says whether
-     *     the database was restored meanwhile. With 0s, a restore of both the database and Temporal goes unnoticed.
-     * @param diskMayLag Set it if the server can come back under its name on a copy of its disk that is a few seconds
-     *     old, as with asynchronous disk replication.
+     * @param requestTimeout how long an HTTP request waits for the database before it gets a 503, and behind its sender's other requests
+     *     before it gets a 429
+     * @param checkEvery How often each instance checks that the database has lost no commit and is still the one that is recorded for its
+     *     Temporal namespace (see docs/explanation/failover.md). Give all instances the same value.
+     * @param postFailoverWindow For how long new refunds are treated as possibly sent already, after an operator has accepted a database
+     *     that may have lost commits. In that time a caller may still repeat a request whose record was lost.
+     * @param maxHeartbeatGap If no instance has written its heartbeat to the database for longer than this, no refund is sent until an
+     *     approver says whether the database was restored from a backup meanwhile. With 0s, a restore of both the database and Temporal
+     *     goes unnoticed.
+     * @param diskMayLag Set it if the database server can restart under the same name from a copy of its disk that is a few seconds old, as
+     *     with asynchronous disk replication, so that such a loss of commits is noticed.
      */
     public record Db(
             @Nullable String url,
@@ -182,11 +185,11 @@ public record RefundsProperties(
      * @param secrets Required. The secret that the caller signs with (see docs/reference/signed-requests.md), or two
      *     during a rotation. Each has at least 32 bytes: {@code openssl rand -hex 32}.
      * @param requestsPerSecond How many requests the caller may send to each instance. Bursts may be twice as large.
-     * @param limits How many minor units the caller may refund in a day (UTC). Without any there is no limit. Once one
-     *     is set, currencies without one are refused.
+     * @param limits How many minor units the caller may refund in a day (UTC). Without an entry for any currency, there is no limit. Once
+     *     one is set, currencies without one are refused.
      * @param bearerKeyHashes The SHA-256 of each bearer key that the caller may send in place of a signature, in
      *     lower-case hex.
-     * @param events its receiver of events
+     * @param events where webhooks about the caller's refunds are sent
      */
     public record CallerSettings(
             @DefaultValue List<String> secrets,
@@ -208,7 +211,7 @@ public record RefundsProperties(
 
         /** Converts currencies to upper case, because Spring lower-cases keys from environment variables. */
         public CallerSettings {
-            limits = byCurrency(limits);
+            limits = withUpperCaseCurrencies(limits);
         }
 
         /** Omits the secrets. */
@@ -219,12 +222,12 @@ public record RefundsProperties(
     }
 
     /**
-     * The desk's pages.
+     * The operators' web pages.
      *
      * @param sessionKey Required with operators or single sign-on. A random secret of at least 32 characters, the same on
      *     all instances, which encrypts the sessions. Changing it logs everybody out.
      * @param idleTimeout How long a session at the desk lasts without use.
-     * @param temporalUi The address of Temporal's UI. With it, each refund that has left the queue links to its workflow.
+     * @param temporalUi The address of Temporal's UI. With it, the page of each refund that is no longer queued links to its workflow.
      * @param dashboards The address of a payment in the provider's dashboard, with {@code {payment}} for the provider's
      *     id of it. The default is that of the provider's type, if it has one.
      */
@@ -255,11 +258,10 @@ public record RefundsProperties(
      *     does not matter.
      * @param password Required. Either {@code {bcrypt}} and a hash of strength 10 or more ({@code htpasswd -nbB -C
      *     12}), or {@code {noop}} and a random secret of at least 32 characters.
-     * @param roles Required. A {@code viewer} reads, a {@code reviewer} proposes, and an {@code approver} approves the
+     * @param roles Required. A {@code viewer} reads, a {@code reviewer} proposes decisions on refunds, and an {@code approver} approves the
      *     proposals of others (see docs/how-to/reviews.md).
-     * @param person Whose account it is; by default its name. Actions are recorded under this, and one account cannot
-     *     approve what another account of the same person has proposed. With single sign-on, each reviewer and approver
-     *     needs it.
+     * @param person The person who owns the account; by default the account's name. Actions are recorded under this value, and one account
+     *     cannot approve what another account of the same person has proposed. With single sign-on, each reviewer and approver needs it.
      * @param callers The only callers whose refunds, payments and batches this account may see and change. By default,
      *     all.
      */
@@ -267,11 +269,11 @@ public record RefundsProperties(
             @DefaultValue("") @Pattern(regexp = NAME, message = NAME_RULE)
             String name,
 
-            @DefaultValue("") @Pattern(regexp = PASSWORD, message = PASSWORD_RULE)
+            @DefaultValue("") @Pattern(regexp = PASSWORD_PATTERN, message = PASSWORD_RULE)
             String password,
 
-            @DefaultValue @NotEmpty(message = ROLES)
-            List<@Pattern(regexp = "viewer|reviewer|approver", message = ROLES) String> roles,
+            @DefaultValue @NotEmpty(message = ROLES_RULE)
+            List<@Pattern(regexp = "viewer|reviewer|approver", message = ROLES_RULE) String> roles,
 
             @DefaultValue("") @Pattern(regexp = "|" + NAME, message = NAME_RULE)
             String person,
@@ -284,12 +286,12 @@ public record RefundsProperties(
         public static final String NAME_RULE = "must be 1 to 57 characters of A-Z a-z 0-9 . _ @ + ' -";
 
         // The length of a hashed password cannot be checked. A plain secret must be too long to guess.
-        private static final String PASSWORD =
+        private static final String PASSWORD_PATTERN =
                 "\\{bcrypt}\\$2[aby]\\$(1[0-9]|2[0-9]|3[01])\\$[./A-Za-z0-9]{53}|\\{noop}\\S{32,}";
         private static final String PASSWORD_RULE =
                 "must be {bcrypt} with a hash of strength 10 or more (htpasswd -nbB -C 12),"
                         + " or {noop} with a machine-made secret of at least 32 characters (openssl rand -hex 32)";
-        private static final String ROLES = "must be among viewer, reviewer and approver, and at least one";
+        private static final String ROLES_RULE = "must be among viewer, reviewer and approver, and at least one";
 
         /** The name that is recorded with everything that this account does. */
         public String recordedName() {
@@ -304,10 +306,10 @@ public record RefundsProperties(
     }
 
     /**
-     * The rules for reviews.
+     * The rules for operators' decisions on refunds in manual review.
      *
-     * @param fourEyesAbove The largest amount, in minor units, that one operator may resolve alone. A currency that is
-     *     not listed always needs a second operator.
+     * @param fourEyesAbove The largest amount, in minor units, up to which one operator may make certain low-risk decisions alone. A
+     *     currency that is not listed always needs a second operator.
      * @param allowPlainHttp Whether passwords are accepted from other machines without TLS. Set it only on a network
      *     that is already encrypted.
      */
@@ -325,18 +327,18 @@ public record RefundsProperties(
 
         /** Converts currencies to upper case, because Spring lower-cases keys from environment variables. */
         public Approval {
-            above = byCurrency(above);
+            above = withUpperCaseCurrencies(above);
         }
     }
 
-    private static Map<String, Long> byCurrency(Map<String, Long> limits) {
+    private static Map<String, Long> withUpperCaseCurrencies(Map<String, Long> limits) {
         return limits.entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(
                         limit -> limit.getKey().toUpperCase(Locale.ROOT), Map.Entry::getValue, Math::min));
     }
 
     /**
-     * The receiver of events. If both values are empty, no events are sent.
+     * The caller's webhook endpoint for events about its refunds. If both values are empty, no events are sent.
      *
      * @param url Where the caller's events are sent (see docs/how-to/events.md): an http or https address without user
      *     info or fragment. Without it, none are sent.

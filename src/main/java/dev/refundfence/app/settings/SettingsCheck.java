@@ -18,7 +18,7 @@ import org.springframework.core.ResolvableType;
 /** Binds and validates the settings before start-up. Spring's own binding would stop at the first type error. */
 public final class SettingsCheck implements BindHandler {
 
-    private static final int LAST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     private final List<String> errors = new ArrayList<>();
 
@@ -31,7 +31,7 @@ public final class SettingsCheck implements BindHandler {
         for (String key : List.of("server.port", "management.server.port")) {
             settings.bind(key, Bindable.of(Integer.class), check)
                     .ifBound(port -> SettingsValidator.require(
-                            check.errors, port <= LAST_PORT, key + " must be at most " + LAST_PORT));
+                            check.errors, port <= MAX_PORT, key + " must be at most " + MAX_PORT));
         }
         settings.bind("spring.temporal.connection.target", Bindable.of(String.class), check)
                 .ifBound(address -> SettingsValidator.require(
@@ -74,8 +74,8 @@ public final class SettingsCheck implements BindHandler {
     }
 
     /**
-     * Refuses a one-line value that ends with a line break, as {@code echo} writes it. Such a secret would let the
-     * application start, and then match no signature. A value of several lines, such as a certificate, is allowed.
+     * Refuses a one-line value that ends with a line break, as {@code echo} writes it. Such a secret would let the application start, but
+     * every signature check would then fail. A value of several lines, such as a certificate, is allowed.
      */
     @Override
     public Object onSuccess(ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
@@ -94,7 +94,7 @@ public final class SettingsCheck implements BindHandler {
     }
 
     static String typeError(ConfigurationPropertyName name, Bindable<?> target) {
-        return withVariableName(name) + " must be " + expected(target.getBoxedType());
+        return withVariableName(name) + " must be " + describeType(target.getBoxedType());
     }
 
     private static String withVariableName(ConfigurationPropertyName name) {
@@ -102,7 +102,7 @@ public final class SettingsCheck implements BindHandler {
                 + name.toString().toUpperCase(Locale.ROOT).replace("]", "").replaceAll("\\W", "_") + ")";
     }
 
-    private static String expected(ResolvableType type) {
+    private static String describeType(ResolvableType type) {
         Class<?> kind = type.toClass();
         if (kind.isEnum()) {
             return "one of " + Arrays.toString(kind.getEnumConstants());
@@ -117,7 +117,7 @@ public final class SettingsCheck implements BindHandler {
             case "Boolean" -> "true or false";
             case "String" -> "text";
             case "URI" -> "like https://host or http://host:port";
-            case "List" -> "a list, numbered from 0 without gaps, each entry " + expected(type.getGeneric());
+            case "List" -> "a list, numbered from 0 without gaps, each entry " + describeType(type.getGeneric());
             default -> "a valid " + kind.getSimpleName();
         };
     }

@@ -96,7 +96,7 @@ final class SettingsValidator {
         return key + " " + violation.getMessageTemplate();
     }
 
-    // A misspelt currency would leave the real one without its limit.
+    // Checks the currency codes too, because a limit under a misspelt code would not apply to the intended currency.
     private static void checkAmounts(List<String> errors, String key, Map<String, Long> amounts) {
         amounts.forEach((currency, minor) -> require(
                 errors,

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Single sign-on by OpenID Connect (docs/how-to/single-sign-on.md). Immutable.
+ * Single sign-on by OpenID Connect for the desk, the operators' web application (docs/how-to/single-sign-on.md). A caller is a service that
+ * requests refunds. Immutable.
  *
  * @param issuer The issuer's address, exactly as its tokens name it. It must be https, except on this machine. Without
  *     it, single sign-on is off.
- * @param clientId Required with an issuer. The desk's id there.
- * @param clientSecret Required with an issuer. The desk's secret there. Changing it ends the sessions of the single
- *     sign-on.
+ * @param clientId Required with an issuer. The desk's OAuth client id at the issuer.
+ * @param clientSecret Required with an issuer. The desk's OAuth client secret. Changing it ends all sessions that began by single sign-on.
  * @param scopes The OAuth scopes that the desk asks for. With them, the issuer must send the person claim, the groups
  *     claim and a refresh token.
  * @param authorizationParameters Further parameters of the authorization request, each as {@code name=value}, such as
@@ -35,8 +35,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param allCallers The groups that may see every caller, and the pages about the whole installation.
  * @param audience The audience that an access token for the operator API must name. It must differ from the desk's id.
  *     Without it, no token is accepted.
- * @param maxAge For how long roles are believed: at the desk from the issuer's answer, and at the API from the token's
- *     {@code iat}.
+ * @param maxAge For how long an account's roles are trusted without a newer token. At the desk it counts from the issuer's last answer, and
+ *     at the API from the token's {@code iat}.
  */
 public record SsoProperties(
         @DefaultValue("")
@@ -50,7 +50,7 @@ public record SsoProperties(
         @DefaultValue({"openid", "email", "offline_access"}) List<String> scopes,
 
         @DefaultValue
-        List<@Pattern(regexp = PARAMETER, message = "must be name=value, and not one that the desk sets itself") String>
+        List<@Pattern(regexp = EXTRA_PARAMETER_PATTERN, message = "must be name=value, and not one that the desk sets itself") String>
                 authorizationParameters,
 
         @DefaultValue("") String personClaim,
@@ -66,7 +66,7 @@ public record SsoProperties(
         Duration maxAge) {
 
     private static final List<String> ROLES = List.of("viewer", "reviewer", "approver");
-    private static final String PARAMETER =
+    private static final String EXTRA_PARAMETER_PATTERN =
             "(?!(response_type|client_id|scope|state|redirect_uri|nonce|code_challenge\\w*)=)[\\w.-]+=.+";
 
     public boolean isOn() {

@@ -15,8 +15,8 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
 
     private static final long serialVersionUID = 1L;
 
-    private static final int PORT_TAKEN = 1;
-    private static final int WRONG_USE = 2;
+    private static final int EXIT_PORT_TAKEN = 1;
+    private static final int EXIT_WRONG_CONFIGURATION = 2;
     public static final int SERVICE_MISSING = 3;
 
     private final int exitCode;
@@ -29,12 +29,12 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
     /** Reports all configuration errors at once. */
     public static StartRefusedException wrongConfiguration(List<String> errors) {
         return new StartRefusedException(
-                WRONG_USE, "The configuration is wrong:\n  - " + String.join("\n  - ", errors), null);
+                EXIT_WRONG_CONFIGURATION, "The configuration is wrong:\n  - " + String.join("\n  - ", errors), null);
     }
 
     /**
-     * Searches the causes of {@code failure}; empty if an operator can fix none of them. Spring wraps the cause in one exception per bean,
-     * and its own exit status handling does not work here, because the command line catches the exception.
+     * Finds an error that an operator can fix among the causes of {@code failure}; empty if there is none. Spring wraps the cause in one
+     * exception per bean, and its own exit status handling does not work here, because the command line catches the exception.
      */
     public static Optional<StartRefusedException> findIn(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -49,7 +49,7 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
             if (cause instanceof PortInUseException busy) {
                 String fix = "port " + busy.getPort() + " is taken by another program. Stop that program, or set"
                         + " SERVER_PORT (requests) or MANAGEMENT_SERVER_PORT (health) to another port.";
-                return Optional.of(new StartRefusedException(PORT_TAKEN, fix, busy));
+                return Optional.of(new StartRefusedException(EXIT_PORT_TAKEN, fix, busy));
             }
         }
         return Optional.empty();
@@ -69,7 +69,9 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
         return exitCode;
     }
 
-    /** Keeps Spring from reporting what the command line prints. Registered in {@code META-INF/spring.factories}. */
+    /**
+     * Keeps Spring from logging a start-up failure that the command line prints itself. Registered in {@code META-INF/spring.factories}.
+     */
     @Order(Ordered.HIGHEST_PRECEDENCE)
     static final class Reporter implements SpringBootExceptionReporter {
 
