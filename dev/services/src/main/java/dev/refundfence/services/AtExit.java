@@ -9,22 +9,22 @@ import org.jspecify.annotations.Nullable;
  * application must stop before its database. Thread-safe.
  */
 final class AtExit {
-    private static final Deque<Runnable> STOPS = new ArrayDeque<>();
-    private static boolean hooked;
+    private static final Deque<Runnable> STOP_ACTIONS = new ArrayDeque<>();
+    private static boolean hookInstalled;
 
     private AtExit() {}
 
     /** Registers a stop action, which must be idempotent. */
     static synchronized void add(Runnable stop) {
-        if (!hooked) {
+        if (!hookInstalled) {
             Runtime.getRuntime().addShutdownHook(new Thread(AtExit::stopAll, "stop-services"));
-            hooked = true;
+            hookInstalled = true;
         }
-        STOPS.push(stop);
+        STOP_ACTIONS.push(stop);
     }
 
     static synchronized void remove(Runnable stop) {
-        STOPS.remove(stop);
+        STOP_ACTIONS.remove(stop);
     }
 
     private static void stopAll() {
@@ -39,6 +39,6 @@ final class AtExit {
     }
 
     private static synchronized @Nullable Runnable pop() {
-        return STOPS.poll();
+        return STOP_ACTIONS.poll();
     }
 }

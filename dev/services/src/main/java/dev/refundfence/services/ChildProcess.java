@@ -47,21 +47,21 @@ public final class ChildProcess {
 
     private final Command command;
     private final Process process;
-    private final Duration grace;
-    private final long logOffset;
-    private final Runnable stop = this::stop;
+    private final Duration stopTimeout;
+    private final long logSizeAtStart;
+    private final Runnable stopAtExit = this::stop;
 
-    private ChildProcess(Command command, Process process, Duration grace, long loggedBefore) {
+    private ChildProcess(Command command, Process process, Duration stopTimeout, long logSizeAtStart) {
         this.command = command;
         this.process = process;
-        this.grace = grace;
-        this.logOffset = loggedBefore;
+        this.stopTimeout = stopTimeout;
+        this.logSizeAtStart = logSizeAtStart;
     }
 
-    /** Starts the process. {@code grace} is how long it may take to end after SIGTERM before it is killed. */
-    public static ChildProcess start(Command command, Duration grace) {
+    /** Starts the process. {@code stopTimeout} is how long it may take to end after SIGTERM before it is killed. */
+    public static ChildProcess start(Command command, Duration stopTimeout) {
         List<String> line = new ArrayList<>();
-        // A separate session shields it from the terminal's Ctrl-C, so that children can be stopped in order.
+        // setsid keeps the terminal's Ctrl-C from the child, so that this JVM can stop its children in order.
         Processes.onPath("setsid").ifPresent(setsid -> line.add(setsid.toString()));
         line.addAll(List.of("sh", "-c", DIE_WITH_PARENT_SCRIPT, command.name()));
         line.addAll(command.arguments());
@@ -72,9 +72,9 @@ public final class ChildProcess {
         builder.environment().putAll(command.environment());
         try {
             Files.createDirectories(command.log().toAbsolutePath().getParent());
-            long loggedBefore = command.log().toFile().length();
-            ChildProcess child = new ChildProcess(command, builder.start(), grace, loggedBefore);
-            AtExit.add(child.stop);
+            long logSizeAtStart = command.log().toFile().length();
+            ChildProcess child = new ChildProcess(command, builder.start(), stopTimeout, logSizeAtStart);
+            AtExit.add(child.stopAtExit);
             return child;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start " + command.name() + ": " + command.arguments(), e);
@@ -114,7 +114,7 @@ public final class ChildProcess {
      * The first three errors in the process's log, for a message about its failure; without any, the log's last line.
      */
     String errorSummary() {
-        List<String> lines = Folders.lines(log(), logOffset);
+        List<String> lines = Folders.lines(log(), logSizeAtStart);
         List<String> errors = lines.stream()
                 .filter(line -> line.contains("[ERROR]") || line.contains("ERROR:") || line.contains("rror:"))
                 .map(line -> line.replaceFirst("^.*\\[ERROR] ", "").strip())
@@ -130,7 +130,7 @@ public final class ChildProcess {
     public int await(Duration atMost) {
         try {
             if (process.waitFor(atMost.toMillis(), TimeUnit.MILLISECONDS)) {
-                AtExit.remove(stop);
+                AtExit.remove(stopAtExit);
                 return process.exitValue();
             }
         } catch (InterruptedException e) {
@@ -141,15 +141,15 @@ public final class ChildProcess {
     }
 
     /**
-     * Waits until the process listens on the port and {@code answers} returns true. The port is tried first, because a
+     * Waits until the process listens on the port and {@code isReady} returns true. The port is tried first, because a
      * failed connect of the JDBC driver or of gRPC is slow.
      *
      * @throws ServiceMissingException if the process ends or the time runs out; the process is then stopped
      */
-    void awaitReady(int port, Duration atMost, BooleanSupplier answers) {
+    void awaitReady(int port, Duration atMost, BooleanSupplier isReady) {
         long deadline = System.nanoTime() + atMost.toNanos();
         try {
-            while (!Ports.isBusy(port) || !answers.getAsBoolean()) {
+            while (!Ports.isBusy(port) || !isReady.getAsBoolean()) {
                 if (!isAlive() || System.nanoTime() - deadline > 0) {
                     throw new ServiceMissingException(command.name() + " does not answer at port " + port + "; " + log()
                             + " says: " + errorSummary());
@@ -162,21 +162,21 @@ public final class ChildProcess {
         }
     }
 
-    /** Sends SIGTERM, then SIGKILL after the grace period, and waits for the exit. Idempotent. */
+    /** Sends SIGTERM, then SIGKILL after the stop time-out, and waits for the exit. Idempotent. */
     public void stop() {
         process.destroy();
         try {
-            if (!process.waitFor(grace.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(stopTimeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 kill();
             }
         } catch (InterruptedException e) {
             kill();
             Thread.currentThread().interrupt();
         }
-        AtExit.remove(stop);
+        AtExit.remove(stopAtExit);
     }
 
-    /** Freezes it with SIGSTOP, or thaws it with SIGCONT. Java's process API can send neither. Does nothing once it has ended. */
+    /** Suspends the process with SIGSTOP, or resumes it with SIGCONT, if it is alive. Java's process API can send neither signal. */
     void freeze(boolean frozen) {
         if (isAlive()) {
             run(List.of("sh", "-c", "kill -" + (frozen ? "STOP " : "CONT ") + pid()), log(), Duration.ofSeconds(10));
@@ -187,6 +187,6 @@ public final class ChildProcess {
     public void kill() {
         process.destroyForcibly();
         process.onExit().join();
-        AtExit.remove(stop);
+        AtExit.remove(stopAtExit);
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Runs the database and Temporal of docker-compose.yml for {@code ./refunds up}, if Docker is available. */
+/** Runs the database and Temporal of docker-compose.yml for the local stack of {@code ./refunds up}, if Docker is available. */
 final class Compose {
     /** The time limit for {@code docker compose up}, which downloads both images the first time. */
     private static final Duration UP_TIMEOUT = Duration.ofMinutes(10);
@@ -17,7 +17,7 @@ final class Compose {
     private static final Duration DOWN_TIMEOUT = Duration.ofMinutes(2);
     private static final String HAS_DATA_MARKER = "compose-has-data";
 
-    /** The two servers. Closing either removes its container; its volume stays. */
+    /** The containers that {@link #up} started. Closing a server removes its container, and keeps its data in a volume. */
     record Servers(DatabaseServer database, TemporalServer temporal) {}
 
     private final StackPlan plan;
@@ -28,18 +28,18 @@ final class Compose {
     private Compose(StackPlan plan) {
         this.plan = plan;
         log = plan.folder().resolve("compose.log");
-        // Each folder has its own passwords, so it needs its own containers and volumes.
+        // Each stack's folder has its own passwords, so it needs its own containers and volumes.
         Path name = plan.folder().resolve("compose-project");
         if (!Files.exists(name)) {
             Folders.write(name, "refund-fence-up-" + Randoms.alphanumeric(8));
         }
         project = Folders.lines(name).getFirst();
-        // The secrets go into a file of this stack. The project's .env belongs to a plain "docker compose up".
+        // The project's .env is not used: it has the secrets of a "docker compose up" that is run by hand.
         variables = secrets(plan.folder().resolve("compose.env"), log);
         plan.ports().forEach((port, number) -> variables.put(port.variable(), "" + number));
     }
 
-    /** Removes the containers that a killed stack has left, so that they hold no port. Empty without Docker or Compose. */
+    /** Prepares for {@link #up} by removing any containers that a killed run left on our ports. Empty without Docker or Compose. */
     static Optional<Compose> prepare(Progress progress, StackPlan plan) {
         if (!ServerSource.allowed().contains(ServerSource.DOCKER) || !Containers.isDockerUsable(progress)) {
             return Optional.empty();
@@ -61,8 +61,7 @@ final class Compose {
     /** Starts the database and Temporal; empty if that fails. */
     Optional<Servers> up(Progress progress) {
         progress.say("docker: compose brings up database and temporal (log " + log + ")");
-        // Removes the containers even if this start fails or is interrupted, when no server exists that could be
-        // closed.
+        // If the start below is interrupted, there is no server object to close, so remove the containers at exit.
         AtExit.add(() -> start("down").await(DOWN_TIMEOUT));
         ChildProcess up = start("up", "--detach", "--wait", "database", "temporal");
         if (up.await(UP_TIMEOUT) != 0) {
@@ -74,15 +73,15 @@ final class Compose {
         DatabaseAddress address = new DatabaseAddress(
                 plan.port(StackPort.DATABASE), "root", variables.getOrDefault("STACK_DATABASE_PASSWORD", ""));
         return Optional.of(new Servers(
-                new DatabaseServer(address, ServerSource.DOCKER, control("database")),
+                new DatabaseServer(address, ServerSource.DOCKER, stopControl("database")),
                 new TemporalServer(
                         "127.0.0.1:" + plan.port(StackPort.TEMPORAL),
                         "http://127.0.0.1:" + plan.port(StackPort.TEMPORAL_UI),
                         ServerSource.DOCKER,
-                        control("temporal"))));
+                        stopControl("temporal"))));
     }
 
-    private ServerControl control(String service) {
+    private ServerControl stopControl(String service) {
         return () -> start("down", service).await(DOWN_TIMEOUT);
     }
 

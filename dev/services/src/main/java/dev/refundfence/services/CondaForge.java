@@ -34,7 +34,7 @@ public enum CondaForge {
         this.program = program;
     }
 
-    /** Prints the path of the program whose constant is named, for {@code .ci/release}. */
+    /** Prints the path of the program that the first argument names, such as {@code HELM}. The script {@code .ci/release} runs this. */
     public static void main(String[] arguments) {
         System.out.println(valueOf(arguments[0])
                 .find(Progress.to(System.err))
@@ -49,7 +49,7 @@ public enum CondaForge {
     }
 
     /**
-     * Returns the program, installing it if necessary; empty if no installer is available.
+     * Returns the path of conda-forge's build, installing it at first use; empty if that needs an installer and the PATH has none.
      *
      * @throws ServiceMissingException if the installation fails, or no checksums are pinned for this platform
      */
@@ -64,11 +64,11 @@ public enum CondaForge {
         List<String> pins = pins(PLATFORM);
         // Each set of pinned versions gets its own folder, because a server may still be running from an older set.
         Path folder = root.resolve(packageName + "-" + Integer.toHexString(pins.hashCode()));
-        // Test JVMs start side by side: one installs, the others wait for it.
+        // Test JVMs start at the same time. The lock lets one install while the others wait.
         try (FolderLock lock = FolderLock.acquireWhenFree(folder)) {
             Path prefix = lock.folder().resolve("env");
-            Path done = prefix.resolveSibling("installed");
-            if (!Files.exists(done)) {
+            Path installedMarker = prefix.resolveSibling("installed");
+            if (!Files.exists(installedMarker)) {
                 if (installer.isEmpty()) {
                     return Optional.empty();
                 }
@@ -79,8 +79,8 @@ public enum CondaForge {
                     progress.say("trying once more: " + failed.getMessage());
                     install(installer.get(), prefix, pins);
                 }
-                // Written last, so that an interrupted installation is repeated.
-                Folders.write(done, "");
+                // This marker file is written last, so that an interrupted installation is repeated.
+                Folders.write(installedMarker, "");
             }
             return Optional.of(prefix.resolve("bin").resolve(program));
         }

@@ -11,8 +11,8 @@ import org.testcontainers.mysql.MySQLContainer;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * MySQL and Temporal by Testcontainers. Their data ends with this JVM; {@link Compose} is used where data must be kept. Each has a fixed
- * port on the loopback address, so that it keeps its address when a test kills and restarts it.
+ * Starts MySQL and Temporal with Testcontainers. Their data is lost when this JVM ends; {@link Compose} is used where data must be kept.
+ * Each has a fixed port on the loopback address, so that it keeps its address when a test kills and restarts it.
  */
 final class Containers {
     // docker-compose.yml names the same images; ComposeTest checks that.
@@ -33,7 +33,7 @@ final class Containers {
         try {
             return DockerClientFactory.instance().isDockerAvailable();
         } catch (RuntimeException unusable) {
-            progress.say("docker: skipped, Testcontainers says: " + rootMessage(unusable));
+            progress.say("docker: skipped, Testcontainers says: " + rootCauseMessage(unusable));
             return false;
         }
     }
@@ -46,13 +46,13 @@ final class Containers {
         progress.say("database: starting a container; the first time, Docker downloads its image");
         int port = Ports.orFree(options.port());
         String password = Randoms.alphanumeric(24);
-        // The container's root gets the same password as its first user.
+        // Testcontainers gives this password to MySQL's root too, which is the user that we log in as.
         MySQLContainer container = new MySQLContainer(byDigest(MYSQL_IMAGE)).withPassword(password);
         container.setCommand(options.serverOptions().toArray(String[]::new));
-        container.setPortBindings(List.of(onLoopback(port, MySQLContainer.MYSQL_PORT)));
+        container.setPortBindings(List.of(loopbackBinding(port, MySQLContainer.MYSQL_PORT)));
         DatabaseAddress address = new DatabaseAddress(port, "root", password);
-        return Optional.of(
-                new DatabaseServer(address, ServerSource.DOCKER, run(container, address::acceptsConnections)));
+        ServerControl control = startContainer(container, address::acceptsConnections);
+        return Optional.of(new DatabaseServer(address, ServerSource.DOCKER, control));
     }
 
     /**
@@ -69,40 +69,40 @@ final class Containers {
         container.setCommand(TemporalProcess.arguments("0.0.0.0", port, options.withUi() ? uiPort : 0)
                 .toArray(String[]::new));
         TemporalProcess.ENVIRONMENT.forEach(container::addEnv);
-        List<String> bindings = new ArrayList<>(List.of(onLoopback(port, port)));
+        List<String> bindings = new ArrayList<>(List.of(loopbackBinding(port, port)));
         if (options.withUi()) {
-            bindings.add(onLoopback(uiPort, uiPort));
+            bindings.add(loopbackBinding(uiPort, uiPort));
         }
         container.setPortBindings(bindings);
         String address = "127.0.0.1:" + port;
-        ServerControl control = run(container, new TemporalProbe(address)::hasNamespace);
+        ServerControl control = startContainer(container, new TemporalProbe(address)::hasNamespace);
         return Optional.of(new TemporalServer(
                 address, options.withUi() ? "http://127.0.0.1:" + uiPort : null, ServerSource.DOCKER, control));
     }
 
-    /** Testcontainers takes a tag or a digest, but not both. */
+    /** Drops the tag from {@code name:tag@digest}, because Testcontainers takes a tag or a digest, but not both. */
     private static DockerImageName byDigest(String image) {
         return DockerImageName.parse(image.replaceFirst(":[^@]*@", "@"));
     }
 
-    private static String onLoopback(int port, int portInside) {
+    private static String loopbackBinding(int port, int portInside) {
         return "127.0.0.1:" + port + ":" + portInside;
     }
 
-    private static ServerControl run(GenericContainer<?> container, BooleanSupplier answers) {
+    private static ServerControl startContainer(GenericContainer<?> container, BooleanSupplier isReady) {
         try {
             container.start();
-            await(container, answers);
+            awaitReady(container, isReady);
         } catch (RuntimeException e) {
             container.stop();
-            throw new ServiceMissingException("the container does not start: " + rootMessage(e), e);
+            throw new ServiceMissingException("the container does not start: " + rootCauseMessage(e), e);
         }
         var docker = container.getDockerClient();
         return new ServerControl() {
             @Override
             public void start() {
                 docker.startContainerCmd(container.getContainerId()).exec();
-                await(container, answers);
+                awaitReady(container, isReady);
             }
 
             @Override
@@ -120,9 +120,9 @@ final class Containers {
         };
     }
 
-    private static void await(GenericContainer<?> container, BooleanSupplier answers) {
+    private static void awaitReady(GenericContainer<?> container, BooleanSupplier isReady) {
         long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
-        while (!answers.getAsBoolean()) {
+        while (!isReady.getAsBoolean()) {
             if (!container.isRunning() || System.nanoTime() - deadline > 0) {
                 throw new ServiceMissingException("the container does not answer; it says: " + container.getLogs());
             }
@@ -130,7 +130,7 @@ final class Containers {
         }
     }
 
-    private static String rootMessage(Throwable e) {
+    private static String rootCauseMessage(Throwable e) {
         Throwable root = e;
         while (root.getCause() != null) {
             root = root.getCause();

@@ -8,9 +8,9 @@ import java.sql.SQLException;
 record DatabaseAddress(int port, String user, String password) {
 
     /**
-     * Correctness depends on most of these. Without the time-outs, a dead server holds a worker for ever. A session in
-     * another time zone shifts the leases. Counting changed instead of matched rows makes a repeated write look fenced
-     * out. TLS is off, because nothing leaves the machine and it took a fifth of the application's start.
+     * Without the time-outs, a call to a dead server blocks its thread for ever. UTC keeps the expiry times of workers' leases comparable.
+     * With {@code useAffectedRows=false}, an UPDATE that repeats the stored values still counts one row; a count of 0 would tell the worker
+     * that it has lost its lease. TLS is off, because nothing leaves the machine and TLS slows the application's start.
      */
     private static final String DRIVER_SETTINGS = "connectTimeout=3000&socketTimeout=15000"
             + "&connectionTimeZone=UTC&forceConnectionTimeZoneToSession=true&useAffectedRows=false"

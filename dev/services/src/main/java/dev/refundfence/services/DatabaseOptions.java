@@ -35,7 +35,7 @@ public record DatabaseOptions(Path folder, int port, boolean durable, boolean pe
         return new DatabaseOptions(Folders.createPrivate(folder.resolve(name)), port, durable, persistent);
     }
 
-    /** The options of every server that we start, in a container or not. */
+    /** The {@code mysqld} command-line options for every server that we start, in a container or not. */
     List<String> serverOptions() {
         List<String> options = new ArrayList<>(List.of(
                 "--character-set-server=utf8mb4",

@@ -25,7 +25,7 @@ public final class DatabaseServer implements AutoCloseable {
     private final ServerSource source;
     private final ServerControl control;
     private final String product;
-    private final Runnable close = this::close;
+    private final Runnable closeAtExit = this::close;
     private final Map<String, SchemaAccess> schemas = new HashMap<>();
 
     DatabaseServer(DatabaseAddress address, ServerSource source, ServerControl control) {
@@ -33,15 +33,15 @@ public final class DatabaseServer implements AutoCloseable {
         this.source = source;
         this.control = control;
         this.product = queryProduct();
-        AtExit.add(close);
+        AtExit.add(closeAtExit);
     }
 
     /**
-     * The server that all tests of this JVM share. It does not flush commits. It is started at the first call and
+     * The server that all tests of this JVM share. For speed, it does not flush commits to the disk. It is started at the first call and
      * stopped when the JVM ends.
      */
     public static DatabaseServer shared() {
-        return Shared.STARTED;
+        return Shared.SERVER;
     }
 
     /**
@@ -50,7 +50,7 @@ public final class DatabaseServer implements AutoCloseable {
      * @throws ServiceMissingException if none works, with every source that was tried
      */
     public static DatabaseServer start(Progress progress, DatabaseOptions options) {
-        // A stack that has data in MariaDB must not switch to an empty MySQL.
+        // An earlier run left its data in the embedded MariaDB. MySQL cannot read those files and would start empty.
         if (EmbeddedDatabase.hasDataIn(options)) {
             return EmbeddedDatabase.start(progress, options);
         }
@@ -72,8 +72,8 @@ public final class DatabaseServer implements AutoCloseable {
     }
 
     /**
-     * Creates the schema and its two users. Idempotent. After a restart of the server the schema remains, and its users get new
-     * passwords.
+     * Creates the schema and two users, one for migrations and one for the application. Idempotent. After a restart of the server the
+     * schema remains, and its users get new passwords.
      *
      * @param name small letters, digits and underscores, at most 24
      */
@@ -117,13 +117,13 @@ public final class DatabaseServer implements AutoCloseable {
     /** Stops the server. Idempotent. */
     @Override
     public synchronized void close() {
-        AtExit.remove(close);
+        AtExit.remove(closeAtExit);
         control.stop();
     }
 
     /** A lazy holder, so that the shared server starts only when a test asks for it. */
     private static final class Shared {
-        static final DatabaseServer STARTED =
+        static final DatabaseServer SERVER =
                 start(Progress.to(System.out), DatabaseOptions.nonDurable(Folders.temporary("refunds-database")));
     }
 
@@ -143,8 +143,8 @@ public final class DatabaseServer implements AutoCloseable {
                 Randoms.alphanumeric(24),
                 schema + "_app",
                 Randoms.alphanumeric(24));
-        run(
-                // A binary collation by default, so that operation keys are case-sensitive in every column.
+        executeAsAdministrator(
+                // A binary collation by default, so that refunds' idempotency keys are case-sensitive in every column.
                 "CREATE DATABASE IF NOT EXISTS " + schema + " CHARACTER SET utf8mb4 COLLATE utf8mb4_bin",
                 createUserSql(access.migrationUser()),
                 setPasswordSql(access.migrationUser(), access.migrationPassword()),
@@ -176,7 +176,7 @@ public final class DatabaseServer implements AutoCloseable {
         }
     }
 
-    private void run(String... statements) {
+    private void executeAsAdministrator(String... statements) {
         try (Connection connection = address.connect();
                 Statement statement = connection.createStatement()) {
             for (String sql : statements) {

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Starts a stack in a background process and prints its log until it is ready. That process owns all the others, so ending it stops
- * the stack.
+ * Starts a stack (the application and the servers that it needs) in a background process, and prints its log until it is ready. That
+ * process, the owner, starts all the others, so ending it stops the stack.
  */
 public final class DetachedStack {
     private DetachedStack() {}
@@ -28,21 +28,21 @@ public final class DetachedStack {
     public static StackState start(Progress progress, Path folder, String... command) {
         Path log = Folders.createPrivate(folder).resolve("stack.log");
         Folders.delete(log);
-        Process owner = launch(folder, List.of(command), log);
+        Process owner = launchOwner(folder, List.of(command), log);
         Runnable stop = owner::destroy;
         AtExit.add(stop);
-        int printed = 0;
+        int linesRead = 0;
         while (true) {
             // Checked before reading the log, so that the last lines of an owner that exited are not lost.
             boolean alive = owner.isAlive();
             Optional<StackState> state = StackState.findRunning(folder);
             List<String> lines = Folders.lines(log);
-            // The indented lines are the stack's addresses. They are skipped, because the command prints them itself.
+            // Indented lines list the stack's addresses. They are skipped, because "./refunds up" prints them itself.
             lines.stream()
-                    .skip(printed)
+                    .skip(linesRead)
                     .filter(line -> !line.matches(" {2}[a-z].*"))
                     .forEach(progress::say);
-            printed = lines.size();
+            linesRead = lines.size();
             if (state.isPresent()) {
                 AtExit.remove(stop);
                 return state.get();
@@ -59,7 +59,7 @@ public final class DetachedStack {
      * This JVM's class path, with the project's own jars replaced by copies. Otherwise the next build would overwrite
      * them under the running process.
      */
-    private static String classPath(Path folder) {
+    private static String copiedClassPath(Path folder) {
         return Stream.of(System.getProperty("java.class.path", "").split(File.pathSeparator, -1))
                 .map(Path::of)
                 .map(entry -> Files.isRegularFile(entry) && entry.endsWith("target/" + entry.getFileName())
@@ -69,10 +69,10 @@ public final class DetachedStack {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    private static Process launch(Path folder, List<String> arguments, Path log) {
+    private static Process launchOwner(Path folder, List<String> arguments, Path log) {
         List<String> command = new ArrayList<>();
         Processes.onPath("setsid").ifPresent(setsid -> command.add(setsid.toString()));
-        command.addAll(Processes.java(List.of("-Drefunds.home=" + Folders.home(), "-cp", classPath(folder))));
+        command.addAll(Processes.java(List.of("-Drefunds.home=" + Folders.home(), "-cp", copiedClassPath(folder))));
         command.addAll(arguments);
         try {
             // The owner gets no pipe to this JVM, because it must outlive this JVM.

@@ -21,7 +21,8 @@ final class EmbeddedDatabase {
     static DatabaseServer start(Progress progress, DatabaseOptions root) {
         DatabaseOptions options = root.inSubfolder("mariadb");
         return MysqlProcess.start(options, ServerSource.EMBEDDED, () -> {
-            // MariaDB's programs are unpacked once, in the template's folder, and every server runs them from there.
+            // MariaDB's programs are unpacked once, into the cached empty database's folder. Every server runs them
+            // from there.
             DatabaseOptions template = MysqlProcess.template("mariadb");
             DBConfiguration configuration = configuration(template);
             MysqlProcess.initialise(options, template, () -> install(progress, configuration, template));

@@ -25,7 +25,7 @@ final class FolderLock implements AutoCloseable {
         return folder;
     }
 
-    /** @throws FolderInUseException if another run uses the folder now */
+    /** @throws FolderInUseException if another process or thread has locked the folder */
     static FolderLock acquire(Path folder) {
         Path file = Folders.create(folder).resolve("in-use.lock");
         try {
@@ -41,7 +41,7 @@ final class FolderLock implements AutoCloseable {
         }
     }
 
-    /** Waits until no other run uses the folder. */
+    /** Locks the folder, after waiting until no other process or thread has it locked. */
     static FolderLock acquireWhenFree(Path folder) {
         while (true) {
             try {
@@ -69,7 +69,7 @@ final class FolderLock implements AutoCloseable {
         }
     }
 
-    /** Another run has locked the folder. The search for a database must fail here, and not try the next source. */
+    /** Another process or thread has locked the folder. {@link ServerSource} then gives up, instead of trying another kind of server. */
     static final class FolderInUseException extends ServiceMissingException {
         private static final long serialVersionUID = 1L;
 

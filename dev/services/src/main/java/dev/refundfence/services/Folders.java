@@ -19,12 +19,15 @@ public final class Folders {
 
     private Folders() {}
 
-    /** The project's folder, as an absolute path. */
+    /** The root of the project's checkout, as an absolute path. */
     public static Path home() {
         return HOME;
     }
 
-    /** The launcher passes the folder as {@code refunds.home}. Maven and IDEs run tests in a folder of the project. */
+    /**
+     * The system property {@code refunds.home}, which {@code ./refunds} sets. Without it, as under Maven or an IDE, the nearest folder at
+     * or above the working directory that contains {@code mvnw}.
+     */
     private static Path findHome() {
         String given = System.getProperty("refunds.home", "");
         Path start = Path.of(given).toAbsolutePath().normalize();
@@ -83,7 +86,7 @@ public final class Folders {
         }
     }
 
-    /** Copies a server's data folder, without the socket that the server has left in it. {@code to} must not exist. */
+    /** Copies a database server's data folder, without the socket that the server has left in it. {@code to} must not exist. */
     static void copy(Path from, Path to) {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.filter(path -> !path.endsWith("mysql.sock")).toList()) {
@@ -107,11 +110,11 @@ public final class Folders {
         return lines(file, 0);
     }
 
-    /** The lines of a text file after its first {@code skipped} bytes. */
-    static List<String> lines(Path file, long skipped) {
+    /** The lines of a text file after its first {@code skippedBytes}. */
+    static List<String> lines(Path file, long skippedBytes) {
         try {
             byte[] all = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
-            int from = (int) Math.min(skipped, all.length);
+            int from = (int) Math.min(skippedBytes, all.length);
             return new String(all, from, all.length - from, StandardCharsets.UTF_8)
                     .lines()
                     .toList();

@@ -21,7 +21,7 @@ import java.util.UUID;
 /** Temporal's test server inside this JVM. It runs workflows, but has no UI and cannot list them. */
 final class InJvmTemporal implements ServerControl {
     private final int port;
-    private Runnable close = () -> {};
+    private Runnable shutdown = () -> {};
 
     private InJvmTemporal(int port) {
         this.port = port;
@@ -40,7 +40,7 @@ final class InJvmTemporal implements ServerControl {
         try {
             registerSearchAttributes(temporal);
             Server server = listen(temporal, port);
-            close = () -> {
+            shutdown = () -> {
                 server.shutdownNow();
                 temporal.close();
             };
@@ -56,12 +56,12 @@ final class InJvmTemporal implements ServerControl {
      * test server (1.38) would keep a run without a history, and that workflow id could never be started again.
      */
     private static void registerSearchAttributes(TestServicesStarter temporal) throws IOException {
-        Server hidden = listen(temporal, 0);
+        Server temporary = listen(temporal, 0);
         try {
             // A real Temporal server has this attribute built in, but the test server does not.
-            new TemporalProbe("127.0.0.1:" + hidden.getPort()).registerSearchAttributes("TemporalNamespaceDivision");
+            new TemporalProbe("127.0.0.1:" + temporary.getPort()).registerSearchAttributes("TemporalNamespaceDivision");
         } finally {
-            hidden.shutdownNow();
+            temporary.shutdownNow();
         }
     }
 
@@ -72,8 +72,8 @@ final class InJvmTemporal implements ServerControl {
 
     @Override
     public void stop() {
-        close.run();
-        close = () -> {};
+        shutdown.run();
+        shutdown = () -> {};
     }
 
     /** Like {@code TestServer.createPortBoundServer}, but on the loopback address only. */
@@ -83,13 +83,13 @@ final class InJvmTemporal implements ServerControl {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
                 .addService(health.getHealthService())
-                .intercept(new Workarounds());
+                .intercept(new BugWorkarounds());
         temporal.getServices().forEach(builder::addService);
         return builder.build().start();
     }
 
     /** Rewrites requests to work around two bugs of the test server (1.38), which show when a worker is killed. */
-    private static final class Workarounds implements ServerInterceptor {
+    private static final class BugWorkarounds implements ServerInterceptor {
 
         @Override
         public <Q, A> ServerCall.Listener<Q> interceptCall(
@@ -110,12 +110,12 @@ final class InJvmTemporal implements ServerControl {
                     done.toBuilder().clearStickyAttributes().build();
                 // Repeating an update-with-start with the same request id throws a NullPointerException, so each gets a
                 // new id.
-                case ExecuteMultiOperationRequest both -> {
-                    ExecuteMultiOperationRequest.Builder again = both.toBuilder();
-                    again.getOperationsBuilder(0)
+                case ExecuteMultiOperationRequest updateWithStart -> {
+                    ExecuteMultiOperationRequest.Builder copy = updateWithStart.toBuilder();
+                    copy.getOperationsBuilder(0)
                             .getStartWorkflowBuilder()
                             .setRequestId(UUID.randomUUID().toString());
-                    yield again.build();
+                    yield copy.build();
                 }
                 default -> request;
             };

@@ -18,15 +18,15 @@ final class InstalledDatabase {
         return MysqlProcess.start(options, source, () -> {
             DatabaseOptions template = MysqlProcess.template(
                     "mysql-" + Integer.toHexString(version(mysqld, options).hashCode()));
-            MysqlProcess.initialise(options, template, () -> install(progress, mysqld, template));
+            MysqlProcess.initialise(options, template, () -> initialiseDataFolder(progress, mysqld, template));
             // mysqld accepts --no-defaults only as its first argument.
             return new MysqlProcess.Program(List.of("" + mysqld, "--no-defaults"), Map.of(), true);
         });
     }
 
     /**
-     * The output of {@code mysqld --version}. Some systems install MariaDB under that name. It is initialised
-     * differently, so this then throws, and the next {@link ServerSource} is tried.
+     * The output of {@code mysqld --version}. Throws if the program is really MariaDB, whose data folder is initialised differently, so
+     * that the next {@link ServerSource} is tried.
      */
     private static String version(Path mysqld, DatabaseOptions options) {
         Path log = options.folder().resolve("version.log");
@@ -40,7 +40,7 @@ final class InstalledDatabase {
         return version;
     }
 
-    private static void install(Progress progress, Path mysqld, DatabaseOptions options) {
+    private static void initialiseDataFolder(Progress progress, Path mysqld, DatabaseOptions options) {
         progress.say("database: making an empty data folder (once)");
         List<String> arguments = new ArrayList<>(List.of("" + mysqld, "--no-defaults", "--initialize-insecure"));
         arguments.addAll(MysqlProcess.rootUserOption());

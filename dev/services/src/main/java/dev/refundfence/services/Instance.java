@@ -20,10 +20,10 @@ public final class Instance {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
 
-    /** Covers a cold start on a busy machine with the first migration. */
+    /** Long enough for a first start on a busy machine, including the database's migration. */
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
 
-    /** Long enough for a graceful shutdown, which waits for provider calls in flight. */
+    /** Long enough for a graceful shutdown, which waits for unanswered calls to payment providers. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
     /**
@@ -47,14 +47,14 @@ public final class Instance {
         }
 
         /** A copy for another instance, with free ports and its own log. */
-        LaunchSpec forAnotherInstance(String name, Map<String, String> changed) {
+        LaunchSpec forAnotherInstance(String name, Map<String, String> overrides) {
             int port = Ports.free();
             int management = Ports.free();
-            Map<String, String> own = new HashMap<>(environment);
-            own.putAll(changed);
-            own.put("SERVER_PORT", "" + port);
-            own.put("MANAGEMENT_SERVER_PORT", "" + management);
-            return new LaunchSpec(name, arguments, own, port, management, log.resolveSibling(name + ".log"));
+            Map<String, String> variables = new HashMap<>(environment);
+            variables.putAll(overrides);
+            variables.put("SERVER_PORT", "" + port);
+            variables.put("MANAGEMENT_SERVER_PORT", "" + management);
+            return new LaunchSpec(name, arguments, variables, port, management, log.resolveSibling(name + ".log"));
         }
 
         /** Omits the environment, which holds passwords. */
@@ -68,7 +68,7 @@ public final class Instance {
     private final LaunchSpec spec;
     private @Nullable ChildProcess child;
     private long launchedAtNanos;
-    private boolean ready;
+    private boolean hasBecomeReady;
 
     public Instance(Progress progress, LaunchSpec spec) {
         this.progress = progress;
@@ -76,7 +76,7 @@ public final class Instance {
     }
 
     /**
-     * Starts it and waits until it is ready. Does nothing when it runs already.
+     * Starts the service and waits until it is ready. Does nothing if it is already running.
      *
      * @throws ServiceMissingException if it ends or does not become ready, with what its log says
      */
@@ -96,47 +96,47 @@ public final class Instance {
         child = ChildProcess.start(
                 new ChildProcess.Command(spec.name(), command, spec.environment(), spec.log()), STOP_TIMEOUT);
         launchedAtNanos = System.nanoTime();
-        ready = false;
+        hasBecomeReady = false;
     }
 
     /**
-     * Waits until it has answered its readiness check since its last launch.
+     * Waits until the launched process passes its readiness check. Returns at once if it has passed before.
      *
      * @throws ServiceMissingException if it ends or is not ready in time, with what its log says
      */
     public synchronized void awaitReady() {
         ChildProcess starting = Objects.requireNonNull(child, "not launched");
-        if (ready) {
+        if (hasBecomeReady) {
             return;
         }
-        long reported = launchedAtNanos;
-        while (!Ports.isBusy(spec.managementPort()) || !isReady()) {
+        long lastReportNanos = launchedAtNanos;
+        while (!Ports.isBusy(spec.managementPort()) || !passesReadinessCheck()) {
             long now = System.nanoTime();
             if (!starting.isAlive() || now - launchedAtNanos > READY_TIMEOUT.toNanos()) {
                 starting.stop();
                 throw new ServiceMissingException("the " + spec.name() + " did not become ready at " + spec.port()
-                        + "; " + spec.log() + " ends with:\n" + lastLines());
+                        + "; " + spec.log() + " ends with:\n" + lastLogLines());
             }
-            if (now - reported > Duration.ofSeconds(10).toNanos()) {
-                reported = now;
+            if (now - lastReportNanos > Duration.ofSeconds(10).toNanos()) {
+                lastReportNanos = now;
                 progress.say(spec.name() + ": still starting after "
                         + Duration.ofNanos(now - launchedAtNanos).toSeconds() + " s");
             }
             Processes.pause();
         }
-        ready = true;
+        hasBecomeReady = true;
         progress.reportStarted(
                 launchedAtNanos, spec.name() + ": ready at " + url() + " (process " + starting.pid() + ")");
     }
 
-    private String lastLines() {
+    private String lastLogLines() {
         List<String> lines = Folders.lines(spec.log()).stream()
                 .filter(line -> !line.startsWith("\tat "))
                 .toList();
         return String.join("\n", lines.subList(Math.max(0, lines.size() - 12), lines.size()));
     }
 
-    private boolean isReady() {
+    private boolean passesReadinessCheck() {
         URI readiness = URI.create(managementUrl() + "/actuator/health/readiness");
         try {
             HttpRequest request = HttpRequest.newBuilder(readiness)
@@ -193,7 +193,7 @@ public final class Instance {
         return spec.log();
     }
 
-    /** Where its health and metrics are. */
+    /** The base URL of the service's health and metrics endpoints. */
     public String managementUrl() {
         return "http://127.0.0.1:" + spec.managementPort();
     }

@@ -31,8 +31,8 @@ public final class Jars {
     }
 
     /**
-     * The Java arguments that run the ledger's production jar with the fault injection jar on its class path. Both jars
-     * are first copied into the folder.
+     * The Java arguments that run the production jar of the ledger (this project's own payment provider) with the fault injection jar on
+     * its class path. Both jars are first copied into the folder.
      */
     static List<String> ledgerWithFaults(Path folder) {
         Path ledger = unpack(ledger(), folder);
@@ -52,36 +52,36 @@ public final class Jars {
      * @throws ServiceMissingException if it is not built
      */
     public static Path unpack(Path jar, Path folder) {
-        return copyOnce(jar, folder, Jars::extract);
+        return copyOncePerBuild(jar, folder, Jars::extract);
     }
 
-    /** Copies a plain jar into the folder, so that a later build cannot replace it under a running JVM. */
+    /** Copies a jar into the folder without unpacking it, so that a later build cannot replace it under a running JVM. */
     static Path copy(Path jar, Path folder) {
-        return copyOnce(
+        return copyOncePerBuild(
                 jar,
                 folder,
                 (from, to) -> Files.copy(from, Files.createDirectory(to).resolve(from.getFileName())));
     }
 
-    private interface Transfer {
+    private interface CopyOrExtract {
         void run(Path jar, Path folder) throws IOException;
     }
 
-    private static Path copyOnce(Path jar, Path folder, Transfer transfer) {
+    private static Path copyOncePerBuild(Path jar, Path folder, CopyOrExtract transfer) {
         if (!Files.isRegularFile(jar)) {
             throw new ServiceMissingException(jar + " is not built. Run: ./refunds build");
         }
         Path jars = Folders.create(folder.resolve("jars"));
-        Path unpacked = jars.resolve(jar.getFileName() + "-" + fingerprint(jar));
+        Path unpacked = jars.resolve(jar.getFileName() + "-" + contentHash(jar));
         if (!Files.exists(unpacked)) {
             transferAtomically(jar, jars, unpacked, transfer);
-            deleteOlder(jars, jar.getFileName() + "-");
+            deleteOldCopies(jars, jar.getFileName() + "-");
         }
         return unpacked.resolve(jar.getFileName());
     }
 
-    /** A hash of the content. The modification time is useless, because reproducible builds all have the same. */
-    private static String fingerprint(Path jar) {
+    /** Tells two builds apart. Modification times cannot, because reproducible builds all have the same. */
+    private static String contentHash(Path jar) {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             String entries = zip.stream()
                     .map(entry -> entry.getName() + " " + entry.getCrc())
@@ -96,7 +96,7 @@ public final class Jars {
      * Fills a temporary folder and renames it to {@code unpacked}, so that nobody sees a half-filled folder. If another
      * process gets there first, its copy is used.
      */
-    private static void transferAtomically(Path jar, Path jars, Path unpacked, Transfer transfer) {
+    private static void transferAtomically(Path jar, Path jars, Path unpacked, CopyOrExtract transfer) {
         try {
             Path staging = Files.createTempDirectory(jars, "half");
             try {
@@ -117,7 +117,7 @@ public final class Jars {
     /**
      * Deletes all but the two newest copies of a jar. A stack that is still stopping may run from the second newest.
      */
-    private static void deleteOlder(Path jars, String name) {
+    private static void deleteOldCopies(Path jars, String name) {
         try (Stream<Path> unpacked = Files.list(jars)) {
             unpacked.filter(build -> build.getFileName().toString().startsWith(name))
                     .sorted(Comparator.comparingLong(
@@ -130,7 +130,7 @@ public final class Jars {
         }
     }
 
-    /** Uses the tool that Spring Boot puts into each executable jar. */
+    /** Unpacks the jar with the {@code extract} tool that Spring Boot puts into each executable jar. */
     private static void extract(Path jar, Path folder) {
         List<String> tool = Processes.java(List.of("-XX:TieredStopAtLevel=1", "-Djarmode=tools", "-jar", "" + jar));
         tool.addAll(List.of("extract", "--destination", "" + folder));

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Runs the ledger in the foreground, and finds a database for it if none is configured. */
+/** Runs the ledger (this project's own payment provider) in the foreground, and finds a database for it if none is configured. */
 public final class LedgerCommand {
     private LedgerCommand() {}
 
@@ -59,7 +59,7 @@ public final class LedgerCommand {
         }
     }
 
-    /** Waits for the exit, so that the database is not stopped before the ledger. */
+    /** Stops the ledger and waits for its exit, so that the database is not stopped first. */
     private static void stop(Process ledger) {
         ledger.destroy();
         ledger.onExit().join();

@@ -12,7 +12,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A stack's logins, in one properties file that only its owner can read. The command line's {@code LocalStack} reads it too. */
+/**
+ * The generated passwords and secrets of a local stack, in a properties file that only the current user can read. The command line's {@code
+ * LocalStack} reads it too, to log in to the stack.
+ */
 public final class LoginFile {
     private LoginFile() {}
 
@@ -38,17 +41,17 @@ public final class LoginFile {
         }
     }
 
-    /** The signing secret of the stack's caller. */
+    /** The secret with which the stack's only caller, the shop, signs its requests to the application. */
     public static String callerSecret(Path folder) {
         return Folders.properties(path(folder)).getProperty("caller." + StackCaller.CALLER, "");
     }
 
-    /** The secret that signs requests to the ledger, whose only caller is named {@code refunds}. */
+    /** The secret that signs requests to the ledger (the stack's payment provider) under the client name {@code refunds}. */
     public static String ledgerSecret(Path folder) {
         return Folders.properties(path(folder)).getProperty("ledger.secret", "");
     }
 
-    /** The path of a shell script that exports the address and secrets that a caller of this stack needs. */
+    /** The path of a shell script that exports the address and secrets with which a client program can request refunds from this stack. */
     public static Path callerScript(Path folder) {
         return folder.resolve("caller.env");
     }
@@ -76,7 +79,7 @@ public final class LoginFile {
                         .collect(Collectors.joining()));
     }
 
-    /** The variables that connect a command to the ledger's database. */
+    /** The saved environment variables with the URL and login of the ledger's database. */
     static Map<String, String> ledgerVariables(Path folder) {
         Properties logins = Folders.properties(path(folder));
         return logins.stringPropertyNames().stream()

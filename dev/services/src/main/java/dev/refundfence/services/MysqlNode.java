@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A MySQL server that can replicate, be killed and be restored, for tests of failovers. Copies share its password. Not thread-safe. */
+/** A MySQL server that can replicate, be killed and be restored, for tests of failovers. Not thread-safe. */
 public final class MysqlNode implements AutoCloseable {
     /** The name of the server's administrator, who has all privileges. */
     public static final String USER = "node_admin";
@@ -24,7 +24,7 @@ public final class MysqlNode implements AutoCloseable {
     private final Path folder;
     private final String password;
     private final int port = Ports.free();
-    private List<String> options = List.of();
+    private List<String> extraOptions = List.of();
     private @Nullable ChildProcess child;
 
     private MysqlNode(Path mysqld, String password) {
@@ -52,7 +52,7 @@ public final class MysqlNode implements AutoCloseable {
         });
     }
 
-    /** Creates another server with a copy of this one's data, but does not start it. This one must not be running. */
+    /** Creates another server with a copy of this one's data and password, but does not start it. This one must not be running. */
     public MysqlNode copy() {
         MysqlNode copy = new MysqlNode(mysqld, password);
         Folders.copy(data(), copy.data());
@@ -66,8 +66,8 @@ public final class MysqlNode implements AutoCloseable {
     }
 
     /** Sets additional {@code mysqld} options for all later starts. */
-    public void configure(List<String> more) {
-        options = List.copyOf(more);
+    public void configure(List<String> mysqldOptions) {
+        extraOptions = List.copyOf(mysqldOptions);
     }
 
     /** Starts it and waits until it answers. */
@@ -81,7 +81,7 @@ public final class MysqlNode implements AutoCloseable {
                 "--mysqlx=OFF",
                 "--gtid-mode=ON",
                 "--enforce-gtid-consistency=ON"));
-        arguments.addAll(options);
+        arguments.addAll(extraOptions);
         child = ChildProcess.start(new ChildProcess.Command("mysqld", command(arguments), Map.of(), log()), TIMEOUT);
         child.awaitReady(port, TIMEOUT, address(port)::acceptsConnections);
     }
@@ -133,7 +133,7 @@ public final class MysqlNode implements AutoCloseable {
         }
     }
 
-    /** Stops or continues its process, as a stalled machine does. */
+    /** Suspends (true) or resumes (false) the server's process, to simulate a stalled machine. */
     public void freeze(boolean frozen) {
         Objects.requireNonNull(child, "not started").freeze(frozen);
     }
@@ -163,8 +163,8 @@ public final class MysqlNode implements AutoCloseable {
         }
     }
 
-    private DatabaseAddress address(int at) {
-        return new DatabaseAddress(at, USER, password);
+    private DatabaseAddress address(int port) {
+        return new DatabaseAddress(port, USER, password);
     }
 
     private Path data() {

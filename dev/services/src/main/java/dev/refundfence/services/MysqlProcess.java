@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one server program, MySQL's or MariaDB's, over its data folder. */
+/** Runs a MySQL or MariaDB server as a child process, and prepares its data folder. */
 final class MysqlProcess implements ServerControl {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
-    private static final String ADMIN = "services_admin";
+    private static final String ADMIN_USER = "services_admin";
     private static final String INITIALISED_MARKER = "initialised";
 
     /**
@@ -44,7 +44,7 @@ final class MysqlProcess implements ServerControl {
         this.options = options;
         this.lock = lock;
         this.port = Ports.orFree(options.port());
-        this.address = new DatabaseAddress(port, ADMIN, Randoms.alphanumeric(24));
+        this.address = new DatabaseAddress(port, ADMIN_USER, Randoms.alphanumeric(24));
     }
 
     /**
@@ -56,7 +56,7 @@ final class MysqlProcess implements ServerControl {
         FolderLock lock = FolderLock.acquire(options.folder());
         try {
             MysqlProcess process = new MysqlProcess(prepare.get(), options, lock);
-            process.stopLeftover();
+            process.stopLeftoverServer();
             process.start();
             return new DatabaseServer(process.address, source, process);
         } catch (RuntimeException e) {
@@ -65,7 +65,7 @@ final class MysqlProcess implements ServerControl {
         }
     }
 
-    /** The folder in the cache that holds an empty database. New servers start from a copy of it. */
+    /** The options of the template: an empty database in the cache folder. New servers start from a copy of it. */
     static DatabaseOptions template(String name) {
         return DatabaseOptions.nonDurable(Folders.createPrivate(Folders.cache().resolve("empty-databases/" + name)));
     }
@@ -75,18 +75,18 @@ final class MysqlProcess implements ServerControl {
      * servers, so {@code install} runs only once, on the template, and each server gets a copy.
      */
     static void initialise(DatabaseOptions options, DatabaseOptions template, Runnable install) {
-        FolderLock alone = FolderLock.acquireWhenFree(template.folder());
-        try (alone) {
-            fillOnce(template, install);
+        FolderLock templateLock = FolderLock.acquireWhenFree(template.folder());
+        try (templateLock) {
+            fillDataFolderOnce(template, install);
         }
-        fillOnce(options, () -> {
+        fillDataFolderOnce(options, () -> {
             Folders.copy(data(template), data(options));
-            // MySQL then gives the copy a server_uuid of its own.
+            // Without auto.cnf, MySQL gives the copy a server_uuid of its own.
             Folders.delete(data(options).resolve("auto.cnf"));
         });
     }
 
-    private static void fillOnce(DatabaseOptions options, Runnable fill) {
+    private static void fillDataFolderOnce(DatabaseOptions options, Runnable fill) {
         if (!isInitialised(options.folder())) {
             // An interrupted run may have left an incomplete folder.
             Folders.delete(data(options));
@@ -115,18 +115,18 @@ final class MysqlProcess implements ServerControl {
         return "--tmpdir=" + Folders.create(options.folder().resolve("tmp"));
     }
 
-    /** MySQL runs as root only with this option. */
+    /** The option without which {@code mysqld} refuses to run as the Unix user root; empty for other users. */
     static List<String> rootUserOption() {
         return "root".equals(System.getProperty("user.name")) ? List.of("--user=root") : List.of();
     }
 
     @Override
     public void start() {
-        Path adminFile = writeAdminFile(address.password());
+        Path initSql = writeInitSql(address.password());
         ChildProcess started = ChildProcess.start(
                 new ChildProcess.Command(
                         program.mysql() ? "mysqld" : "mariadbd",
-                        arguments(adminFile),
+                        arguments(initSql),
                         program.environment(),
                         log(options)),
                 STOP_TIMEOUT);
@@ -134,7 +134,7 @@ final class MysqlProcess implements ServerControl {
         try {
             started.awaitReady(port, START_TIMEOUT, address::acceptsConnections);
         } finally {
-            Folders.delete(adminFile);
+            Folders.delete(initSql);
         }
     }
 
@@ -145,7 +145,7 @@ final class MysqlProcess implements ServerControl {
         }
     }
 
-    /** A server without durable commits holds nothing to keep, so it is spared the seconds of an orderly shutdown. */
+    /** Shuts a durable server down cleanly. Any other is killed, because its data is not needed and a clean shutdown takes seconds. */
     @Override
     public void stop() {
         if (child != null && options.durable()) {
@@ -155,7 +155,7 @@ final class MysqlProcess implements ServerControl {
         lock.close();
     }
 
-    private List<String> arguments(Path adminFile) {
+    private List<String> arguments(Path initSql) {
         List<String> arguments = new ArrayList<>(program.command());
         arguments.addAll(rootUserOption());
         arguments.addAll(List.of(
@@ -167,7 +167,7 @@ final class MysqlProcess implements ServerControl {
                 // socket.
                 "--socket=mysql.sock",
                 "--pid-file=" + options.folder().resolve("server.pid"),
-                "--init-file=" + adminFile,
+                "--init-file=" + initSql,
                 // Otherwise the login of user@127.0.0.1 depends on the host name that this machine gives that address.
                 "--skip-name-resolve"));
         if (program.mysql()) {
@@ -182,12 +182,12 @@ final class MysqlProcess implements ServerControl {
     }
 
     /**
-     * SQL that the server runs at each start. It gives our administrator a new password, so that none must be stored, and drops root,
-     * which the installers leave without a password.
+     * Writes the SQL file that the server runs at each start. That SQL gives our administrator a new password, so that none needs to be
+     * stored, and drops root, which the installers leave without a password.
      */
-    private Path writeAdminFile(String password) {
+    private Path writeInitSql(String password) {
         Path file = options.folder().resolve("admin.sql");
-        String user = "'" + ADMIN + "'@'127.0.0.1'";
+        String user = "'" + ADMIN_USER + "'@'127.0.0.1'";
         Folders.write(LoginFile.createPrivate(file), """
                 CREATE USER IF NOT EXISTS %1$s IDENTIFIED BY '%2$s';
                 ALTER USER %1$s IDENTIFIED BY '%2$s';
@@ -198,13 +198,13 @@ final class MysqlProcess implements ServerControl {
     }
 
     /** Stops a server that a killed run left behind. Two servers on one data folder would corrupt it. */
-    private void stopLeftover() {
+    private void stopLeftoverServer() {
         Optional<ProcessHandle> leftover = Folders.lines(options.folder().resolve("server.pid")).stream()
                 .map(String::strip)
                 .findFirst()
                 .filter(pid -> pid.matches("\\d{1,10}"))
                 .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)))
-                // The process id may have been reused.
+                // The process id may have been reused, so the command line must name our data folder.
                 .filter(process -> commandLine(process).contains(data(options).toString()));
         if (leftover.isPresent() && !Processes.terminate(leftover.get(), Duration.ofSeconds(20))) {
             leftover.get().destroyForcibly();
@@ -214,8 +214,8 @@ final class MysqlProcess implements ServerControl {
 
     /** The process's command line. Linux provides all of it, and other systems only the arguments. */
     private static String commandLine(ProcessHandle process) {
-        ProcessHandle.Info about = process.info();
-        return about.commandLine().orElse("")
-                + String.join(" ", about.arguments().orElse(new String[0]));
+        ProcessHandle.Info info = process.info();
+        return info.commandLine().orElse("")
+                + String.join(" ", info.arguments().orElse(new String[0]));
     }
 }

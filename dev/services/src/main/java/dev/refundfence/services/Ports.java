@@ -13,16 +13,17 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /** Free and busy ports on the loopback address. */
 public final class Ports {
-    // This range lies below the one from which the system picks ports by itself (on Linux, from 32768).
-    private static final int FIRST = 20_000;
-    private static final int END = 32_768;
-    private static final int TRIES = 100;
+    // This range lies below the one from which the system picks ports for outgoing connections (on Linux, from 32768),
+    // so none of those can take a port that we have handed out.
+    private static final int RANGE_START = 20_000;
+    private static final int RANGE_END = 32_768;
+    private static final int MAX_TRIES = 100;
 
     /**
      * The UDP sockets that reserve the ports which this JVM has handed out. Our other JVMs skip a number whose UDP port
      * is taken, while the TCP port stays free for the service.
      */
-    private static final List<DatagramSocket> RESERVED = new ArrayList<>();
+    private static final List<DatagramSocket> RESERVATIONS = new ArrayList<>();
 
     private Ports() {}
 
@@ -33,13 +34,13 @@ public final class Ports {
      */
     public static synchronized int free() {
         for (int tries = 1; ; tries++) {
-            int port = ThreadLocalRandom.current().nextInt(FIRST, END);
+            int port = ThreadLocalRandom.current().nextInt(RANGE_START, RANGE_END);
             try {
-                RESERVED.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+                RESERVATIONS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
                 new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
                 return port;
             } catch (IOException taken) {
-                if (tries == TRIES) {
+                if (tries == MAX_TRIES) {
                     throw new UncheckedIOException("no free port on the loopback address", taken);
                 }
             }

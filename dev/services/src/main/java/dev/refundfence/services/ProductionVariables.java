@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps the settings of a real installation away from tests and from {@code demo}, {@code up} and {@code bench}.
+ * Keeps environment variables that configure a real installation away from tests and from the commands {@code demo}, {@code up} and {@code
+ * bench}.
  *
  * <p>Example: an operator's shell exports {@code TEMPORAL_ADDRESS} and {@code REFUNDS_PROVIDERS_STRIPE_API_KEY}. A test that inherited
  * them would overwrite the installation's records in Temporal, and could refund real payments. So each of those JVMs removes such
@@ -19,15 +20,15 @@ import java.util.stream.Stream;
 public final class ProductionVariables {
     // Every prefix that the application, the ledger, a client or one of their libraries reads. Spring also accepts
     // lower case and dots.
-    private static final Pattern NAME = Pattern.compile(
+    private static final Pattern SETTING_NAME = Pattern.compile(
             "(?i)(refunds|refund[._-]?fence|ledger|temporal|spring|springdoc|server|management|logging|otel)[._-].*");
 
     // Without these, Temporal's SDK reads an API key from the user's home folder, and Spring reads ./application.yml.
-    private static final Map<String, String> NO_SETTINGS_FILES =
+    private static final Map<String, String> IGNORE_SETTINGS_FILES =
             Map.of("TEMPORAL_CONFIG_FILE", "/no/such/file", "SPRING_CONFIG_LOCATION", "optional:classpath:/");
 
-    private static final Set<String> JVM_OPTIONS = Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
-    private static final Pattern PROPERTY = Pattern.compile("-D([^=\\s]+)");
+    private static final Set<String> JVM_VARIABLES = Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+    private static final Pattern PROPERTY_OPTION = Pattern.compile("-D([^=\\s]+)");
 
     private static final String TEST_PREFIX = "TEST_";
 
@@ -35,17 +36,17 @@ public final class ProductionVariables {
 
     /** Removes the production variables from this modifiable environment, and returns their names, sorted. */
     static List<String> removeFrom(Map<String, String> environment) {
-        List<String> names = namesIn(environment);
+        List<String> names = productionNamesIn(environment);
         names.forEach(environment::remove);
-        environment.putAll(NO_SETTINGS_FILES);
+        environment.putAll(IGNORE_SETTINGS_FILES);
         return names;
     }
 
     /**
-     * Removes the production variables from {@link System#getenv}, and returns their names, sorted. Call it before any
-     * other thread reads the environment. Java has no API for this, so the JVM needs {@code --add-opens
-     * java.base/java.util=ALL-UNNAMED}, which the pom and the launcher give. A {@link ProcessBuilder} still passes the
-     * old variables on unless its {@code environment()} is called, so start services as a {@link ChildProcess}.
+     * Removes the production variables from {@link System#getenv}, and returns their names, sorted. Call it before any other thread reads
+     * the environment. Java has no API for this, so the JVM needs {@code --add-opens java.base/java.util=ALL-UNNAMED}, which pom.xml and
+     * {@code ./refunds} pass. A {@link ProcessBuilder} still passes the old variables on unless its {@code environment()} is called, so
+     * start services as a {@link ChildProcess}.
      *
      * @throws IllegalStateException if any is set and cannot be removed
      */
@@ -60,14 +61,14 @@ public final class ProductionVariables {
             @SuppressWarnings("unchecked") // System.getenv() is an unmodifiable view of this map.
             Map<String, String> environment = (Map<String, String>) wrapped.get(System.getenv());
             return removeFrom(environment);
-        } catch (ReflectiveOperationException | InaccessibleObjectException closed) {
-            List<String> names = namesIn(System.getenv());
+        } catch (ReflectiveOperationException | InaccessibleObjectException reflectionDenied) {
+            List<String> names = productionNamesIn(System.getenv());
             if (!names.isEmpty()) {
                 throw new IllegalStateException(
                         "These variables may name a real installation: " + names
                                 + ". Unset them, or give the JVM the option"
                                 + " --add-opens=java.base/java.util=ALL-UNNAMED, with which it ignores them.",
-                        closed);
+                        reflectionDenied);
             }
             return names;
         }
@@ -81,25 +82,28 @@ public final class ProductionVariables {
         return environment.entrySet().stream()
                 .filter(variable -> variable.getKey().startsWith(TEST_PREFIX))
                 .map(variable -> Map.entry(variable.getKey().substring(TEST_PREFIX.length()), variable.getValue()))
-                .filter(variable -> NAME.matcher(variable.getKey()).matches())
+                .filter(variable -> SETTING_NAME.matcher(variable.getKey()).matches())
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    private static List<String> namesIn(Map<String, String> environment) {
+    private static List<String> productionNamesIn(Map<String, String> environment) {
         return environment.entrySet().stream()
-                .filter(variable -> NAME.matcher(variable.getKey()).matches()
+                .filter(variable -> SETTING_NAME.matcher(variable.getKey()).matches()
                         || propertiesIn(variable).findAny().isPresent())
-                .filter(variable -> !variable.getValue().equals(NO_SETTINGS_FILES.get(variable.getKey())))
+                .filter(variable -> !variable.getValue().equals(IGNORE_SETTINGS_FILES.get(variable.getKey())))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
     }
 
-    /** The settings that a variable such as {@code JAVA_TOOL_OPTIONS=-Drefunds.db.url=…} gives to every JVM as system properties. */
+    /**
+     * The names of the settings that a variable such as {@code JAVA_TOOL_OPTIONS=-Drefunds.db.url=…} gives to every JVM as system
+     * properties.
+     */
     private static Stream<String> propertiesIn(Map.Entry<String, String> variable) {
-        return PROPERTY.matcher(JVM_OPTIONS.contains(variable.getKey()) ? variable.getValue() : "")
+        return PROPERTY_OPTION.matcher(JVM_VARIABLES.contains(variable.getKey()) ? variable.getValue() : "")
                 .results()
                 .map(option -> option.group(1))
-                .filter(NAME.asMatchPredicate());
+                .filter(SETTING_NAME.asMatchPredicate());
     }
 }

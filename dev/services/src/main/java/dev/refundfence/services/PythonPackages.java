@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Packages from PyPI in a virtual environment of their own, so that nothing of the machine's Python changes. */
+/** Installs packages from PyPI into a virtual environment of their own, so that the machine's Python stays unchanged. */
 public final class PythonPackages {
     private static final Duration VENV_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(5);
@@ -29,7 +29,7 @@ public final class PythonPackages {
         }
         return Processes.onPath("python3").map(found -> {
             install(found, folder, pinned);
-            // Written last, so that an interrupted installation is repeated.
+            // This marker file is written last, so that an interrupted installation is repeated.
             Folders.write(installed, String.join("\n", pinned));
             return python;
         });

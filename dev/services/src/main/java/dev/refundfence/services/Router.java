@@ -17,19 +17,19 @@ import java.util.concurrent.locks.LockSupport;
 public final class Router implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
     private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
-    private final Duration delay;
-    private volatile int target;
+    private final Duration roundTripDelay;
+    private volatile int targetPort;
     private volatile boolean partitioned;
 
-    /** {@code delay} is added to each round trip. */
-    public Router(int target, Duration delay) throws IOException {
-        this.target = target;
-        this.delay = delay;
-        Thread.ofPlatform().daemon().start(this::accept);
+    /** {@code roundTripDelay} is slept before each chunk of bytes from a client is forwarded. */
+    public Router(int targetPort, Duration roundTripDelay) throws IOException {
+        this.targetPort = targetPort;
+        this.roundTripDelay = roundTripDelay;
+        Thread.ofPlatform().daemon().start(this::acceptConnections);
     }
 
     public void routeTo(int port) {
-        target = port;
+        targetPort = port;
     }
 
     /**
@@ -51,12 +51,12 @@ public final class Router implements AutoCloseable {
         return listener.getLocalPort();
     }
 
-    /** Accepts connections until the listener is closed. */
-    private boolean accept() {
+    /** Runs until the listener is closed. */
+    private boolean acceptConnections() {
         try {
             while (true) {
                 Socket client = listener.accept();
-                Thread.ofPlatform().daemon().start(() -> connect(client));
+                Thread.ofPlatform().daemon().start(() -> proxyConnection(client));
             }
         } catch (IOException closed) {
             return false;
@@ -64,13 +64,13 @@ public final class Router implements AutoCloseable {
     }
 
     /** Forwards one connection until it ends. Returns false if it broke, which is normal when a test kills a server. */
-    private boolean connect(Socket client) {
+    private boolean proxyConnection(Socket client) {
         clients.add(client);
         try (client;
-                Socket server = new Socket(InetAddress.getLoopbackAddress(), target)) {
+                Socket server = new Socket(InetAddress.getLoopbackAddress(), targetPort)) {
             client.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
-            Thread.ofPlatform().daemon().start(() -> forward(client, server, delay));
+            Thread.ofPlatform().daemon().start(() -> forward(client, server, roundTripDelay));
             return forward(server, client, Duration.ZERO);
         } catch (IOException refused) {
             return false;

@@ -9,7 +9,10 @@ package dev.refundfence.services;
  */
 public record SchemaAccess(String url, String migrationUser, String migrationPassword, String user, String password) {
 
-    /** Creates the application's tables and grants {@code user} its rights. This module does not know those tables. */
+    /**
+     * Creates the application's tables and grants {@code user} its rights. Whoever starts a stack supplies it, because this module does not
+     * know them.
+     */
     @FunctionalInterface
     public interface Migration {
         void run(String url, String migrationUser, String migrationPassword, String user, String password);

@@ -8,9 +8,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Where a database or Temporal server comes from, in the order in which we try. Each server is started by us, and is never an existing one. */
+/** The ways to start a database or Temporal server, in the order in which they are tried. A server that already runs is never used. */
 enum ServerSource {
     DOCKER,
+    /** A server program that is installed on the PATH. */
     PATH,
     CONDA_FORGE,
     /** MariaDB from a Maven artifact, and Temporal's test server inside the JVM. They need only a JDK. */

@@ -15,8 +15,8 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Database, Temporal, ledger and application as local processes. They are stopped in reverse order by {@link #close}, by Ctrl-C or
- * when this JVM dies. Thread-safe.
+ * A local installation: database, Temporal, the ledger (this project's own payment provider) and the refund application. They are stopped
+ * in reverse order by {@link #close}, by Ctrl-C or when this JVM dies. Thread-safe.
  */
 public final class Stack implements AutoCloseable {
     private final Progress progress;
@@ -65,31 +65,31 @@ public final class Stack implements AutoCloseable {
      * time: call {@code ledger().awaitReady()} before using it.
      */
     public static Stack startWithoutApplication(Progress progress, StackPlan plan, SchemaAccess.Migration migrate) {
-        Deque<Runnable> started = new ConcurrentLinkedDeque<>();
+        Deque<Runnable> stopActions = new ConcurrentLinkedDeque<>();
         try {
-            Stack stack = withServers(progress, plan, started);
+            Stack stack = startDatabaseAndTemporal(progress, plan, stopActions);
             LoginFile.save(plan.folder(), stack.settings);
-            started.push(stack.ledger::stop);
+            stopActions.push(stack.ledger::stop);
             stack.ledger.launch();
             stack.applicationSchema().migrate(migrate);
             return stack;
         } catch (RuntimeException e) {
-            started.forEach(Runnable::run);
+            stopActions.forEach(Runnable::run);
             throw e;
         }
     }
 
-    private static Stack withServers(Progress progress, StackPlan plan, Deque<Runnable> started) {
+    private static Stack startDatabaseAndTemporal(Progress progress, StackPlan plan, Deque<Runnable> stopActions) {
         Folders.createPrivate(plan.folder());
         boolean persistent = plan.temporal() == TemporalOptions.Storage.FILE_WITH_UI;
         Optional<Compose> compose = persistent ? Compose.prepare(progress, plan) : Optional.empty();
         // A server that already listens on one of our ports is never used, because it may be a real one. Example: a
         // tunnel to a production Temporal server on port 7233.
-        refuseBusyPorts(plan);
+        requireFreePorts(plan);
         Optional<Compose.Servers> containers = compose.flatMap(prepared -> prepared.up(progress));
         if (containers.isPresent()) {
-            started.push(containers.get().database()::close);
-            started.push(containers.get().temporal()::close);
+            stopActions.push(containers.get().database()::close);
+            stopActions.push(containers.get().temporal()::close);
             return new Stack(
                     progress,
                     plan,
@@ -107,7 +107,7 @@ public final class Stack implements AutoCloseable {
             var temporal = CompletableFuture.supplyAsync(
                     () -> {
                         TemporalServer server = TemporalServer.start(progress, options);
-                        started.push(server::close);
+                        stopActions.push(server::close);
                         return server;
                     },
                     threads);
@@ -115,14 +115,14 @@ public final class Stack implements AutoCloseable {
                     progress,
                     new DatabaseOptions(
                             plan.folder().resolve("database"), plan.port(StackPort.DATABASE), true, persistent));
-            started.push(database::close);
+            stopActions.push(database::close);
             return new Stack(progress, plan, database, temporal.join());
         } catch (CompletionException failed) {
             throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
         }
     }
 
-    private static void refuseBusyPorts(StackPlan plan) {
+    private static void requireFreePorts(StackPlan plan) {
         for (StackPort name : StackPort.values()) {
             int port = plan.port(name);
             if (Ports.isBusy(port)) {
@@ -153,12 +153,12 @@ public final class Stack implements AutoCloseable {
     }
 
     /** Like {@link #addApplication()}, with these environment variables added or replaced. */
-    public synchronized Instance addApplication(Map<String, String> changed) {
-        // The first instance is number 1.
+    public synchronized Instance addApplication(Map<String, String> overrides) {
+        // application() is instance number 1, so the first additional one is number 2.
         Instance another = new Instance(
                 progress,
                 settings.applicationSpec(applicationVariables)
-                        .forAnotherInstance("application-" + (additionalApplications.size() + 2), changed));
+                        .forAnotherInstance("application-" + (additionalApplications.size() + 2), overrides));
         additionalApplications.add(another);
         return another;
     }
@@ -168,7 +168,7 @@ public final class Stack implements AutoCloseable {
         return "http://127.0.0.1:" + plan.port(StackPort.APPLICATION);
     }
 
-    /** Where the application's health and metrics are. */
+    /** The base URL of the application's health and metrics endpoints. */
     public String applicationManagementUrl() {
         return "http://127.0.0.1:" + plan.port(StackPort.APPLICATION_MANAGEMENT);
     }
@@ -177,17 +177,17 @@ public final class Stack implements AutoCloseable {
         return ledger;
     }
 
-    /** The secret that signs requests to the ledger, whose only caller is named {@code refunds}. */
+    /** The secret that signs requests to the ledger under the client name {@code refunds}. */
     public String ledgerSecret() {
         return settings.ledgerSecret;
     }
 
-    /** The logins for the desk and the operator API. */
+    /** The logins for the operators' web pages and HTTP API. */
     public StackOperators operators() {
         return settings.operators;
     }
 
-    /** The caller that may request refunds over HTTP. */
+    /** The name and secrets of the client service that may request refunds over HTTP. */
     public StackCaller caller() {
         return settings.caller;
     }

@@ -6,8 +6,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * The stack's only caller. {@code submit}, {@code get} and similar commands sign their requests as this caller. Each
- * start generates new secrets.
+ * The only client service that may request refunds from a local stack. The commands {@code submit}, {@code get} and similar ones sign their
+ * requests as this caller. Each start of the stack generates new secrets.
  *
  * @param caller the caller's name; without a dash, because it becomes part of an environment variable's name
  * @param secret its signing secret
@@ -15,14 +15,13 @@ import java.util.HexFormat;
  */
 public record StackCaller(String caller, String secret, String bearerKey) {
 
-    /** The caller's name. */
     public static final String CALLER = "shop";
 
     // A signing secret needs at least 32 bytes.
-    private static final int SECRET_LETTERS = 64;
+    private static final int SECRET_LENGTH = 64;
 
     static StackCaller generate() {
-        return new StackCaller(CALLER, Randoms.alphanumeric(SECRET_LETTERS), Randoms.alphanumeric(SECRET_LETTERS));
+        return new StackCaller(CALLER, Randoms.alphanumeric(SECRET_LENGTH), Randoms.alphanumeric(SECRET_LENGTH));
     }
 
     String bearerKeyHash() {

@@ -4,12 +4,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The stack's operators. There are two, because a resolution must be approved by a second operator. Each start generates new secrets. */
+/**
+ * The operator accounts of a local stack. There are two, because one operator's decision on a refund must be approved by another. Each
+ * start of the stack generates new secrets.
+ */
 public record StackOperators(Operator first, Operator second) {
 
-    private static final int SECRET_LETTERS = 40;
+    private static final int SECRET_LENGTH = 40;
 
-    /** An account at the review desk. */
+    /** A login for the operators' web pages and HTTP API; {@code secret} is its password. */
     public record Operator(String name, String secret) {
 
         /** Omits the secret. */
@@ -21,14 +24,14 @@ public record StackOperators(Operator first, Operator second) {
 
     static StackOperators generate() {
         return new StackOperators(
-                new Operator("operator", Randoms.alphanumeric(SECRET_LETTERS)),
-                new Operator("second-operator", Randoms.alphanumeric(SECRET_LETTERS)));
+                new Operator("operator", Randoms.alphanumeric(SECRET_LENGTH)),
+                new Operator("second-operator", Randoms.alphanumeric(SECRET_LENGTH)));
     }
 
-    /** The environment variables that configure them in the application, with a new key for their sessions. */
+    /** The environment variables that configure both operators in the application, with a new key for their browser sessions. */
     Map<String, String> variables() {
         Map<String, String> variables = new HashMap<>();
-        variables.put("REFUNDS_DESK_SESSION_KEY", Randoms.alphanumeric(SECRET_LETTERS));
+        variables.put("REFUNDS_DESK_SESSION_KEY", Randoms.alphanumeric(SECRET_LENGTH));
         List<Operator> both = List.of(first, second);
         for (int i = 0; i < both.size(); i++) {
             String key = "REFUNDS_OPERATORS_" + i + "_";

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The configuration of a local stack: database, Temporal, ledger and application.
+ * The configuration of a local stack: database, Temporal, the ledger (this project's own payment provider) and the refund application.
  *
  * @param folder where the stack keeps its data, logs and state
  * @param temporal the storage and UI of its Temporal server
@@ -54,13 +54,16 @@ public record StackPlan(
                         folder,
                         StackPort.fromEnvironment(System.getenv()),
                         TemporalOptions.Storage.FILE_WITH_UI,
-                        // Turns off the check for a long gap in the database's heartbeats: this stack holds no real
-                        // money, and may be down for days.
+                        // After a long downtime the application sends no refunds until an operator says whether the
+                        // database was restored. 0s turns that off: this stack moves no real money and may be down for
+                        // days.
                         Map.of("REFUNDS_DB_MAX_HEARTBEAT_GAP", "0s"))
                 .with(ProductionVariables.withoutTestPrefix(System.getenv()));
     }
 
-    /** The plan for a demo or a test: free ports, and workflows in memory. The database flushes as in production. */
+    /**
+     * The plan for a demo or a test: free ports, and workflows in memory. The database flushes each commit to the disk, as in production.
+     */
     public static StackPlan temporary(Path folder) {
         return new StackPlan(
                 folder,

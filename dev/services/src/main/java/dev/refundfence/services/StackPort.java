@@ -3,7 +3,7 @@ package dev.refundfence.services;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** The stack's ports on the loopback address, with the same defaults as docker-compose.yml. */
+/** The ports of a local stack's services on the loopback address, with the same defaults as docker-compose.yml. */
 public enum StackPort {
     /** Not 3306: many machines have a database of their own there. */
     DATABASE(13306),

@@ -9,15 +9,16 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The secrets and environment variables that connect the stack's services. docker-compose.yml sets the same variables.
- * Each start generates new secrets, which works because the stack starts both sides of every connection.
+ * The secrets and environment variables that connect a local stack's services: database, Temporal, the ledger (this project's own payment
+ * provider) and the refund application. docker-compose.yml sets the same variables. Each start generates new secrets, which works because
+ * the stack starts both sides of every connection.
  */
 final class StackSettings {
 
     // A signing secret needs at least 32 bytes.
-    private static final int SECRET_LETTERS = 64;
-    private static final int WEBHOOK_SECRET_LETTERS = 48;
-    private static final Map<String, String> LOOPBACK =
+    private static final int SIGNING_SECRET_LENGTH = 64;
+    private static final int WEBHOOK_SECRET_LENGTH = 48;
+    private static final Map<String, String> LISTEN_ON_LOOPBACK =
             Map.of("SERVER_ADDRESS", "127.0.0.1", "MANAGEMENT_SERVER_ADDRESS", "127.0.0.1");
 
     final SchemaAccess applicationSchema;
@@ -26,7 +27,7 @@ final class StackSettings {
     final StackOperators operators = StackOperators.generate();
 
     /** The secret with which the application signs its requests to the ledger. */
-    final String ledgerSecret = Randoms.alphanumeric(SECRET_LETTERS);
+    final String ledgerSecret = Randoms.alphanumeric(SIGNING_SECRET_LENGTH);
 
     private final String webhookSecret = newWebhookSecret();
     private final StackPlan plan;
@@ -38,11 +39,13 @@ final class StackSettings {
     }
 
     private static String newWebhookSecret() {
-        byte[] letters = Randoms.alphanumeric(WEBHOOK_SECRET_LETTERS).getBytes(StandardCharsets.US_ASCII);
+        byte[] letters = Randoms.alphanumeric(WEBHOOK_SECRET_LENGTH).getBytes(StandardCharsets.US_ASCII);
         return "whsec_" + Base64.getEncoder().encodeToString(letters);
     }
 
-    /** All of the application's environment variables. Call it once, because it generates the desk's session key. */
+    /**
+     * All of the application's environment variables. Call it once, because each call generates a new key for operators' browser sessions.
+     */
     Map<String, String> applicationEnvironment(TemporalServer temporal) {
         Map<String, String> environment = new HashMap<>(applicationVariables(temporal.address()));
         environment.putAll(operators.variables());
@@ -52,7 +55,7 @@ final class StackSettings {
         temporal.uiUrl().ifPresent(url -> environment.put("REFUNDS_DESK_TEMPORAL_UI", url));
         // The application looks for plugins beside its jar, but it runs from a copy of that jar.
         environment.put("REFUNDS_PLUGINS", "" + Folders.home().resolve("src/target/plugins"));
-        environment.putAll(LOOPBACK);
+        environment.putAll(LISTEN_ON_LOOPBACK);
         environment.putAll(plan.settings());
         return Map.copyOf(environment);
     }
@@ -89,8 +92,8 @@ final class StackSettings {
 
     Instance.LaunchSpec ledgerSpec() {
         Map<String, String> environment = ledgerVariables();
-        environment.putAll(LOOPBACK);
-        // Enables fault injection.
+        environment.putAll(LISTEN_ON_LOOPBACK);
+        // The dev profile lets tests and demos inject faults into the ledger.
         environment.put("SPRING_PROFILES_ACTIVE", "dev");
         // The ledger gets the same JVM options as the application, and none of its other settings.
         environment.put(StackPlan.JAVA_OPTIONS, plan.settings().getOrDefault(StackPlan.JAVA_OPTIONS, ""));
@@ -103,7 +106,7 @@ final class StackSettings {
                 plan.folder().resolve("ledger.log"));
     }
 
-    /** The ledger migrates its own schema with its only user. */
+    /** The ledger's environment variables. It migrates its schema itself, so it logs in as the schema's migration user. */
     Map<String, String> ledgerVariables() {
         Map<String, String> variables = new HashMap<>(LedgerCommand.environment(ledgerSchema));
         variables.put("LEDGER_CALLERS_REFUNDS_SECRETS_0", ledgerSecret);

@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * The owner process and the addresses of a stack that runs in the background. The command line's {@code LocalStack} reads the same
- * file.
+ * The addresses of a local stack that runs in the background, and its owner: the process that started the stack's services. It is saved in
+ * a file, which the command line's {@code LocalStack} reads too.
  *
- * @param pid the owner; ending it ends the stack
+ * @param pid the owner's process id; ending that process stops the stack
  * @param startedAt the owner's start time in a platform-specific unit, to detect a reused process id
  * @param addresses as {@link Stack#addresses} gives them
  */
@@ -33,7 +33,7 @@ public record StackState(long pid, long startedAt, Map<String, String> addresses
     /** The state of a stack that this process owns. */
     public static StackState ofThisProcess(Map<String, String> addresses) {
         ProcessHandle owner = ProcessHandle.current();
-        return new StackState(owner.pid(), startOf(owner), addresses);
+        return new StackState(owner.pid(), startTime(owner), addresses);
     }
 
     /** The state of the stack in that folder; empty unless its owner process is alive. */
@@ -71,19 +71,19 @@ public record StackState(long pid, long startedAt, Map<String, String> addresses
     }
 
     private Optional<ProcessHandle> owner() {
-        return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(process -> startOf(process) == startedAt);
+        return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(process -> startTime(process) == startedAt);
     }
 
     /**
      * The process's start time. On Linux it is in ticks since boot, because the JDK's value shifts when the clock is
      * set.
      */
-    private static long startOf(ProcessHandle process) {
+    private static long startTime(ProcessHandle process) {
         try {
-            String about = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
+            String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
             // The start time is the twentieth field after the process's name, which is in brackets and may contain
             // spaces.
-            return Long.parseLong(about.replaceFirst("(?s).*\\) ", "").split(" ", -1)[19]);
+            return Long.parseLong(stat.replaceFirst("(?s).*\\) ", "").split(" ", -1)[19]);
         } catch (IOException notThere) {
             return process.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
         }

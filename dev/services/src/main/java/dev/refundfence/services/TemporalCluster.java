@@ -11,31 +11,34 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Temporal's production server on a MySQL of its own, with the namespace {@code default}. Each node runs all four services. Not thread-safe. */
+/**
+ * Temporal's production server on a MySQL of its own, with the namespace {@code default}. Each node runs all of Temporal's services. Not
+ * thread-safe.
+ */
 public final class TemporalCluster implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Map<String, String> SCHEMAS =
             Map.of("temporal", "mysql/v8/temporal", "visibility", "mysql/v8/visibility");
 
-    private final Path programs;
+    private final Path binFolder;
     private final MysqlNode database;
     private final Path folder = Folders.temporary("refunds-temporal-cluster");
-    private final List<Integer> ports = new ArrayList<>();
+    private final List<Integer> frontendPorts = new ArrayList<>();
     private final Map<Integer, ChildProcess> nodes = new HashMap<>();
 
-    private TemporalCluster(Path programs, MysqlNode database) {
-        this.programs = programs;
+    private TemporalCluster(Path binFolder, MysqlNode database) {
+        this.binFolder = binFolder;
         this.database = database;
     }
 
     /**
-     * Starts it and waits until it answers. The first use on a machine compiles the server.
+     * Starts a cluster of {@code size} nodes and waits until all answer. The first use on a machine compiles the server.
      *
      * @throws ServiceMissingException without Go or a {@code mysqld}
      */
     public static TemporalCluster start(Progress progress, int size) {
         var cluster = new TemporalCluster(
-                install(progress),
+                compileOnce(progress),
                 MysqlNode.initialise(progress)
                         .orElseThrow(() -> new ServiceMissingException("Temporal's production server needs a mysqld")));
         progress.say("temporal: starting " + size + " production nodes on MySQL, logs in " + cluster.folder);
@@ -44,14 +47,14 @@ public final class TemporalCluster implements AutoCloseable {
         cluster.database.start();
         SCHEMAS.forEach(cluster::createSchema);
         for (int node = 0; node < size; node++) {
-            cluster.configure(node);
+            cluster.writeConfig(node);
             cluster.restart(node);
         }
         new TemporalProbe("127.0.0.1:" + cluster.port(0)).registerSearchAttributes();
         return cluster;
     }
 
-    private static Path install(Progress progress) {
+    private static Path compileOnce(Progress progress) {
         Path folder = Folders.create(Folders.cache().resolve("temporal-server"));
         if (!Files.exists(folder.resolve("bin/sql"))) {
             progress.say("compiling Temporal's server into " + folder + ", about ten minutes (once)");
@@ -69,7 +72,7 @@ public final class TemporalCluster implements AutoCloseable {
             String options = "--ep 127.0.0.1 -p %s -u %s --pl mysql8 --db %s %s"
                     .formatted(database.port(), MysqlNode.USER, name, step);
             ChildProcess.run(
-                    Stream.concat(Stream.of("" + programs.resolve("sql")), Stream.of(options.split(" ", -1)))
+                    Stream.concat(Stream.of("" + binFolder.resolve("sql")), Stream.of(options.split(" ", -1)))
                             .toList(),
                     Map.of("SQL_PASSWORD", database.password()),
                     folder.resolve("schema.log"),
@@ -77,8 +80,8 @@ public final class TemporalCluster implements AutoCloseable {
         }
     }
 
-    private void configure(int node) {
-        ports.add(Ports.free());
+    private void writeConfig(int node) {
+        frontendPorts.add(Ports.free());
         Path dynamic = folder.resolve("dynamic.yaml");
         Folders.write(
                 dynamic,
@@ -120,7 +123,7 @@ public final class TemporalCluster implements AutoCloseable {
     /** Starts a node that is not running, and waits until it serves the namespace. Nodes count from 0. */
     public void restart(int node) {
         List<String> command = List.of(
-                "" + programs.resolve("server"),
+                "" + binFolder.resolve("server"),
                 "--config-file",
                 "" + folder.resolve(node + ".yaml"),
                 "--allow-no-auth",
@@ -135,14 +138,14 @@ public final class TemporalCluster implements AutoCloseable {
 
     /** The port of the node's frontend service, on the loopback address. */
     public int port(int node) {
-        return ports.get(node);
+        return frontendPorts.get(node);
     }
 
     public void kill(int node) {
         Objects.requireNonNull(nodes.get(node)).kill();
     }
 
-    /** Stops or continues the node's process, as a stalled machine does. */
+    /** Suspends (true) or resumes (false) the node's process, to simulate a stalled machine. */
     public void freeze(int node, boolean frozen) {
         Objects.requireNonNull(nodes.get(node)).freeze(frozen);
     }

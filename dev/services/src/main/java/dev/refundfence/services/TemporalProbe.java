@@ -31,7 +31,7 @@ final class TemporalProbe {
         return call(2, server -> server.describeNamespace(request.build())) == Status.Code.OK;
     }
 
-    /** Whether the server has registered the namespace now or before; false while it is starting. */
+    /** Registers the namespace. Returns true if it exists afterwards, and false if the request fails, as while the server is starting. */
     boolean tryToRegisterNamespace() {
         var request = RegisterNamespaceRequest.newBuilder().setNamespace(TemporalServer.NAMESPACE);
         request.getWorkflowExecutionRetentionPeriodBuilder()
@@ -55,8 +55,8 @@ final class TemporalProbe {
     }
 
     /**
-     * Registers the refund search attributes and these further ones. It sends one request for each, because the server
-     * refuses a whole list if it already knows one of the names.
+     * Registers the refund workflow's search attributes, and {@code moreKeywords} with the type Keyword. It sends one request for each,
+     * because the server refuses a whole list if it already knows one of the names.
      */
     void registerSearchAttributes(String... moreKeywords) {
         OperatorServiceStubs stubs = OperatorServiceStubs.newServiceStubs(

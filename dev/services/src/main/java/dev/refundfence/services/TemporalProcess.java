@@ -12,8 +12,8 @@ final class TemporalProcess implements ServerControl {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     /**
-     * The server's settings that differ from the defaults. Without the higher poll rate, each workflow step waits 50
-     * ms. A single partition applies a task queue's rate limit evenly, which the benchmark's naive workflow needs.
+     * The server's settings that differ from the defaults. Without the higher poll rate, each workflow step waits 50 ms. A single partition
+     * applies a task queue's rate limit evenly, which the benchmark's comparison workflow relies on.
      */
     static final List<String> DYNAMIC_CONFIG = List.of(
             "history.transferProcessorMaxPollRPS=2000",
@@ -35,13 +35,13 @@ final class TemporalProcess implements ServerControl {
     static TemporalServer start(Path program, TemporalOptions options, ServerSource source) {
         int port = Ports.orFree(options.port());
         int uiPort = options.withUi() ? Ports.orFree(options.uiPort()) : 0;
-        List<String> line = new ArrayList<>(List.of(program.toString()));
-        line.addAll(arguments("127.0.0.1", port, uiPort));
+        List<String> commandLine = new ArrayList<>(List.of(program.toString()));
+        commandLine.addAll(arguments("127.0.0.1", port, uiPort));
         if (options.storage() == TemporalOptions.Storage.FILE_WITH_UI) {
-            line.addAll(List.of("--db-filename", "" + options.folder().resolve("temporal.db")));
+            commandLine.addAll(List.of("--db-filename", "" + options.folder().resolve("temporal.db")));
         }
         Path log = Folders.create(options.folder()).resolve("temporal.log");
-        var process = new TemporalProcess(new ChildProcess.Command("temporal", line, ENVIRONMENT, log), port);
+        var process = new TemporalProcess(new ChildProcess.Command("temporal", commandLine, ENVIRONMENT, log), port);
         process.start();
         return new TemporalServer(
                 "127.0.0.1:" + port, options.withUi() ? "http://127.0.0.1:" + uiPort : null, source, process);

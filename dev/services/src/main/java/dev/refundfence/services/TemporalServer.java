@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A running Temporal server that we started. It has the refund search attributes. Thread-safe. */
+/** A running Temporal server that we started. The refund workflow's search attributes are registered on it. Thread-safe. */
 public final class TemporalServer implements AutoCloseable {
     /**
      * The name and type of each search attribute that the refund workflow uses. A test compares them with the
@@ -23,7 +23,7 @@ public final class TemporalServer implements AutoCloseable {
             "RefundBatch", "Int",
             "RefundAmountMinor", "Int")));
 
-    /** The id of the workflow that records which database uses a namespace. */
+    /** The id of the workflow in which the application records which database a Temporal namespace belongs to. */
     public static final String OWNER_WORKFLOW = "refund-fence-database";
 
     /** The only namespace that a new server has. */
@@ -33,7 +33,7 @@ public final class TemporalServer implements AutoCloseable {
     private final @Nullable String uiUrl;
     private final ServerSource source;
     private final ServerControl control;
-    private final Runnable close = this::close;
+    private final Runnable closeAtExit = this::close;
 
     /** {@code uiUrl} is null without a UI. */
     TemporalServer(String address, @Nullable String uiUrl, ServerSource source, ServerControl control) {
@@ -41,12 +41,12 @@ public final class TemporalServer implements AutoCloseable {
         this.uiUrl = uiUrl;
         this.source = source;
         this.control = control;
-        AtExit.add(close);
+        AtExit.add(closeAtExit);
     }
 
     /** The one server that all tests of this JVM share: in memory, without UI; stopped when the JVM ends. */
     public static TemporalServer shared() {
-        return Shared.STARTED;
+        return Shared.SERVER;
     }
 
     /**
@@ -108,7 +108,7 @@ public final class TemporalServer implements AutoCloseable {
     /** Stops the server. Idempotent. */
     @Override
     public synchronized void close() {
-        AtExit.remove(close);
+        AtExit.remove(closeAtExit);
         control.stop();
     }
 
@@ -120,7 +120,7 @@ public final class TemporalServer implements AutoCloseable {
     }
 
     private static final class Shared {
-        static final TemporalServer STARTED = start(
+        static final TemporalServer SERVER = start(
                 Progress.to(System.out),
                 new TemporalOptions(Folders.temporary("refunds-temporal"), 0, 0, TemporalOptions.Storage.MEMORY));
     }

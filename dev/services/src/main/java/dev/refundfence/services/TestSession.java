@@ -13,7 +13,7 @@ import org.junit.platform.launcher.TestPlan;
 
 /**
  * Prepares every JVM that runs tests with this module on its class path, under Maven or in an IDE. It removes the {@link
- * ProductionVariables} before the first test starts, and names each skipped test. JUnit finds it in {@code META-INF/services}.
+ * ProductionVariables} before the first test starts, and prints the name of each skipped test. JUnit finds it in {@code META-INF/services}.
  */
 public final class TestSession implements TestExecutionListener {
     // Surefire writes System.out and System.err into a file, but shows the process's own standard error on the console.
@@ -29,7 +29,8 @@ public final class TestSession implements TestExecutionListener {
             announce("no test is run: " + stillThere.getMessage());
             System.exit(1);
         }
-        // Folders remembers the project's folder. It must find it before a test changes refunds.home.
+        // Folders caches the project's root at first use. Make it do so before a test changes the property
+        // refunds.home.
         Folders.home();
     }
 

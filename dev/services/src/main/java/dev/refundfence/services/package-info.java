@@ -1,4 +1,4 @@
-/** Finds or starts the databases, Temporal servers and whole stacks that a demo, a test or a developer's machine needs. */
+/** Starts the databases, Temporal servers and whole stacks (the application and its servers) for development and tests. */
 @NullMarked
 package dev.refundfence.services;
 
