@@ -18,7 +18,7 @@ final class BareLoop implements BaselineMain.Intake {
             "SELECT operation_key, payment_id, amount_minor FROM refund_jobs WHERE state <> 'succeeded'";
     private static final String CLAIM =
             "UPDATE refund_jobs SET state = 'running', attempt = attempt + 1" + PlainSteps.BY_KEY;
-    private static final String BEGIN_CALL =
+    private static final String MARK_CALL_BEGUN =
             "UPDATE refund_jobs SET called_at = NOW(6)" + PlainSteps.BY_KEY + " AND called_at IS NULL";
     private static final String RECORD_REPLY = "UPDATE refund_jobs SET receipt = ?" + PlainSteps.BY_KEY;
 
@@ -52,7 +52,7 @@ final class BareLoop implements BaselineMain.Intake {
         threads.execute(() -> {
             try {
                 steps.commit(CLAIM, refund.key());
-                String receipt = steps.commit(BEGIN_CALL, refund.key()) ? steps.send(refund) : steps.lookUp(refund);
+                String receipt = steps.commit(MARK_CALL_BEGUN, refund.key()) ? steps.send(refund) : steps.lookUp(refund);
                 steps.commit(RECORD_REPLY, receipt, refund.key());
                 steps.complete(refund, receipt);
             } catch (SQLException | IOException | InterruptedException e) {

@@ -14,7 +14,7 @@ public final class BaselineMain {
     public record Refund(String key, String payment, long amountMinor) {}
 
     /**
-     * Accepts refunds: {@code accept} returns once the refund would survive a crash, and it is paid in the background.
+     * Accepts refunds. {@code accept} returns once the refund would survive a crash; the provider is called afterwards, in the background.
      */
     interface Intake {
         void accept(Refund refund) throws SQLException;
@@ -43,7 +43,7 @@ public final class BaselineMain {
         });
     }
 
-    /** Whether this process refunds at Stripe, within a rate limit. Otherwise it refunds at the ledger, without one. */
+    /** Whether this process sends its refunds to the fake Stripe, within a rate limit, and not to {@link FakeLedger}, which has none. */
     static boolean usesStripe() {
         return System.getenv(CountingStripe.BASE_URL_VARIABLE) != null;
     }

@@ -24,12 +24,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Compares how fast Refund Fence accepts one batch file and single HTTP requests. A small batch runs first: it warms
- * the JVM up, and its backlog keeps the sends at the provider's rate limit during every measurement. One further refund
- * a second is requested throughout, and timed until it reaches the provider.
+ * Compares how fast Refund Fence accepts refunds from one CSV file (a batch) and from single HTTP requests. A small batch runs first: it
+ * warms the JVM up, and paying its refunds keeps the provider at its rate limit during every measurement. Throughout, one extra refund a
+ * second is requested as a probe, and timed until it reaches the provider.
  */
 final class BatchRun {
-    private static final List<Integer> CONNECTIONS = List.of(2, 4, 8, 16, 32);
+    private static final List<Integer> CONNECTION_COUNTS = List.of(2, 4, 8, 16, 32);
     private static final int WARM_UP_LINES = 2_000;
     private static final int AMOUNT_MINOR = 1_500;
 
@@ -48,9 +48,9 @@ final class BatchRun {
     private final BatchCommand options;
     private final Progress progress;
     private final CountingStripe stripe = new CountingStripe();
-    private final AtomicInteger paymentNumbers = new AtomicInteger();
+    private final AtomicInteger lastPaymentNumber = new AtomicInteger();
     private final SharedServers servers;
-    private final Contender product;
+    private final Contender refundFence;
     private final BatchClient batches;
     private long batchId;
 
@@ -59,14 +59,14 @@ final class BatchRun {
         servers = new SharedServers(options.bench);
         progress = servers.progress;
         Map<String, String> settings = stripe.settings(options.limit);
-        // The caller's default limit of 200 requests a second would slow the single requests down.
+        // By default Refund Fence takes 200 requests a second from one client, which would slow the single requests down.
         settings.put("REFUNDS_CALLERS_SHOP_REQUESTS_PER_SECOND", "10000");
-        product = new Contender(Design.PRODUCT, servers, settings);
-        product.worker.awaitReady();
-        batches = new HttpRefundClient(URI.create(product.worker.url()), BenchHttp.CALLER, servers.secret).batches();
+        refundFence = new Contender(Design.PRODUCT, servers, settings);
+        refundFence.worker.awaitReady();
+        batches = new HttpRefundClient(URI.create(refundFence.worker.url()), BenchHttp.CALLER, servers.secret).batches();
     }
 
-    /** Prints the table. Returns whether every line was accepted, and no refund was paid twice or needed a person. */
+    /** Prints the table. Returns whether every line was accepted, and no refund was paid twice or needed an operator's decision. */
     boolean run() throws Exception {
         progress.say("warming up");
         uploadAndCheck(writeFile(Math.min(options.lines, WARM_UP_LINES)));
@@ -74,18 +74,18 @@ final class BatchRun {
         requestRefundsFor(2 * options.seconds, 8);
 
         List<Row> singles = new ArrayList<>();
-        for (int connections : CONNECTIONS) {
-            singles.add(measureSingles(connections, ""));
+        for (int connections : CONNECTION_COUNTS) {
+            singles.add(measureSingleRequests(connections, ""));
         }
-        int best = CONNECTIONS.get(singles.indexOf(fastest(singles)));
+        int best = CONNECTION_COUNTS.get(singles.indexOf(fastest(singles)));
         Path file = writeFile(options.lines);
         Row preview = measure("batch, from upload to preview", () -> uploadAndCheck(file));
         Row accepted = measure("batch, from start to last line accepted", this::startAndAwaitAcceptance);
         // The single requests are measured again, because the JVM is warmer and the tables are larger now.
-        singles.add(measureSingles(best, ", afterwards"));
+        singles.add(measureSingleRequests(best, ", afterwards"));
 
         long reviewsAndCases = servers.database.countReviewsAndCases();
-        product.worker.kill();
+        refundFence.worker.kill();
         stripe.close();
         print(singles, preview, accepted, reviewsAndCases);
         return accepted.refunds() == options.lines && stripe.duplicates() == 0 && reviewsAndCases == 0;
@@ -95,15 +95,13 @@ final class BatchRun {
         return rows.stream().max(Comparator.comparingDouble(Row::perSecond)).orElseThrow();
     }
 
-    private Row measureSingles(int connections, String when) throws Exception {
+    private Row measureSingleRequests(int connections, String titleSuffix) throws Exception {
         return measure(
-                "single requests, " + connections + " connections" + when,
+                "single requests, " + connections + " connections" + titleSuffix,
                 () -> requestRefundsFor(options.seconds, connections));
     }
 
-    /**
-     * Times {@code work}, which returns how many refunds it has handled. Meanwhile it times one single refund a second.
-     */
+    /** Times {@code work}, which returns how many refunds it has handled. While it runs, one probe refund a second is timed too. */
     private Row measure(String title, Callable<Long> work) throws Exception {
         progress.say(title);
         long began = System.nanoTime();
@@ -149,18 +147,18 @@ final class BatchRun {
 
     /** Requests the refund of a new payment, and returns the refund's operation key. */
     private String requestRefund(boolean bulk) throws Exception {
-        String payment = newPayment();
+        String payment = captureNewPayment();
         String json = """
                 {"amount_minor":%s,"currency":"EUR","bulk":%s,\
                 "payment":{"provider":"stripe","provider_payment_id":"%s","captured_minor":%s,"currency":"EUR"}}\
                 """.formatted(AMOUNT_MINOR, bulk, payment, BenchDatabase.CAPTURED_MINOR);
-        servers.http.requestRefund(product.worker::url, payment, json, 50);
+        servers.http.requestRefund(refundFence.worker::url, payment, json, 50);
         return payment;
     }
 
     /** Captures a payment at the fake Stripe. Its id also serves as the operation key of its refund. */
-    private String newPayment() {
-        String payment = "pi_" + paymentNumbers.incrementAndGet();
+    private String captureNewPayment() {
+        String payment = "pi_" + lastPaymentNumber.incrementAndGet();
         stripe.capture(payment);
         return payment;
     }
@@ -170,7 +168,7 @@ final class BatchRun {
         try (Writer text = Files.newBufferedWriter(file)) {
             text.write("operation_key,provider,provider_payment_id,captured_minor,amount_minor,currency\n");
             for (int i = 0; i < lines; i++) {
-                String payment = newPayment();
+                String payment = captureNewPayment();
                 text.write(payment + ",stripe," + payment + "," + BenchDatabase.CAPTURED_MINOR + "," + AMOUNT_MINOR
                         + ",EUR\n");
             }
@@ -178,31 +176,31 @@ final class BatchRun {
         return file;
     }
 
-    /** Uploads the file, and returns how many lines its preview calls ready. */
+    /** Uploads the file, waits until the application has checked every line, and returns how many lines passed that check. */
     private long uploadAndCheck(Path file) throws Exception {
         batchId = requireBatch(batches.upload(file, Wait.TIMEOUT)).id();
         progress.say("uploaded");
-        awaitCursor("checked_lines");
+        awaitAllLines("checked_lines");
         return requireBatch(batches.status(batchId)).verdicts().getOrDefault("ready", 0L);
     }
 
-    /** Starts the batch, and returns how many refunds it has become. */
+    /** Starts the uploaded batch, waits until every line is processed, and returns how many refunds were created. */
     private long startAndAwaitAcceptance() throws Exception {
         requireBatch(batches.start(
                 batchId,
                 Objects.requireNonNull(requireBatch(batches.status(batchId)).digest())));
-        awaitCursor("accepted_lines");
+        awaitAllLines("accepted_lines");
         return servers.database.refundsOfBatch(batchId);
     }
 
     /**
-     * Waits until that counter of the table {@code batches} has reached the batch's last line. It times out only if the
-     * counter stops moving, so a file of any size can finish.
+     * Waits until the column {@code counterColumn} of the batch's row has counted all its lines. It times out only if the counter stops
+     * moving, so a file of any size can finish.
      */
-    private void awaitCursor(String cursor) throws Exception {
-        while (servers.database.linesLeft(batchId, cursor) > 0) {
-            long left = servers.database.linesLeft(batchId, cursor);
-            Wait.until(cursor + " moves", 100, () -> servers.database.linesLeft(batchId, cursor) < Math.max(1, left));
+    private void awaitAllLines(String counterColumn) throws Exception {
+        while (servers.database.linesLeft(batchId, counterColumn) > 0) {
+            long left = servers.database.linesLeft(batchId, counterColumn);
+            Wait.until(counterColumn + " moves", 100, () -> servers.database.linesLeft(batchId, counterColumn) < Math.max(1, left));
         }
     }
 

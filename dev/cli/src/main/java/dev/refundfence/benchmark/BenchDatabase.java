@@ -12,11 +12,11 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
- * The benchmark's own database connection, with which it prepares payments and reads results. Every contender has a
- * schema with the tables {@code payments} and {@code refund_jobs}. Thread-safe.
+ * The benchmark's own database connection, with which it prepares payments and reads results. Every measured {@link Design} has a schema
+ * with the tables {@code payments} and {@code refund_jobs}; Refund Fence's is named {@code product}. Thread-safe.
  */
 final class BenchDatabase {
-    /** SQL values for a payment's provider, provider account and provider payment id. {@code #} stands for our id. */
+    /** SQL values for a payment's provider, provider account and provider payment id. {@link #addPayments} replaces {@code #} by its id. */
     static final String LEDGER_PAYMENT = "'ledger', 'default', 'wallet/#'";
 
     static final String STRIPE_PAYMENT = "'stripe', 'acct_1/test', '#'";
@@ -29,8 +29,8 @@ final class BenchDatabase {
     }
 
     /** Inserts payments of 50.00 EUR directly, because registering payments is not part of the measurement. */
-    synchronized void addPayments(Design design, String caller, String atProvider, List<String> ids) {
-        String row = "('" + caller + "', '#', " + atProvider + ", 'EUR', " + CAPTURED_MINOR + ", NOW(6))";
+    synchronized void addPayments(Design design, String caller, String providerValuesSql, List<String> ids) {
+        String row = "('" + caller + "', '#', " + providerValuesSql + ", 'EUR', " + CAPTURED_MINOR + ", NOW(6))";
         jdbc.execute("INSERT INTO `" + design + "`.payments (caller, payment_id, provider, provider_account,"
                 + " provider_payment_id, currency, captured_minor, created_at) VALUES "
                 + ids.stream().map(id -> row.replace("#", id)).collect(Collectors.joining(",")));
@@ -44,15 +44,15 @@ final class BenchDatabase {
         // At READ COMMITTED, CREATE TABLE ... SELECT does not lock the row that it reads.
         jdbc.execute("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
         jdbc.execute(
-                "CREATE TEMPORARY TABLE product.template AS SELECT * FROM product.refund_jobs WHERE " + byKey(key));
+                "CREATE TEMPORARY TABLE product.template AS SELECT * FROM product.refund_jobs WHERE " + keyCondition(key));
         if (queryNumber("SELECT COUNT(*) FROM product.template WHERE attempt = 0") != 1) {
             throw new IllegalStateException(key + " did not wait, so it cannot be copied; lower --limit");
         }
     }
 
     /**
-     * Stores these refunds as copies of the template and reserves their amounts, in one transaction. No other refund may be waiting.
-     * The copies have no history and no event of their acceptance.
+     * Fills the backlog without HTTP: inserts these refunds as copies of the row saved by {@link #keepAsTemplate}, and reserves their
+     * amounts on their payments. No other refund may be in state {@code ready}, or its amount would be reserved twice.
      */
     synchronized void addCopies(List<Refund> refunds) throws JsonProcessingException {
         Map<String, String> values = new LinkedHashMap<>();
@@ -83,14 +83,14 @@ final class BenchDatabase {
     }
 
     boolean hasSucceeded(Design design, String key) {
-        return queryNumber(succeededCountSql(design) + byKey(key)) == 1;
+        return queryNumber(succeededCountSql(design) + keyCondition(key)) == 1;
     }
 
     private static String succeededCountSql(Design design) {
         return "SELECT COUNT(*) FROM `" + design + "`.refund_jobs WHERE state = 'succeeded' AND ";
     }
 
-    private static String byKey(String key) {
+    private static String keyCondition(String key) {
         return "caller IN ('" + BenchHttp.CALLER + "', '" + BenchHttp.OTHER_CALLER + "') AND operation_key = '" + key
                 + "'";
     }
@@ -99,14 +99,14 @@ final class BenchDatabase {
         return queryColumn("SELECT operation_key FROM `" + design + "`.refund_jobs WHERE state = 'succeeded'");
     }
 
-    /** The keys of the product's refunds that have not ended. */
+    /** The operation keys of Refund Fence's refunds that have no final state yet. */
     List<String> openRefunds() {
         return queryColumn("SELECT operation_key FROM product.refund_jobs WHERE closed_at IS NULL");
     }
 
-    /** The batch's lines that remain. {@code cursor} is the column {@code checked_lines} or {@code accepted_lines}. */
-    long linesLeft(long batchId, String cursor) {
-        return queryNumber("SELECT line_count - " + cursor + " FROM product.batches WHERE id = " + batchId);
+    /** Counts the batch's lines not yet checked or accepted: {@code counterColumn} is {@code checked_lines} or {@code accepted_lines}. */
+    long linesLeft(long batchId, String counterColumn) {
+        return queryNumber("SELECT line_count - " + counterColumn + " FROM product.batches WHERE id = " + batchId);
     }
 
     long refundsOfBatch(long batchId) {

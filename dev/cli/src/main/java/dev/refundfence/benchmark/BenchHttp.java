@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP client and server of the load generator, the provider and the simpler contenders. */
+/** The benchmark's HTTP plumbing: a client that signs its requests, and a small server for the fake provider and the baseline designs. */
 final class BenchHttp {
     static final String CALLER = "shop";
     static final String OTHER_CALLER = "other";
@@ -50,16 +50,16 @@ final class BenchHttp {
     }
 
     /**
-     * Requests a refund, and repeats the request after each 429 or 503, as a caller does.
+     * Requests a refund, and repeats the request after each 429 or 503, as a real client would.
      *
-     * @param instance gives the application's address for each try
+     * @param baseUrl gives the application's address for each try
      * @return how often the request was repeated
      */
-    int requestRefund(Supplier<String> instance, String key, String json, int retryMillis) throws Exception {
+    int requestRefund(Supplier<String> baseUrl, String key, String json, int retryMillis) throws Exception {
         AtomicInteger tries = new AtomicInteger();
         Wait.until(key + " is accepted", retryMillis, () -> {
             tries.incrementAndGet();
-            HttpResponse<String> answer = sendSigned("POST", instance.get() + "/v1/refunds", key, json);
+            HttpResponse<String> answer = sendSigned("POST", baseUrl.get() + "/v1/refunds", key, json);
             return switch (answer.statusCode()) {
                 case 200, 201 -> true;
                 case 429, 503 -> false;
@@ -97,7 +97,7 @@ final class BenchHttp {
 
     /** Serves until this JVM ends. */
     static void serve(int port, Route route) throws IOException {
-        // Without this each response waits 40 ms for a TCP acknowledgement.
+        // Turns Nagle's algorithm off, which would make each response wait 40 ms for a TCP acknowledgement.
         System.setProperty("sun.net.httpserver.nodelay", "true");
         // Only clients close idle connections, so that no request meets one that is just being closed.
         System.setProperty("sun.net.httpserver.idleInterval", "3600");
@@ -108,7 +108,7 @@ final class BenchHttp {
             try {
                 route.handle(exchange);
             } catch (Exception e) {
-                // The JDK's server would not log it.
+                // The JDK's HTTP server does not log a handler's exception itself.
                 System.getLogger("http").log(System.Logger.Level.ERROR, "failed: " + exchange.getRequestURI(), e);
                 exchange.close();
             }

@@ -12,31 +12,31 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * One run of {@code ./refunds bench}. It starts each design as a contender, warms them up, measures throughput and
- * latency in rounds, and finally kills them to count the refunds that they pay twice.
+ * One run of {@code ./refunds bench}. It starts Refund Fence and simpler refund processors (the contenders), warms them up, measures
+ * throughput and latency in rounds, and finally kills them to count the refunds that they pay twice.
  */
 final class Benchmark {
-    /** Refund Fence's limit for both its caller and its provider, set so high that no contender reaches it. */
-    private static final int MAX_PER_SECOND = 1000;
+    /** Refund Fence's rate limit for incoming requests and for provider calls, set so high that the benchmark never reaches it. */
+    private static final int RATE_LIMIT = 1000;
 
     // The contenders count as idle when together they use less than a fifth of one core.
     private static final int IDLE_WINDOW_MILLIS = 200;
-    private static final int IDLE_CPU_MILLIS = 40;
-    private static final int IDLE_WITHIN_SECONDS = 3;
+    private static final int MAX_IDLE_CPU_MILLIS = 40;
+    private static final int MAX_IDLE_WAIT_SECONDS = 3;
 
     private static final int SAMPLED_HISTORIES = 10;
 
-    /** Each client keeps one refund open, so this is also the size of the backlog. */
+    /** The number of concurrent clients. Each waits for one refund at a time, so about this many refunds are in progress under load. */
     private static final int CLIENTS = 32;
 
     /** How many refunds are timed for each contender and round. */
     private static final int LATENCY_SAMPLES = 17;
 
-    private static final int IN_FLIGHT_AT_KILL = 32;
+    private static final int CALLS_AT_KILL = 32;
 
     private final BenchCommand options;
     private final SharedServers servers;
-    private final List<LoadGenerator> loads = new ArrayList<>();
+    private final List<LoadGenerator> generators = new ArrayList<>();
 
     Benchmark(BenchCommand options) throws IOException, SQLException {
         this.options = options;
@@ -46,21 +46,21 @@ final class Benchmark {
     Report run() throws Exception {
         List<Design> designs = options.only.stream().sorted().toList();
         for (Design design : designs) {
-            loads.add(new LoadGenerator(new Contender(design, servers, settings()), servers));
+            generators.add(new LoadGenerator(new Contender(design, servers, settings()), servers));
         }
-        for (LoadGenerator load : loads) {
+        for (LoadGenerator load : generators) {
             load.contender.worker.awaitReady();
         }
         Report report = new Report(designs, describeConditions(warmUp()));
         for (int round = 0; round < options.rounds; round++) {
             servers.progress.say("round " + (round + 1) + " of " + options.rounds);
-            for (int turn = 0; turn < loads.size(); turn++) {
-                // The contenders run in reverse order, so that Refund Fence's leftover background work does not slow
-                // the naive workflow, with which it is compared.
-                measureRound(loads.get(Math.floorMod(round - turn, loads.size())), report);
+            for (int turn = 0; turn < generators.size(); turn++) {
+                // The list is walked backwards, so that the naive workflow, the main baseline, does not run straight after Refund Fence,
+                // whose leftover background work would slow it.
+                measureRound(generators.get(Math.floorMod(round - turn, generators.size())), report);
             }
         }
-        for (LoadGenerator load : loads) {
+        for (LoadGenerator load : generators) {
             load.requireNoDuplicates();
             report.add(
                     load.design,
@@ -81,13 +81,13 @@ final class Benchmark {
     private Map<String, String> settings() {
         return Map.of(
                 "REFUNDS_CALLERS_SHOP_REQUESTSPERSECOND",
-                "" + MAX_PER_SECOND,
+                "" + RATE_LIMIT,
                 "REFUNDS_PROVIDERS_LEDGER_BASE_URL",
                 BenchHttp.url(servers.providerPort),
                 "REFUNDS_PROVIDERS_LEDGER_SECRET",
                 servers.secret,
                 "REFUNDS_PROVIDERS_LEDGER_REQUESTSPERSECOND",
-                "" + MAX_PER_SECOND,
+                "" + RATE_LIMIT,
                 "REFUNDS_PROVIDERS_LEDGER_READTIMEOUT",
                 FakeLedger.TIMEOUT.toSeconds() + "s",
                 "REFUNDS_PROVIDERS_LEDGER_CONTRACT_KEYLIFE",
@@ -95,27 +95,27 @@ final class Benchmark {
     }
 
     /**
-     * Returns how many refunds each contender got. All get the same number and not the same time, because the JIT
-     * compiler counts invocations.
+     * Warms the JVMs up, and returns how many refunds each contender processed. All get the same number of refunds, not the same time,
+     * because the JIT compiler compiles a method after a number of invocations.
      */
     private int warmUp() throws Exception {
         long began = System.nanoTime();
         int batch = 2 * CLIENTS;
         // A single refund goes first and loads the classes. A burst would hold every database connection during that
         // loading, and requests would be rejected.
-        for (LoadGenerator load : loads) {
+        for (LoadGenerator load : generators) {
             load.keepBusy(load.preparePayments(1), 1, Long.MAX_VALUE);
             load.awaitFinished();
         }
         int done = 1;
         while (Wait.secondsSince(began) < options.warmUp) {
             servers.progress.say("warming up for " + options.warmUp + " s: " + done + " refunds each");
-            for (LoadGenerator load : loads) {
+            for (LoadGenerator load : generators) {
                 load.keepBusy(load.preparePayments(batch), CLIENTS, Long.MAX_VALUE);
             }
             done += batch;
         }
-        for (LoadGenerator load : loads) {
+        for (LoadGenerator load : generators) {
             load.awaitFinished();
         }
         return done;
@@ -133,18 +133,18 @@ final class Benchmark {
     }
 
     private Map<Metric, Double> measureThroughput(LoadGenerator load) throws Exception {
-        List<String> keys = load.preparePayments(options.seconds * MAX_PER_SECOND);
+        List<String> keys = load.preparePayments(options.seconds * RATE_LIMIT);
         awaitIdle();
-        Map<Metric, Double> before = counters(load.contender);
-        double othersBefore = cpuOf(other -> other.design != load.design);
+        Map<Metric, Double> before = readCounters(load.contender);
+        double othersBefore = cpuMillisOf(other -> other.design != load.design);
         long began = System.nanoTime();
         List<String> done = load.keepBusy(keys, CLIENTS, options.seconds);
         load.awaitFinished();
         double seconds = Wait.secondsSince(began);
-        double othersMillis = cpuOf(other -> other.design != load.design) - othersBefore;
+        double othersMillis = cpuMillisOf(other -> other.design != load.design) - othersBefore;
         awaitIdle();
 
-        Map<Metric, Double> figures = new EnumMap<>(counters(load.contender));
+        Map<Metric, Double> figures = new EnumMap<>(readCounters(load.contender));
         before.forEach(
                 (figure, first) -> figures.computeIfPresent(figure, (same, last) -> (last - first) / done.size()));
         figures.put(Metric.THROUGHPUT, done.size() / seconds);
@@ -156,7 +156,7 @@ final class Benchmark {
         return figures;
     }
 
-    private Map<Metric, Double> counters(Contender contender) throws IOException {
+    private Map<Metric, Double> readCounters(Contender contender) throws IOException {
         double worker = contender.workerCpu();
         double database = Cpu.millis(servers.mysqlProcess);
         double temporal = contender.temporalCpu();
@@ -179,8 +179,8 @@ final class Benchmark {
                 servers.database.statusCounter("Questions"));
     }
 
-    private double cpuOf(Predicate<Contender> which) {
-        return loads.stream()
+    private double cpuMillisOf(Predicate<Contender> which) {
+        return generators.stream()
                 .map(load -> load.contender)
                 .filter(which)
                 .mapToDouble(contender -> contender.workerCpu() + contender.temporalCpu())
@@ -195,24 +195,24 @@ final class Benchmark {
         long began = System.nanoTime();
         double before;
         do {
-            before = cpuOf(any -> true);
+            before = cpuMillisOf(any -> true);
             Thread.sleep(IDLE_WINDOW_MILLIS);
-        } while (cpuOf(any -> true) - before >= IDLE_CPU_MILLIS && Wait.secondsSince(began) < IDLE_WITHIN_SECONDS);
+        } while (cpuMillisOf(any -> true) - before >= MAX_IDLE_CPU_MILLIS && Wait.secondsSince(began) < MAX_IDLE_WAIT_SECONDS);
     }
 
     /**
-     * Kills each contender with calls in flight, restarts them, and counts the refunds that they pay again. They
-     * recover at the same time, because recovery is mostly waiting for time-outs and its duration is not measured.
+     * Kills each contender while it awaits the provider's replies, restarts it, and counts the refunds that it pays a second time. All
+     * recover at once, because recovery is mostly waiting for time-outs and its duration is not measured.
      */
     private void measureCrashRecovery(Report report) throws Exception {
-        for (LoadGenerator load : loads) {
-            load.killWithCallsInFlight(IN_FLIGHT_AT_KILL);
-            servers.progress.say(load.design + ": killed with " + IN_FLIGHT_AT_KILL + " calls in flight");
+        for (LoadGenerator load : generators) {
+            load.killWithCallsInFlight(CALLS_AT_KILL);
+            servers.progress.say(load.design + ": killed with " + CALLS_AT_KILL + " calls in flight");
         }
         servers.progress.say("restarting, and waiting for time-outs and leases");
-        loads.forEach(load -> load.contender.worker.launch());
-        for (LoadGenerator load : loads) {
-            report.add(load.design, load.awaitRecovery(IN_FLIGHT_AT_KILL));
+        generators.forEach(load -> load.contender.worker.launch());
+        for (LoadGenerator load : generators) {
+            report.add(load.design, load.awaitRecovery(CALLS_AT_KILL));
             servers.progress.say(load.design + ": every refund has succeeded");
         }
     }

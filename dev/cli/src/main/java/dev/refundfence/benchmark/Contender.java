@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The processes of one design, with its schema and its Temporal server. */
+/** A running refund processor that the benchmark measures: one {@link Design} with its JVMs, database schema and Temporal server. */
 final class Contender {
     private static final List<String> JVM_OPTIONS = List.of(
             // The heap starts at the maximum that Instance sets, so it never grows during a measurement.
@@ -22,10 +22,10 @@ final class Contender {
             "-XX:-UseDynamicNumberOfCompilerThreads");
 
     private static final List<String> QUICK_COMPILER_OPTIONS = List.of(
-            // The optimising compiler would not finish within the run, which would then measure compiling.
+            // Uses only the quick JIT compiler. The optimising one would still be busy at the end of the run, and distort the CPU figures.
             "-XX:TieredStopAtLevel=1",
-            // By default, code that runs once a refund is still interpreted after the warm-up's few hundred refunds:
-            // the JVM waits for 200 calls, and for a multiple of that while its compiler has a queue.
+            // Compiles methods sooner. By default the JVM waits for 200 calls, and longer while its compiler is busy, so code that runs
+            // once per refund would still be interpreted after the warm-up's few hundred refunds.
             "-XX:CompileThresholdScaling=0.1",
             "-XX:Tier3LoadFeedback=10000",
             "-XX:ReservedCodeCacheSize=240m");
@@ -33,7 +33,7 @@ final class Contender {
     final Design design;
     final Optional<ContenderTemporal> temporal;
 
-    /** The contender's first application process. */
+    /** The contender's first application process; {@link #launch} starts further ones. */
     final Instance worker;
 
     private final BenchHttp http;
@@ -78,14 +78,14 @@ final class Contender {
         worker = launch("worker");
     }
 
-    /** Starts one more instance on free ports, without waiting until it is ready. {@code name} is that of its log. */
-    Instance launch(String name) {
+    /** Starts one more application process on free ports, without waiting until it is ready. */
+    Instance launch(String logName) {
         int port = Ports.free();
         int healthPort = design == Design.PRODUCT ? Ports.free() : port;
         Map<String, String> own = new HashMap<>(environment);
         own.put("SERVER_PORT", "" + port);
         own.put("MANAGEMENT_SERVER_PORT", "" + healthPort);
-        Path log = SharedServers.LOGS.resolve(design + "/" + name + ".log");
+        Path log = SharedServers.LOGS.resolve(design + "/" + logName + ".log");
         var instance =
                 new Instance(progress, new Instance.LaunchSpec("" + design, javaArguments, own, port, healthPort, log));
         instance.launch();

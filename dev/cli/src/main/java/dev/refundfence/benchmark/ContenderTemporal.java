@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** One contender's own Temporal server, so that its measurements exclude the other contenders' timers and tables. */
+/** The Temporal server of one benchmarked design (a contender). Each has its own, so that the others' load does not affect its figures. */
 final class ContenderTemporal {
     final String address;
     private final List<Optional<ProcessHandle>> processes;
@@ -66,9 +66,7 @@ final class ContenderTemporal {
         return client.countWorkflows("ExecutionStatus = '" + status + "'").getCount();
     }
 
-    /**
-     * The mean numbers of history events and billable actions of {@code count} workflows, spread evenly over the keys.
-     */
+    /** Returns the mean numbers of history events and billable actions per workflow, from a sample of {@code count} of these refunds. */
     Map<Metric, Double> sampleHistories(List<String> keys, int count) {
         double events = 0;
         double actions = 0;
@@ -97,7 +95,7 @@ final class ContenderTemporal {
                         EVENT_TYPE_WORKFLOW_EXECUTION_UPDATE_ACCEPTED -> 1;
                 case EVENT_TYPE_ACTIVITY_TASK_STARTED ->
                     event.getActivityTaskStartedEventAttributes().getAttempt();
-                // A signal is the second event only after signal-with-start, which is one action in all.
+                // A signal with event id 2 came with the start (signal-with-start), which is billed as one action and is already counted.
                 case EVENT_TYPE_WORKFLOW_EXECUTION_SIGNALED -> event.getEventId() == 2 ? 0 : 1;
                 case EVENT_TYPE_MARKER_RECORDED -> marker.getMarkerName().endsWith("SideEffect") ? 1 : 0;
                 default -> 0;

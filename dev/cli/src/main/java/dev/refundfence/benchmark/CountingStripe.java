@@ -20,8 +20,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The fake Stripe of a mass refund, with a record of its calls and refunds. It ignores idempotency keys, so that every second send
- * shows, and it does not enforce the rate limit, so that every excess shows. Thread-safe.
+ * A fake Stripe that records when it is called and how often it pays each refund. It ignores idempotency keys, so that a repeated request
+ * shows as a double payment, and it enforces no rate limit, so that calls above the limit show too. Thread-safe.
  */
 final class CountingStripe implements AutoCloseable {
     static final String BASE_URL_VARIABLE = "REFUNDS_PROVIDERS_STRIPE_BASE_URL";
@@ -31,9 +31,9 @@ final class CountingStripe implements AutoCloseable {
     private static final Duration REFUND_LATENCY = Duration.ofMillis(400);
 
     private final FakeStripe stripe = new FakeStripe();
-    private final HttpClient webhooks =
+    private final HttpClient webhookClient =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final Queue<Long> arrivals = new ConcurrentLinkedQueue<>();
+    private final Queue<Long> callNanoTimes = new ConcurrentLinkedQueue<>();
     private final Map<String, Integer> timesPaid = new ConcurrentHashMap<>();
 
     CountingStripe() throws IOException {
@@ -42,7 +42,7 @@ final class CountingStripe implements AutoCloseable {
     }
 
     private void recordAndDelay(Request request, Reply reply) {
-        arrivals.add(System.nanoTime());
+        callNanoTimes.add(System.nanoTime());
         boolean isRefund = request.method().equals("POST");
         if (isRefund && reply.status() == 200) {
             try {
@@ -58,9 +58,7 @@ final class CountingStripe implements AutoCloseable {
         LockSupport.parkNanos((isRefund ? REFUND_LATENCY : READ_LATENCY).toNanos());
     }
 
-    /**
-     * The environment variables that point a contender at this fake. Time-outs and the contract keep their defaults.
-     */
+    /** The environment variables that make the measured application call this fake, at that rate limit. */
     Map<String, String> settings(int requestsPerSecond) {
         Map<String, String> settings = new HashMap<>(
                 Map.of(BASE_URL_VARIABLE, "" + stripe.address(), RATE_LIMIT_VARIABLE, "" + requestsPerSecond));
@@ -74,12 +72,12 @@ final class CountingStripe implements AutoCloseable {
         stripe.capture(payment, BenchDatabase.CAPTURED_MINOR, "EUR");
     }
 
-    /** The bank returns this payment's refund. Returns when the application has acknowledged the webhook. */
+    /** Simulates the bank bouncing this payment's paid refund, and repeats Stripe's webhook until the application acknowledges it. */
     void returnRefund(String payment, String applicationUrl) throws Exception {
         stripe.returnRefunds(payment);
         String event = stripe.event("evt_" + payment, "refund.failed", payment);
         URI receiver = URI.create(applicationUrl + "/webhooks/stripe");
-        Wait.until("a webhook is acknowledged", 1000, () -> stripe.signed(event).postTo(webhooks, receiver) / 100 == 2);
+        Wait.until("a webhook is acknowledged", 1000, () -> stripe.signed(event).postTo(webhookClient, receiver) / 100 == 2);
     }
 
     /**
@@ -87,7 +85,7 @@ final class CountingStripe implements AutoCloseable {
      * {@code from}.
      */
     List<Double> callTimes(long from, long until) {
-        return arrivals.stream()
+        return callNanoTimes.stream()
                 .filter(time -> time - from >= 0 && until - time > 0)
                 .map(time -> (time - from) / 1e9)
                 .sorted()
@@ -106,6 +104,6 @@ final class CountingStripe implements AutoCloseable {
     @Override
     public void close() {
         stripe.close();
-        webhooks.shutdownNow();
+        webhookClient.shutdownNow();
     }
 }

@@ -18,7 +18,7 @@ final class Cpu {
                 .orElse(Double.NaN);
     }
 
-    /** The server that we started at {@code host:port}; empty if it runs in a container. */
+    /** Finds the child process whose {@code --port} argument is the port of {@code address}; empty if that server runs in a container. */
     static Optional<ProcessHandle> serverAt(String address) {
         String line = ".* --port[ =]" + address.substring(address.lastIndexOf(':') + 1) + " .*";
         return ProcessHandle.current()
@@ -39,8 +39,8 @@ final class Cpu {
                 millis += compilerThreadMillis(
                         Files.readString(thread.toPath().resolve("stat"), StandardCharsets.ISO_8859_1));
             } catch (IOException e) {
-                // A thread may end between the listing and the read. It can be skipped, because compiler threads never
-                // end.
+                // A thread that ended after the listing is skipped. It was no compiler thread: the benchmark's JVM options keep those
+                // alive.
                 if (thread.exists()) {
                     throw e;
                 }
@@ -54,9 +54,9 @@ final class Cpu {
      * a compiler thread. Fields are counted from the end of the thread's name, which may contain spaces.
      */
     static long compilerThreadMillis(String stat) {
-        String[] fromThird = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+        String[] fieldsAfterName = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return stat.contains(" CompilerThre")
-                ? (Long.parseLong(fromThird[11]) + Long.parseLong(fromThird[12])) * MILLIS_PER_TICK
+                ? (Long.parseLong(fieldsAfterName[11]) + Long.parseLong(fieldsAfterName[12])) * MILLIS_PER_TICK
                 : 0;
     }
 }

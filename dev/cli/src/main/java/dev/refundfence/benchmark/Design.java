@@ -5,8 +5,11 @@ import java.util.Locale;
 /** The designs of a refund processor that the benchmark compares. */
 enum Design {
     PRODUCT("Refund Fence"),
+    /** A Temporal workflow of three activities with default retries; see {@link NaiveWorkflow}. */
     NAIVE("naive workflow"),
+    /** The same workflow as {@link #NAIVE}, with local activities. */
     LOCAL("naive, local activities"),
+    /** A thread for each refund, without Temporal; see {@link BareLoop}. */
     BARE("bare loop");
 
     final String title;
@@ -15,7 +18,7 @@ enum Design {
         this.title = title;
     }
 
-    /** Its name on the command line, and that of its schema and its log. */
+    /** The design's name on the command line, which also names its database schema and its log folder. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -13,22 +13,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The benchmark's fake provider, which speaks the ledger's HTTP protocol. It ignores idempotency keys and pays every
- * request, so that each repeated send shows as a duplicate. Thread-safe.
+ * The benchmark's fake payment provider, with the HTTP API of the ledger, the project's reference provider. It ignores idempotency keys and
+ * pays every request, so that each repeated request shows as a duplicate. Thread-safe.
  */
 final class FakeLedger {
     static final String SEND = "/ledger/v1/refunds";
     static final String LOOK_UP = "/ledger/v1/transactions/";
 
-    /** Every contender's read time-out: the longest that the product's default lease allows. */
+    /** How long every measured design waits for a reply: the longest time-out that fits Refund Fence's default lease on a refund, 30 s. */
     static final Duration TIMEOUT = Duration.ofSeconds(9);
 
-    private static final Duration DELAY = Duration.ofMillis(20);
+    private static final Duration REPLY_DELAY = Duration.ofMillis(20);
 
     private final Map<String, String> receipts = new ConcurrentHashMap<>();
     private final Map<String, Integer> timesPaid = new ConcurrentHashMap<>();
-    private final Map<String, CountDownLatch> paid = new ConcurrentHashMap<>();
-    private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
+    private final Map<String, CountDownLatch> paidLatches = new ConcurrentHashMap<>();
+    private final Set<String> paymentsToLeaveUnanswered = ConcurrentHashMap.newKeySet();
 
     void handle(HttpExchange exchange) throws IOException, InterruptedException {
         String path = exchange.getRequestURI().getPath();
@@ -36,7 +36,7 @@ final class FakeLedger {
             pay(exchange);
             return;
         }
-        Thread.sleep(DELAY);
+        Thread.sleep(REPLY_DELAY);
         String receipt = receipts.get(path.replace(LOOK_UP, ""));
         BenchHttp.reply(exchange, receipt == null ? 404 : 200, receipt == null ? "{\"code\":\"not_found\"}" : receipt);
     }
@@ -53,20 +53,20 @@ final class FakeLedger {
         // Counted by payment, so that a second refund under another key is a duplicate too.
         String payment = request.path("ref_tx").asText();
         timesPaid.merge(payment, 1, Integer::sum);
-        Thread.sleep(DELAY);
-        if (!unanswered.remove(payment)) {
+        Thread.sleep(REPLY_DELAY);
+        if (!paymentsToLeaveUnanswered.remove(payment)) {
             BenchHttp.reply(exchange, 201, receipt);
         }
-        latch(payment).countDown();
+        paidLatch(payment).countDown();
     }
 
-    /** The first call for each of these payments is paid, but gets no reply. */
+    /** Makes the first refund request for each of these payments be paid but never answered. */
     void withholdReplies(List<String> payments) {
-        unanswered.addAll(payments);
+        paymentsToLeaveUnanswered.addAll(payments);
     }
 
     void awaitPaid(String payment) throws InterruptedException, TimeoutException {
-        if (!latch(payment).await(Wait.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+        if (!paidLatch(payment).await(Wait.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             throw new TimeoutException("the provider got no call for " + payment);
         }
     }
@@ -77,7 +77,7 @@ final class FakeLedger {
                 .sum();
     }
 
-    private CountDownLatch latch(String payment) {
-        return paid.computeIfAbsent(payment, any -> new CountDownLatch(1));
+    private CountDownLatch paidLatch(String payment) {
+        return paidLatches.computeIfAbsent(payment, any -> new CountDownLatch(1));
     }
 }

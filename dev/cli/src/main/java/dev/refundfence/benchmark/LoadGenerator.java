@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
-/** Generates the load for one contender. Its refunds are numbered from zero. */
+/** Sends refund requests to one benchmarked application (a contender). The refunds are numbered from zero. */
 final class LoadGenerator {
     private static final Duration LATENCY_SAMPLE_INTERVAL = Duration.ofMillis(200);
 
@@ -18,8 +18,8 @@ final class LoadGenerator {
     final Samples latencies = new Samples();
     private final BenchDatabase database;
     private final FakeLedger provider;
-    private int payments;
-    private int requested;
+    private int paymentCount;
+    private int requestCount;
 
     LoadGenerator(Contender contender, SharedServers servers) {
         this.contender = contender;
@@ -28,13 +28,13 @@ final class LoadGenerator {
         this.provider = servers.provider;
     }
 
-    /** The keys of the next refunds, with a payment for each. */
+    /** Returns the operation keys of the next {@code count} refunds, after storing a payment with the same id for each. */
     List<String> preparePayments(int count) {
-        while (payments < requested + count) {
-            database.addPayments(design, BenchHttp.CALLER, BenchDatabase.LEDGER_PAYMENT, keys(payments, 1000));
-            payments += 1000;
+        while (paymentCount < requestCount + count) {
+            database.addPayments(design, BenchHttp.CALLER, BenchDatabase.LEDGER_PAYMENT, keys(paymentCount, 1000));
+            paymentCount += 1000;
         }
-        return keys(requested, count);
+        return keys(requestCount, count);
     }
 
     private List<String> keys(int first, int count) {
@@ -59,7 +59,7 @@ final class LoadGenerator {
             return client;
         });
         List<String> used = keys.subList(0, keys.size() - left.size());
-        requested += used.size();
+        requestCount += used.size();
         return used;
     }
 
@@ -80,11 +80,11 @@ final class LoadGenerator {
             return Wait.secondsSince(planned) * 1000;
         });
         millis.forEach(latencies::add);
-        requested += count;
+        requestCount += count;
         awaitFinished();
     }
 
-    /** Kills the contender while this many calls are paid but have no reply. */
+    /** Requests this many refunds, and kills the contender once the provider has paid them all but answered none. */
     void killWithCallsInFlight(int calls) throws Exception {
         List<String> keys = preparePayments(calls);
         provider.withholdReplies(keys);
@@ -102,12 +102,12 @@ final class LoadGenerator {
     Map<Metric, Double> awaitRecovery(int calls) throws Exception {
         contender.worker.awaitReady();
         awaitFinished();
-        double duplicates = provider.duplicates(keys(requested - calls, calls));
+        double duplicates = provider.duplicates(keys(requestCount - calls, calls));
         return Map.of(
                 Metric.IN_FLIGHT,
                 (double) calls,
                 Metric.RECOVERED,
-                (double) (database.succeededCount(design) - (requested - calls)),
+                (double) (database.succeededCount(design) - (requestCount - calls)),
                 Metric.PAID_AGAIN,
                 duplicates,
                 Metric.DUPLICATES,
@@ -117,18 +117,18 @@ final class LoadGenerator {
     /** Waits until every refund so far has succeeded, and Temporal lists all their workflows as completed. */
     void awaitFinished() throws Exception {
         Wait.until(
-                "all refunds of " + design + " have succeeded", 50, () -> database.succeededCount(design) == requested);
+                "all refunds of " + design + " have succeeded", 50, () -> database.succeededCount(design) == requestCount);
         Wait.until(
                 "all workflows of " + design + " are completed",
                 100,
                 () -> contender
                         .temporal
-                        .map(server -> server.listsAsCompleted(requested))
+                        .map(server -> server.listsAsCompleted(requestCount))
                         .orElse(true));
     }
 
     void requireNoDuplicates() {
-        if (provider.duplicates(keys(0, requested)) > 0) {
+        if (provider.duplicates(keys(0, requestCount)) > 0) {
             throw new IllegalStateException("a refund was paid twice without a crash, by " + design);
         }
     }

@@ -23,7 +23,7 @@ import picocli.CommandLine.ParentCommand;
         },
         footer = {"%nWith 100,000 waiting:", "  ./refunds bench mass --refunds 100000 --over-http 2000 --seconds 60"})
 final class MassCommand implements Callable<Integer> {
-    // The naive workflow gets a smaller burst: a backlog of one minute already shows how it delays other refunds.
+    // The naive Temporal workflow, our baseline, gets a smaller burst: a minute's backlog already shows how it delays other refunds.
     private static final int NAIVE_REFUNDS = 1500;
     private static final int NAIVE_SECONDS = 10;
 
@@ -64,21 +64,21 @@ final class MassCommand implements Callable<Integer> {
         SharedServers servers = new SharedServers(bench);
         MassReport report = new MassReport(limit, servers.describeMachine() + describeConditions());
         MassRun product = new MassRun(Design.PRODUCT, servers, this, report);
-        boolean sound = product.run(refunds, Math.min(refunds, overHttp), seconds);
+        boolean passed = product.run(refunds, Math.min(refunds, overHttp), seconds);
         try {
             if (!noNaive) {
                 int size = Math.min(refunds, NAIVE_REFUNDS);
                 new MassRun(Design.NAIVE, servers, this, report).run(size, size, Math.min(seconds, NAIVE_SECONDS));
             }
         } finally {
-            // A failure of the naive workflow must not lose what was measured before it.
+            // Refund Fence's results are printed even if the naive workflow's run fails.
             Path plot = Files.writeString(SharedServers.LOGS.resolve("mass.svg"), report.plot());
             System.out.println("\n" + report.text() + "\nThe plot: " + plot);
         }
         if (bench.write) {
             report.write(Folders.home().resolve("docs"));
         }
-        return sound ? 0 : 1;
+        return passed ? 0 : 1;
     }
 
     private String describeConditions() {

@@ -7,100 +7,100 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Draws a mass refund as SVG. Each design gets two charts: the provider's requests a second on the left, and on the right
- * how long each probe (a single refund or a return, timed during the burst) had to wait.
+ * Draws the results of a burst of refunds as SVG. Each design gets two charts: the provider's requests a second on the left, and on the
+ * right how long each probe waited. A probe is an unrelated refund, or a bank's bounce of one, that is timed during the burst.
  */
 final class MassPlot {
-    private static final int LEFT = 50;
-    private static final int RIGHT = 490;
-    private static final int WIDTH = 370;
-    private static final int HEIGHT = 160;
+    private static final int LEFT_CHART_X = 50;
+    private static final int RIGHT_CHART_X = 490;
+    private static final int CHART_WIDTH = 370;
+    private static final int CHART_HEIGHT = 160;
     private static final int ROW_HEIGHT = 240;
 
-    // The calls' axis ends at this multiple of the limit. The waits' axis is logarithmic, from 0.1 to 1,000 seconds.
+    // The left y-axis ends at this multiple of the rate limit. The right one is logarithmic: four powers of ten, from 0.1 to 1,000 seconds.
     private static final int MAX_LIMIT_MULTIPLE = 3;
-    private static final int DECADES = 4;
+    private static final int AXIS_DECADES = 4;
 
     private final StringBuilder shapes = new StringBuilder();
     private final int limit;
-    private int bottom = HEIGHT + 50 - ROW_HEIGHT;
+    private int bottomY = CHART_HEIGHT + 50 - ROW_HEIGHT;
 
     private MassPlot(int limit) {
         this.limit = limit;
     }
 
-    /** {@code limit} is in requests a second. */
-    static String svg(Map<Design, MeasuredPeriod> windows, int limit) {
+    /** {@code limit} is the provider's rate limit, in requests a second. */
+    static String svg(Map<Design, MeasuredPeriod> periods, int limit) {
         MassPlot plot = new MassPlot(limit);
-        windows.forEach((design, window) -> {
-            plot.bottom += ROW_HEIGHT;
-            plot.drawCalls(design, window);
-            plot.drawWaits(window);
+        periods.forEach((design, period) -> {
+            plot.bottomY += ROW_HEIGHT;
+            plot.drawCalls(design, period);
+            plot.drawWaits(period);
         });
         plot.drawLegend();
         return String.format(Locale.ROOT, """
                 <svg xmlns='http://www.w3.org/2000/svg' width='880' height='%d' font-family='sans-serif' font-size='12'>
                 <rect width='100%%' height='100%%' fill='white'/>
                 %s</svg>
-                """, plot.bottom + 66, plot.shapes);
+                """, plot.bottomY + 66, plot.shapes);
     }
 
-    private void drawCalls(Design design, MeasuredPeriod window) {
-        drawFrame(LEFT, design.title + ": requests a second at the provider (limit " + limit + ")", window);
-        int[] counts = new int[window.seconds()];
-        window.calls().forEach(time -> counts[time.intValue()]++);
-        double width = (double) WIDTH / counts.length;
+    private void drawCalls(Design design, MeasuredPeriod period) {
+        drawFrame(LEFT_CHART_X, design.title + ": requests a second at the provider (limit " + limit + ")", period);
+        int[] counts = new int[period.seconds()];
+        period.calls().forEach(time -> counts[time.intValue()]++);
+        double width = (double) CHART_WIDTH / counts.length;
         for (int second = 0; second < counts.length; second++) {
-            double height = HEIGHT * Math.min(1, (double) counts[second] / (MAX_LIMIT_MULTIPLE * limit));
+            double height = CHART_HEIGHT * Math.min(1, (double) counts[second] / (MAX_LIMIT_MULTIPLE * limit));
             draw(
                     "<rect x='%.1f' y='%.1f' width='%.1f' height='%.1f' fill='#afb8c1'/>",
-                    LEFT + second * width, bottom - height, width, height);
+                    LEFT_CHART_X + second * width, bottomY - height, width, height);
         }
         for (int times = 0; times <= MAX_LIMIT_MULTIPLE; times++) {
-            gridLine(LEFT, (double) times / MAX_LIMIT_MULTIPLE, "" + times * limit, times == 1 ? "#cf222e" : "#d0d7de");
+            drawGridLine(LEFT_CHART_X, (double) times / MAX_LIMIT_MULTIPLE, "" + times * limit, times == 1 ? "#cf222e" : "#d0d7de");
         }
     }
 
-    private void drawWaits(MeasuredPeriod window) {
-        drawFrame(RIGHT, "seconds waited, by the time of the request", window);
-        for (int decade = 0; decade <= DECADES; decade++) {
+    private void drawWaits(MeasuredPeriod period) {
+        drawFrame(RIGHT_CHART_X, "seconds waited, by the time of the request", period);
+        for (int decade = 0; decade <= AXIS_DECADES; decade++) {
             String label = decade == 0 ? "0.1" : "1" + "0".repeat(decade - 1);
-            gridLine(RIGHT, (double) decade / DECADES, label, "#d0d7de");
+            drawGridLine(RIGHT_CHART_X, (double) decade / AXIS_DECADES, label, "#d0d7de");
         }
-        for (Probe probe : window.probes()) {
-            double share = Math.clamp(Math.log10(10 * probe.waitedSeconds()) / DECADES, 0, 1);
-            dot(
-                    RIGHT + WIDTH * probe.startSecond() / window.seconds(),
-                    bottom - HEIGHT * share,
+        for (Probe probe : period.probes()) {
+            double share = Math.clamp(Math.log10(10 * probe.waitedSeconds()) / AXIS_DECADES, 0, 1);
+            drawDot(
+                    RIGHT_CHART_X + CHART_WIDTH * probe.startSecond() / period.seconds(),
+                    bottomY - CHART_HEIGHT * share,
                     probe.kind().colour,
                     probe.done());
         }
     }
 
     private void drawLegend() {
-        int x = LEFT;
+        int x = LEFT_CHART_X;
         for (ProbeKind kind : ProbeKind.values()) {
-            dot(x, bottom + 44, kind.colour, true);
-            draw("<text x='%d' y='%d'>%s</text>", x + 10, bottom + 48, kind.title);
+            drawDot(x, bottomY + 44, kind.colour, true);
+            draw("<text x='%d' y='%d'>%s</text>", x + 10, bottomY + 48, kind.title);
             x += 210;
         }
-        dot(x, bottom + 44, "black", false);
-        draw("<text x='%d' y='%d'>still waiting at the end</text>", x + 10, bottom + 48);
+        drawDot(x, bottomY + 44, "black", false);
+        draw("<text x='%d' y='%d'>still waiting at the end</text>", x + 10, bottomY + 48);
     }
 
-    private void drawFrame(int left, String title, MeasuredPeriod window) {
-        draw("<text x='%d' y='%d' font-weight='bold'>%s</text>", left, bottom - HEIGHT - 14, title);
-        draw("<text x='%d' y='%d'>0 s</text>", left, bottom + 16);
-        draw("<text x='%d' y='%d' text-anchor='end'>%d s</text>", left + WIDTH, bottom + 16, window.seconds());
+    private void drawFrame(int left, String title, MeasuredPeriod period) {
+        draw("<text x='%d' y='%d' font-weight='bold'>%s</text>", left, bottomY - CHART_HEIGHT - 14, title);
+        draw("<text x='%d' y='%d'>0 s</text>", left, bottomY + 16);
+        draw("<text x='%d' y='%d' text-anchor='end'>%d s</text>", left + CHART_WIDTH, bottomY + 16, period.seconds());
     }
 
-    private void gridLine(int left, double share, String label, String colour) {
-        double y = bottom - HEIGHT * share;
-        draw("<path d='M%d %.1f h%d' stroke='%s'/>", left, y, WIDTH, colour);
+    private void drawGridLine(int left, double share, String label, String colour) {
+        double y = bottomY - CHART_HEIGHT * share;
+        draw("<path d='M%d %.1f h%d' stroke='%s'/>", left, y, CHART_WIDTH, colour);
         draw("<text x='%d' y='%.1f' text-anchor='end'>%s</text>", left - 6, y + 4, label);
     }
 
-    private void dot(double x, double y, String colour, boolean filled) {
+    private void drawDot(double x, double y, String colour, boolean filled) {
         draw("<circle cx='%.1f' cy='%.1f' r='3' stroke='%s' fill='%s'/>", x, y, colour, filled ? colour : "none");
     }
 

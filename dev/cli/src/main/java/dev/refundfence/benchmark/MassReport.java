@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The results of a mass refund, as a Markdown table and as a plot. */
+/** The results of the benchmark that requests a large burst of refunds at a rate-limited provider, as a Markdown table and a plot. */
 final class MassReport {
     private static final int INTERVAL_SECONDS = 10;
 
@@ -48,9 +48,7 @@ final class MassReport {
         }
     }
 
-    /**
-     * The kinds of probe. A probe is a single refund, or the return of one, that is timed while the burst is waiting.
-     */
+    /** The kinds of probe. A probe times an unrelated refund, or how soon a bank's bounce of a paid refund is noticed, during the burst. */
     enum ProbeKind {
         SAME_CALLER(Row.SAME_CALLER, "single refund, same caller", "#0969da"),
         OTHER_CALLER(Row.OTHER_CALLER, "single refund, other caller", "#1a7f37"),
@@ -71,7 +69,6 @@ final class MassReport {
      * The result of one probe.
      *
      * @param startSecond when it began, in seconds after the burst's start
-     * @param waitedSeconds in seconds
      * @param done false if it was still waiting when the measurement ended
      */
     record Probe(ProbeKind kind, double startSecond, double waitedSeconds, boolean done) {}
@@ -84,27 +81,27 @@ final class MassReport {
     record MeasuredPeriod(int seconds, List<Double> calls, List<Probe> probes) {}
 
     private final Map<Design, Map<Row, String>> cells = new EnumMap<>(Design.class);
-    private final Map<Design, MeasuredPeriod> windows = new EnumMap<>(Design.class);
+    private final Map<Design, MeasuredPeriod> periods = new EnumMap<>(Design.class);
     private final int limit;
-    private final String conditions;
+    private final String conditionsText;
 
-    /** {@code limit} is in requests a second. */
-    MassReport(int limit, String conditions) {
+    /** {@code limit} is the provider's rate limit, in requests a second. */
+    MassReport(int limit, String conditionsText) {
         this.limit = limit;
-        this.conditions = conditions;
+        this.conditionsText = conditionsText;
     }
 
     void put(Design design, Row row, double value) {
         column(design).put(row, row.format(value));
     }
 
-    void add(Design design, MeasuredPeriod window) {
-        windows.put(design, window);
-        put(design, Row.SECONDS, window.seconds());
-        put(design, Row.SHARE_OF_LIMIT, 100.0 * callsWithinTheLimit(window) / limit / window.seconds());
-        put(design, Row.BUSIEST_INTERVAL, (double) mostCallsInAnInterval(window.calls()) / limit / INTERVAL_SECONDS);
+    void add(Design design, MeasuredPeriod period) {
+        periods.put(design, period);
+        put(design, Row.SECONDS, period.seconds());
+        put(design, Row.SHARE_OF_LIMIT, 100.0 * callsWithinTheLimit(period) / limit / period.seconds());
+        put(design, Row.BUSIEST_INTERVAL, (double) mostCallsInAnInterval(period.calls()) / limit / INTERVAL_SECONDS);
         for (ProbeKind kind : ProbeKind.values()) {
-            List<Probe> probes = window.probes().stream()
+            List<Probe> probes = period.probes().stream()
                     .filter(probe -> probe.kind() == kind)
                     .toList();
             String over = probes.stream().allMatch(Probe::done) ? "" : "over ";
@@ -116,15 +113,15 @@ final class MassReport {
     }
 
     /**
-     * Counts the calls, but at most what the limit allows in each ten seconds, so that an excess cannot hide a
-     * standstill. Example: at 25 requests a second, 500 calls in one interval and none in the next count as 250.
+     * Counts the provider calls, capping each ten seconds at what the rate limit allows, so that a spike cannot make up for an idle time.
+     * Example: at a limit of 25 requests a second, 500 calls in one interval and none in the next count as 250.
      */
-    private long callsWithinTheLimit(MeasuredPeriod window) {
-        int[] counts = new int[Math.ceilDiv(window.seconds(), INTERVAL_SECONDS)];
-        window.calls().forEach(time -> counts[time.intValue() / INTERVAL_SECONDS]++);
+    private long callsWithinTheLimit(MeasuredPeriod period) {
+        int[] counts = new int[Math.ceilDiv(period.seconds(), INTERVAL_SECONDS)];
+        period.calls().forEach(time -> counts[time.intValue() / INTERVAL_SECONDS]++);
         long within = 0;
         for (int interval = 0; interval < counts.length; interval++) {
-            int seconds = Math.min(INTERVAL_SECONDS, window.seconds() - interval * INTERVAL_SECONDS);
+            int seconds = Math.min(INTERVAL_SECONDS, period.seconds() - interval * INTERVAL_SECONDS);
             within += Math.min(counts[interval], limit * seconds);
         }
         return within;
@@ -150,7 +147,7 @@ final class MassReport {
         for (Row row : Row.values()) {
             text.append(row(row.title, design -> column(design).getOrDefault(row, "-")));
         }
-        return text + "\n" + conditions;
+        return text + "\n" + conditionsText;
     }
 
     private String row(String title, Function<Design, String> cell) {
@@ -159,7 +156,7 @@ final class MassReport {
 
     /** The charts, as an SVG document. */
     String plot() {
-        return MassPlot.svg(windows, limit);
+        return MassPlot.svg(periods, limit);
     }
 
     /** Replaces the mass refund's table in {@code docs/explanation/benchmark.md}, and its picture. */

@@ -29,42 +29,42 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /**
- * Measures a mass refund at one contender. A small first burst runs to its end: it warms the JVM up, gives the number
- * of SQL statements per refund, and leaves paid refunds that can later be returned or followed by a second refund. Then
- * the large burst is requested. While its backlog is paid, probes time single refunds and returns.
+ * Measures how one design (the contender) handles a burst of refunds. A small first burst runs to its end: it warms the JVM up, gives the
+ * number of SQL statements per refund, and leaves paid refunds for later use. Then the large burst is requested. While it is being paid,
+ * probes time unrelated single refunds, and how soon a return (a paid refund that the bank bounces) is noticed.
  */
 final class MassRun {
     private static final int CLIENTS = 8;
     private static final int SAMPLED_HISTORIES = 50;
     private static final int PAYMENTS_PER_INSERT = 5000;
 
-    // Refunds in the large burst that are their payment's second refund. Each takes five calls at Stripe instead of
-    // two, so they test whether the rate limit holds when refunds get more expensive. They begin early in the burst.
-    private static final int REPEAT_REFUNDS = 125;
-    private static final int FIRST_REPEAT_REFUND_INDEX = 250;
-    private static final int MAX_RETURNS = 35;
+    // This many refunds of the large burst are for payments that the first burst has partly refunded. Each takes five calls at Stripe
+    // instead of two, which tests whether the rate limit still holds.
+    private static final int SECOND_REFUNDS = 125;
+    private static final int SECOND_REFUNDS_START_INDEX = 250;
+    private static final int MAX_RETURN_PROBES = 35;
 
-    private static final int SECONDS_BETWEEN_SINGLES = 5;
-    private static final int SECONDS_BETWEEN_RETURNS = 10;
-    private static final int SECONDS_BETWEEN_REPORTS = 10;
-    // After the measured period, the last probes get this long to finish. The backlog is still there meanwhile.
-    private static final int SECONDS_OF_GRACE = 10;
+    private static final int REFUND_PROBE_SECONDS = 5;
+    private static final int RETURN_PROBE_SECONDS = 10;
+    private static final int PROGRESS_SECONDS = 10;
+    // After the measured period, unfinished probes get this long to finish, while the burst is still being paid.
+    private static final int PROBE_GRACE_SECONDS = 10;
 
     private final Design design;
     private final MassCommand options;
     private final MassReport report;
     private final Progress progress;
     private final BenchDatabase database;
-    private final BenchHttp shop;
-    private final BenchHttp otherCaller;
+    private final BenchHttp shopClient;
+    private final BenchHttp otherClient;
     private final CountingStripe stripe = new CountingStripe();
     private final Contender contender;
     private final List<Instance> instances = new ArrayList<>();
-    private final List<Refund> firstBurst = IntStream.range(0, REPEAT_REFUNDS + MAX_RETURNS)
-            .mapToObj(number -> refund("first", number, 700))
+    private final List<Refund> firstBurst = IntStream.range(0, SECOND_REFUNDS + MAX_RETURN_PROBES)
+            .mapToObj(number -> newRefund("first", number, 700))
             .toList();
-    private final Set<String> accepted = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger requests = new AtomicInteger();
+    private final Set<String> acceptedKeys = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger urlCounter = new AtomicInteger();
     private final AtomicInteger retriedRequests = new AtomicInteger();
     private volatile boolean isMeasuring = true;
 
@@ -76,12 +76,12 @@ final class MassRun {
         progress = servers.progress;
         database = servers.database;
         String otherSecret = servers.secret + BenchHttp.OTHER_CALLER;
-        shop = servers.http;
-        otherCaller = new BenchHttp(BenchHttp.OTHER_CALLER, otherSecret, Wait.TIMEOUT);
+        shopClient = servers.http;
+        otherClient = new BenchHttp(BenchHttp.OTHER_CALLER, otherSecret, Wait.TIMEOUT);
         Map<String, String> settings = stripe.settings(options.limit);
         settings.put("REFUNDS_CALLERS_OTHER_SECRETS_0", otherSecret);
         contender = new Contender(design, servers, settings);
-        // The first instance makes the tables.
+        // The other instances start only after the first has created the tables.
         contender.worker.awaitReady();
         instances.add(contender.worker);
         while (instances.size() < options.instances) {
@@ -105,13 +105,13 @@ final class MassRun {
         if (!copied.isEmpty()) {
             progress.say(design + ": copying " + copied.size() + " refunds into the database");
             database.addCopies(copied);
-            copied.forEach(refund -> accepted.add(refund.key()));
+            copied.forEach(refund -> acceptedKeys.add(refund.key()));
         }
         measureBurst(burst, burst.subList(copied.size(), size), seconds);
         report.put(design, Row.HEAP_AFTER, liveHeapMebibytes());
-        Set<String> booked = Set.copyOf(database.succeededRefunds(design));
+        Set<String> succeeded = Set.copyOf(database.succeededRefunds(design));
         List<String> done =
-                burst.stream().map(Refund::key).filter(booked::contains).toList();
+                burst.stream().map(Refund::key).filter(succeeded::contains).toList();
         if (!done.isEmpty()) {
             Map<Metric, Double> histories = contender.temporal.orElseThrow().sampleHistories(done, SAMPLED_HISTORIES);
             report.put(design, Row.BILLABLE_ACTIONS, histories.getOrDefault(Metric.BILLABLE_ACTIONS, Double.NaN));
@@ -139,11 +139,11 @@ final class MassRun {
     private List<Refund> prepareBurst(int size) {
         progress.say(design + ": storing " + size + " payments");
         List<Refund> burst = new ArrayList<>(IntStream.range(0, size)
-                .mapToObj(number -> refund("burst", number, 1500))
+                .mapToObj(number -> newRefund("burst", number, 1500))
                 .toList());
         addPayments(BenchHttp.CALLER, burst);
-        int from = Math.min(FIRST_REPEAT_REFUND_INDEX, size / 4);
-        for (int i = 0; i < Math.min(REPEAT_REFUNDS, size / 2); i++) {
+        int from = Math.min(SECOND_REFUNDS_START_INDEX, size / 4);
+        for (int i = 0; i < Math.min(SECOND_REFUNDS, size / 2); i++) {
             Refund own = burst.get(from + i);
             burst.set(from + i, new Refund(own.key(), firstBurst.get(i).payment(), own.amountMinor()));
         }
@@ -173,9 +173,9 @@ final class MassRun {
                     if (second - lastPaidAt > Wait.TIMEOUT.toSeconds()) {
                         throw new TimeoutException("the burst stands still; see " + SharedServers.LOGS);
                     }
-                    if (second % SECONDS_BETWEEN_REPORTS == 0) {
-                        progress.say(design + ": " + (accepted.size() - firstBurst.size()) + " accepted, " + paid
-                                + " of the burst paid, " + unfinished(probes) + " probes waiting");
+                    if (second % PROGRESS_SECONDS == 0) {
+                        progress.say(design + ": " + (acceptedKeys.size() - firstBurst.size()) + " accepted, " + paid
+                                + " of the burst paid, " + countUnfinished(probes) + " probes waiting");
                     }
                 }
                 List<Double> calls = stripe.callTimes(began, began + TimeUnit.SECONDS.toNanos(second));
@@ -193,7 +193,7 @@ final class MassRun {
         Wait.until(
                 "the last probes have had their time",
                 100,
-                () -> unfinished(probes) == 0 || Wait.secondsSince(began) > SECONDS_OF_GRACE);
+                () -> countUnfinished(probes) == 0 || Wait.secondsSince(began) > PROBE_GRACE_SECONDS);
         isMeasuring = false;
         List<Probe> results = new ArrayList<>();
         for (Future<Probe> probe : probes) {
@@ -202,26 +202,26 @@ final class MassRun {
         return results;
     }
 
-    private static long unfinished(List<Future<Probe>> probes) {
+    private static long countUnfinished(List<Future<Probe>> probes) {
         return probes.stream().filter(probe -> !probe.isDone()).count();
     }
 
     /** The probe that is due in this second of the burst, if any. */
     private Optional<Callable<Probe>> probeAt(int second, long began) {
-        int returns = second / SECONDS_BETWEEN_RETURNS;
-        if (second % SECONDS_BETWEEN_SINGLES == 2) {
+        int returns = second / RETURN_PROBE_SECONDS;
+        if (second % REFUND_PROBE_SECONDS == 2) {
             return Optional.of(() -> probeSingleRefund(ProbeKind.SAME_CALLER, BenchHttp.CALLER, second, began));
-        } else if (second % SECONDS_BETWEEN_SINGLES == 4) {
+        } else if (second % REFUND_PROBE_SECONDS == 4) {
             return Optional.of(() -> probeSingleRefund(ProbeKind.OTHER_CALLER, BenchHttp.OTHER_CALLER, second, began));
-        } else if (second % SECONDS_BETWEEN_RETURNS == 5 && returns < MAX_RETURNS && design == Design.PRODUCT) {
-            return Optional.of(() -> probeReturn(firstBurst.get(REPEAT_REFUNDS + returns), began));
+        } else if (second % RETURN_PROBE_SECONDS == 5 && returns < MAX_RETURN_PROBES && design == Design.PRODUCT) {
+            return Optional.of(() -> probeReturn(firstBurst.get(SECOND_REFUNDS + returns), began));
         }
         return Optional.empty();
     }
 
     /** Times a single refund, from its request until it is recorded as succeeded. */
     private Probe probeSingleRefund(ProbeKind kind, String caller, int number, long began) throws Exception {
-        Refund refund = refund(caller, number, 1500);
+        Refund refund = newRefund(caller, number, 1500);
         addPayments(caller, List.of(refund));
         long asked = System.nanoTime();
         request(caller, refund, false);
@@ -234,7 +234,7 @@ final class MassRun {
         long returned = System.nanoTime();
         stripe.returnRefund(refund.payment(), nextUrl());
         return awaitProbe(ProbeKind.RETURN, began, returned, () -> {
-            String answer = shop.sendSigned("GET", nextUrl() + "/v1/refunds/" + refund.key(), null, "")
+            String answer = shopClient.sendSigned("GET", nextUrl() + "/v1/refunds/" + refund.key(), null, "")
                     .body();
             return BenchHttp.JSON.readTree(answer).path("state").asText().equals("returned");
         });
@@ -270,24 +270,24 @@ final class MassRun {
                 .put("payment_id", refund.payment())
                 .put("amount_minor", refund.amountMinor())
                 .put("currency", "EUR");
-        BenchHttp client = caller.equals(BenchHttp.CALLER) ? shop : otherCaller;
+        BenchHttp client = caller.equals(BenchHttp.CALLER) ? shopClient : otherClient;
         String json = (bulk ? body.put("bulk", true) : body).toString();
         retriedRequests.addAndGet(client.requestRefund(this::nextUrl, refund.key(), json, 200));
-        accepted.add(refund.key());
+        acceptedKeys.add(refund.key());
     }
 
     /**
-     * Reports how many refunds the provider paid once, twice or not yet, and returns whether all is well. A refund
-     * counts as lost if it was accepted, is not paid, and is no longer open in the database.
+     * Reports how many refunds the provider paid once, twice or not yet. Returns whether none was paid twice, was lost or needed an
+     * operator. A refund is lost if it was accepted, is not paid, and is no longer open in the database.
      */
     private boolean reportPayouts() {
-        Set<String> unpaid = new HashSet<>(accepted);
+        Set<String> unpaid = new HashSet<>(acceptedKeys);
         unpaid.removeIf(stripe::hasPaid);
         report.put(design, Row.RETRIED_REQUESTS, retriedRequests.get());
-        report.put(design, Row.PAID, accepted.size() - unpaid.size());
+        report.put(design, Row.PAID, acceptedKeys.size() - unpaid.size());
         report.put(design, Row.UNPAID, unpaid.size());
         report.put(design, Row.PAID_TWICE, stripe.duplicates());
-        // The naive workflow has no reviews, and its accepted refunds need not have a row yet.
+        // Only Refund Fence is checked further: the naive workflow has no manual review, and may accept a refund before storing its row.
         if (design != Design.PRODUCT) {
             return stripe.duplicates() == 0;
         }
@@ -328,12 +328,12 @@ final class MassRun {
         }
     }
 
-    private static Refund refund(String group, int number, long amountMinor) {
+    private static Refund newRefund(String group, int number, long amountMinor) {
         return new Refund(group + "-" + number, "pi_" + group + number, amountMinor);
     }
 
-    /** The instances take turns, as behind a load balancer. */
+    /** Returns the address of the next application instance, round robin, as a load balancer would. */
     private String nextUrl() {
-        return instances.get(requests.getAndIncrement() % instances.size()).url();
+        return instances.get(urlCounter.getAndIncrement() % instances.size()).url();
     }
 }

@@ -16,13 +16,16 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 
-/** The workflow that most people would write: three activities, default retries, no fence. */
+/**
+ * The benchmark's baseline, the Temporal workflow that most people would write: three activities with default retries, and nothing that
+ * stops a retried or stalled activity from sending the refund again.
+ */
 public final class NaiveWorkflow {
     private static final String QUEUE = "refunds";
-    private static final String LIMITED_QUEUE = "stripe";
+    private static final String RATE_LIMITED_QUEUE = "stripe";
     private static final Duration ACTIVITY_TIMEOUT = FakeLedger.TIMEOUT.plusSeconds(1);
 
-    // Enough that no refund waits for a poller or a slot; the default of five pollers is not.
+    // High enough that no task waits for a Temporal poller or execution slot, as it would with the default of five pollers.
     private static final int POLLERS = 16;
     private static final int SLOTS = 500;
 
@@ -43,10 +46,10 @@ public final class NaiveWorkflow {
         void complete(Refund refund, String receipt) throws SQLException;
     }
 
-    private record ThreeSteps(boolean local, boolean limited) implements RefundFlow {
+    private record RefundFlowImpl(boolean local, boolean rateLimited) implements RefundFlow {
         @Override
         public void refund(Refund refund) throws Exception {
-            Steps steps = local || limited
+            Steps steps = local || rateLimited
                     ? Workflow.newLocalActivityStub(
                             Steps.class,
                             LocalActivityOptions.newBuilder()
@@ -54,7 +57,7 @@ public final class NaiveWorkflow {
                                     .build())
                     : activitiesOn(QUEUE);
             steps.store(refund);
-            String receipt = (limited ? activitiesOn(LIMITED_QUEUE) : steps).send(refund);
+            String receipt = (rateLimited ? activitiesOn(RATE_LIMITED_QUEUE) : steps).send(refund);
             steps.complete(refund, receipt);
         }
 
@@ -71,11 +74,12 @@ public final class NaiveWorkflow {
     private NaiveWorkflow() {}
 
     /**
-     * With {@code local} the activities are local ones, and workflows start eagerly. At Stripe the send waits on a rate-limited task
-     * queue, and the other two activities are local, because two cores could not reach the limit otherwise.
+     * Starts a Temporal worker, and returns the intake that starts a workflow for each refund. With {@code local} all activities are local,
+     * and workflows start eagerly. With Stripe as the provider, {@code send} runs on a rate-limited task queue and the other two activities
+     * are local, because a machine with two cores could not reach the rate limit otherwise.
      */
     static BaselineMain.Intake startWorker(Steps steps, boolean local) {
-        boolean limited = BaselineMain.usesStripe();
+        boolean rateLimited = BaselineMain.usesStripe();
         WorkflowClient client = ContenderTemporal.connect(BaselineMain.environmentVariable("TEMPORAL_ADDRESS"));
         WorkerFactory factory = WorkerFactory.newInstance(client);
         Worker worker = factory.newWorker(
@@ -90,14 +94,14 @@ public final class NaiveWorkflow {
                         // workflow task and run its local activities again, which pays twice.
                         .setDefaultDeadlockDetectionTimeout(ACTIVITY_TIMEOUT.toMillis())
                         .build());
-        worker.registerWorkflowImplementationFactory(RefundFlow.class, () -> new ThreeSteps(local, limited));
+        worker.registerWorkflowImplementationFactory(RefundFlow.class, () -> new RefundFlowImpl(local, rateLimited));
         worker.registerActivitiesImplementations(steps);
-        if (limited) {
+        if (rateLimited) {
             WorkerOptions limit = WorkerOptions.newBuilder()
                     .setMaxTaskQueueActivitiesPerSecond(
                             Integer.parseInt(BaselineMain.environmentVariable(CountingStripe.RATE_LIMIT_VARIABLE)))
                     .build();
-            factory.newWorker(LIMITED_QUEUE, limit).registerActivitiesImplementations(steps);
+            factory.newWorker(RATE_LIMITED_QUEUE, limit).registerActivitiesImplementations(steps);
         }
         factory.start();
         return refund -> {

@@ -12,8 +12,8 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
 /**
- * A refund's steps for the three simpler designs, in plain JDBC and HTTP. The database writes are idempotent. A
- * repeated send pays again unless the provider honours its idempotency key. Thread-safe.
+ * Stores, sends and completes a refund in plain JDBC and HTTP, for the benchmark's three baseline designs. The database writes are
+ * idempotent. A repeated send pays again unless the provider honours its idempotency key. Thread-safe.
  */
 final class PlainSteps implements NaiveWorkflow.Steps {
     static final String BY_KEY = " WHERE operation_key = ?";
@@ -21,7 +21,7 @@ final class PlainSteps implements NaiveWorkflow.Steps {
     final HikariDataSource pool = new HikariDataSource();
     private final BenchHttp http = new BenchHttp(
             BenchHttp.CALLER, BaselineMain.environmentVariable("REFUNDS_CALLERS_SHOP_SECRETS_0"), FakeLedger.TIMEOUT);
-    private final String provider = BaselineMain.environmentVariable(
+    private final String providerUrl = BaselineMain.environmentVariable(
             BaselineMain.usesStripe() ? CountingStripe.BASE_URL_VARIABLE : "REFUNDS_PROVIDERS_LEDGER_BASE_URL");
 
     PlainSteps() throws SQLException {
@@ -67,11 +67,11 @@ final class PlainSteps implements NaiveWorkflow.Steps {
         return BaselineMain.usesStripe() ? sendToStripe(refund) : sendToLedger(refund);
     }
 
-    /** Makes one request to Stripe. Refund Fence makes two, because it reads the payment first. */
+    /** Makes one request to Stripe. Refund Fence makes two for each refund, because it first fetches the payment from Stripe. */
     private String sendToStripe(Refund refund) throws IOException, InterruptedException {
         String form = "payment_intent=" + refund.payment() + "&amount=" + refund.amountMinor()
                 + "&metadata[operation_key]=" + refund.key();
-        HttpResponse<String> answer = http.send(HttpRequest.newBuilder(URI.create(provider + "/v1/refunds"))
+        HttpResponse<String> answer = http.send(HttpRequest.newBuilder(URI.create(providerUrl + "/v1/refunds"))
                 .header(
                         "Authorization",
                         "Bearer " + BaselineMain.environmentVariable("REFUNDS_PROVIDERS_STRIPE_API_KEY"))
@@ -90,11 +90,11 @@ final class PlainSteps implements NaiveWorkflow.Steps {
                 .put("account_id", "wallet")
                 .put("amount_minor", refund.amountMinor())
                 .put("currency", "EUR");
-        return http.post(provider + FakeLedger.SEND, refund.key(), body.toString());
+        return http.post(providerUrl + FakeLedger.SEND, refund.key(), body.toString());
     }
 
     String lookUp(Refund refund) throws IOException, InterruptedException {
-        HttpResponse<String> answer = http.get(provider + FakeLedger.LOOK_UP + refund.key());
+        HttpResponse<String> answer = http.get(providerUrl + FakeLedger.LOOK_UP + refund.key());
         if (answer.statusCode() != 200) {
             throw new IOException("a call was begun, but the provider does not know " + refund.key());
         }
@@ -104,17 +104,17 @@ final class PlainSteps implements NaiveWorkflow.Steps {
     @Override
     public void complete(Refund refund, String receipt) throws SQLException {
         String close = "UPDATE refund_jobs SET state = 'succeeded', receipt = ?" + BY_KEY + " AND state <> 'succeeded'";
-        String book = "UPDATE payments SET reserved_minor = reserved_minor - ?, refunded_minor = refunded_minor + ?"
+        String moveToRefunded = "UPDATE payments SET reserved_minor = reserved_minor - ?, refunded_minor = refunded_minor + ?"
                 + " WHERE payment_id = ?";
         try (Connection connection = pool.getConnection()) {
             if (update(connection, close, receipt, refund.key())) {
-                update(connection, book, refund.amountMinor(), refund.amountMinor(), refund.payment());
+                update(connection, moveToRefunded, refund.amountMinor(), refund.amountMinor(), refund.payment());
             }
             connection.commit();
         }
     }
 
-    /** A transaction of one statement. Returns whether it found its row. */
+    /** Runs one statement in its own transaction, and returns whether it matched exactly one row. */
     boolean commit(String sql, Object... values) throws SQLException {
         try (Connection connection = pool.getConnection()) {
             boolean found = update(connection, sql, values);

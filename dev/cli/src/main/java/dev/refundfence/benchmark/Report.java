@@ -12,40 +12,40 @@ import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The results, as a Markdown table and as a picture. */
+/** The results of {@code ./refunds bench}, as a Markdown table and as an SVG bar chart. */
 final class Report {
-    private static final List<Metric> PLOTTED = List.of(Metric.THROUGHPUT, Metric.CPU, Metric.DUPLICATES);
+    private static final List<Metric> PLOTTED_METRICS = List.of(Metric.THROUGHPUT, Metric.CPU, Metric.DUPLICATES);
 
-    private record Cell(Metric figure, Design design) {}
+    private record Cell(Metric metric, Design design) {}
 
     private final Map<Cell, Samples> cells = new HashMap<>();
     private final List<Design> designs;
-    private final String conditions;
+    private final String conditionsText;
 
-    Report(List<Design> designs, String conditions) {
+    Report(List<Design> designs, String conditionsText) {
         this.designs = designs;
-        this.conditions = conditions;
+        this.conditionsText = conditionsText;
     }
 
     void add(Design design, Map<Metric, Double> figures) {
-        figures.forEach((figure, value) -> samples(figure, design).add(value));
+        figures.forEach((metric, value) -> samples(metric, design).add(value));
     }
 
-    /** The median of that figure over the rounds; NaN if it was not measured. */
-    double median(Metric figure, Design design) {
-        return samples(figure, design).median();
+    /** The median of that metric over the benchmark's rounds; NaN if it was not measured. */
+    double median(Metric metric, Design design) {
+        return samples(metric, design).median();
     }
 
-    private Samples samples(Metric figure, Design design) {
-        return cells.computeIfAbsent(new Cell(figure, design), cell -> new Samples());
+    private Samples samples(Metric metric, Design design) {
+        return cells.computeIfAbsent(new Cell(metric, design), cell -> new Samples());
     }
 
     String text() {
         StringBuilder text =
                 new StringBuilder(row("median (range)", design -> design.title)).append(row("---", design -> "---:"));
-        for (Metric figure : Metric.values()) {
-            if (largestMedian(figure).isPresent()) {
-                text.append(row(figure.title, design -> samples(figure, design).format(figure)));
+        for (Metric metric : Metric.values()) {
+            if (largestMedian(metric).isPresent()) {
+                text.append(row(metric.title, design -> samples(metric, design).format(metric)));
             }
         }
         double ratio = median(Metric.THROUGHPUT, Design.PRODUCT) / median(Metric.THROUGHPUT, Design.NAIVE);
@@ -53,7 +53,7 @@ final class Report {
             text.append(String.format(
                     Locale.ROOT, "\nRefund Fence closes %.2f times the naive workflow's refunds a second.\n", ratio));
         }
-        return text + "\n" + conditions;
+        return text + "\n" + conditionsText;
     }
 
     private String row(String title, Function<Design, String> cell) {
@@ -67,9 +67,9 @@ final class Report {
                 .collect(Collectors.joining("", "| " + title + " |", "\n"));
     }
 
-    private OptionalDouble largestMedian(Metric figure) {
+    private OptionalDouble largestMedian(Metric metric) {
         return designs.stream()
-                .mapToDouble(design -> median(figure, design))
+                .mapToDouble(design -> median(metric, design))
                 .filter(Double::isFinite)
                 .max();
     }
@@ -77,10 +77,10 @@ final class Report {
     /** Replaces the main table in {@code docs/explanation/benchmark.md}, and its picture. */
     void write(Path docs) throws IOException {
         replaceInPage(docs, "results", "![The main rows of the table as bars](../images/benchmark.svg)\n\n" + text());
-        Files.writeString(docs.resolve("images/benchmark.svg"), picture());
+        Files.writeString(docs.resolve("images/benchmark.svg"), barChartSvg());
     }
 
-    /** Replaces the text between the two HTML comments in the benchmark's page that mark this part's begin and end. */
+    /** Replaces the text between the HTML comments "PART" and "end of PART" in {@code docs/explanation/benchmark.md}. */
     static void replaceInPage(Path docs, String part, String text) throws IOException {
         String begin = "<!-- " + part + " -->\n";
         String end = "<!-- end of " + part + " -->";
@@ -92,15 +92,15 @@ final class Report {
         Files.writeString(page, old.substring(0, old.indexOf(begin)) + begin + text + old.substring(old.indexOf(end)));
     }
 
-    private String picture() {
+    private String barChartSvg() {
         StringBuilder shapes = new StringBuilder();
         int y = 0;
-        for (Metric figure : PLOTTED) {
+        for (Metric metric : PLOTTED_METRICS) {
             y += 36;
-            shapes.append("<text x='16' y='" + y + "' font-weight='bold'>" + figure.title + "</text>\n");
+            shapes.append("<text x='16' y='" + y + "' font-weight='bold'>" + metric.title + "</text>\n");
             for (Design design : designs) {
                 y += 24;
-                shapes.append(bar(figure, design, y));
+                shapes.append(bar(metric, design, y));
             }
         }
         return String.format(Locale.ROOT, """
@@ -110,13 +110,13 @@ final class Report {
                 """, y + 24, shapes);
     }
 
-    private String bar(Metric figure, Design design, int y) {
+    private String bar(Metric metric, Design design, int y) {
         long width = Math.round(
-                400 * median(figure, design) / Math.max(1, largestMedian(figure).orElse(1)));
+                400 * median(metric, design) / Math.max(1, largestMedian(metric).orElse(1)));
         String colour = design == Design.PRODUCT ? "#0969da" : "#afb8c1";
         return "<text x='16' y='" + y + "'>" + design.title + "</text>"
                 + "<rect x='180' y='" + (y - 14) + "' width='" + width + "' height='18' fill='" + colour + "'/>"
                 + "<text x='" + (186 + width) + "' y='" + y + "'>"
-                + samples(figure, design).format(figure) + "</text>\n";
+                + samples(metric, design).format(metric) + "</text>\n";
     }
 }

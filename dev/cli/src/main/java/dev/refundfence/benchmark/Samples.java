@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Measurements of one figure. Without any, every statistic is NaN. */
+/** The measured values of one metric. While there are none, every statistic is NaN. */
 final class Samples {
     private final List<Double> sorted = new ArrayList<>();
 
@@ -27,10 +27,10 @@ final class Samples {
         return sorted.isEmpty() ? Double.NaN : sorted.get(Math.max(0, Math.ceilDiv(percent * sorted.size(), 100) - 1));
     }
 
-    /** The median, with the range where there is one. */
-    String format(Metric figure) {
-        String least = figure.format(percentile(0));
-        String most = figure.format(percentile(100));
-        return figure.format(median()) + (least.equals(most) ? "" : " (" + least + "-" + most + ")");
+    /** Formats the median, followed by the lowest and highest value if they differ, as in {@code 12.5 (11.0-14.2)}. */
+    String format(Metric metric) {
+        String least = metric.format(percentile(0));
+        String most = metric.format(percentile(100));
+        return metric.format(median()) + (least.equals(most) ? "" : " (" + least + "-" + most + ")");
     }
 }

@@ -16,14 +16,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 
-/** What all contenders share: the database server and the provider. */
+/** Starts what all designs measured in one benchmark run share: the MySQL server and the fake payment provider. */
 final class SharedServers {
     static final Path LOGS = Folders.home()
             .resolve(".cache/bench/logs-" + ProcessHandle.current().pid());
 
-    private final long started = System.nanoTime();
+    private final long startNanoTime = System.nanoTime();
 
-    final Progress progress = line -> System.err.printf(Locale.ROOT, "%4.0f s  %s%n", Wait.secondsSince(started), line);
+    final Progress progress = line -> System.err.printf(Locale.ROOT, "%4.0f s  %s%n", Wait.secondsSince(startNanoTime), line);
     final BenchCommand options;
     final Path folder = Folders.temporary("run");
     final String secret = UUID.randomUUID().toString();
@@ -34,7 +34,7 @@ final class SharedServers {
     final Optional<ProcessHandle> mysqlProcess;
     final BenchDatabase database;
 
-    /** Host and port at which the contenders reach the database. */
+    /** Host and port at which the measured designs reach MySQL: with {@code --database-delay}, those of a proxy that adds the delay. */
     final String databaseAddress;
 
     SharedServers(BenchCommand options) throws IOException, SQLException {

@@ -22,56 +22,54 @@ final class ApplicationTables implements AutoCloseable {
         jdbc = new JdbcTemplate(connection);
     }
 
-    /** Booked refunds by payment, without returned ones. */
+    /** The refunds that the application has recorded as paid, totalled by payment id, without those that the bank has sent back. */
     Map<String, RefundTotal> bookedByPayment() {
         String query = "SELECT payment_id, COUNT(*), SUM(amount_minor) FROM outflows WHERE booked_at IS NOT NULL"
                 + " AND state <> 'reversed' GROUP BY payment_id";
         return byFirstColumn(query, (row, number) -> new RefundTotal(row.getLong(2), row.getLong(3)));
     }
 
-    /** Refunds by state. */
+    /** Counts the refunds in each state. */
     Map<String, Long> refundsByState() {
         return queryCounts("SELECT state, COUNT(*) FROM refund_jobs GROUP BY state");
     }
 
-    /** Counts the refunds that were claimed and then failed or were returned. */
+    /** Counts the refunds that a worker has attempted, and that then failed or were sent back by the bank. */
     long failedOrReturned() {
         return count("refund_jobs WHERE state IN ('failed', 'returned') AND attempt > 0");
     }
 
-    /** Counts how often a refund went to review. */
+    /** Counts how often any refund was handed to operators for manual review. */
     long everInReview() {
         return count("refund_transitions WHERE to_state = 'manual_review'");
     }
 
-    /** Counts the calls that were begun, but whose worker died before it recorded a result. */
+    /** Counts the provider calls that were begun, but whose worker died before it recorded a result. */
     long callsWithoutResult() {
         return count("refund_attempts WHERE called_at IS NOT NULL AND outcome IS NULL");
     }
 
-    /** The audit log's entries by action, in the order in which each first occurred. */
+    /** Counts the audit log's entries for each action, ordered by the action's first occurrence. */
     Map<String, Long> operatorActions() {
         return queryCounts("SELECT action, COUNT(*) FROM operator_actions GROUP BY action ORDER BY MIN(id)");
     }
 
-    /**
-     * Counts the operators' resolutions of reviews, proposed or applied, plus the cases (questions for an operator).
-     */
+    /** Counts what needed an operator's judgement: decisions of manual reviews, approved or not, plus cases (questions for an operator). */
     long resolutionsAndCases() {
         return count("review_resolutions") + count("cases");
     }
 
-    /** The batch's progress in lines. {@code column} is {@code checked_lines} or {@code accepted_lines}. */
+    /** How many lines of the uploaded refund file are done. {@code column} is {@code checked_lines} or {@code accepted_lines}. */
     long batchProgress(long batchId, String column) {
         return queryNumber("SELECT " + column + " FROM batches WHERE id = " + batchId);
     }
 
-    /** Counts a batch's refunds whose first send has begun. */
+    /** Counts the batch's refunds that the application has begun to send to the provider. */
     long sendsBegun(long batchId) {
         return count("refund_jobs WHERE first_sent_at IS NOT NULL AND batch_id = " + batchId);
     }
 
-    /** Counts the provider calls that were begun, by kind: {@code send} or {@code reconcile}. */
+    /** Counts the provider calls that were begun, by kind: {@code send} requests a refund, and {@code reconcile} looks its outcome up. */
     Map<String, Long> calls() {
         return queryCounts("SELECT kind, COUNT(*) FROM refund_attempts WHERE called_at IS NOT NULL GROUP BY kind");
     }
@@ -105,8 +103,8 @@ final class ApplicationTables implements AutoCloseable {
         return jdbc.query(query, (row, number) -> row.getString(1), parameter);
     }
 
-    private long count(String rows) {
-        return queryNumber("SELECT COUNT(*) FROM " + rows);
+    private long count(String tableAndCondition) {
+        return queryNumber("SELECT COUNT(*) FROM " + tableAndCondition);
     }
 
     private long queryNumber(String query) {
@@ -118,9 +116,9 @@ final class ApplicationTables implements AutoCloseable {
     }
 
     private <T> Map<String, T> byFirstColumn(String query, RowMapper<T> value) {
-        Map<String, T> rows = new LinkedHashMap<>();
-        jdbc.query(query, (RowCallbackHandler) row -> rows.put(row.getString(1), value.mapRow(row, rows.size())));
-        return rows;
+        Map<String, T> tableAndCondition = new LinkedHashMap<>();
+        jdbc.query(query, (RowCallbackHandler) row -> tableAndCondition.put(row.getString(1), value.mapRow(row, tableAndCondition.size())));
+        return tableAndCondition;
     }
 
     @Override

@@ -22,8 +22,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The tickets of a cancelled event at the fake Stripe, which loses a fifth of its replies to their refunds. The fake forgets its
- * idempotency keys when a paid ticket is sent again, so that send would pay twice. Thread-safe.
+ * The mass demo's scenario: a cancelled event whose tickets were paid at a fake Stripe. The fake loses a fifth of its replies to the
+ * tickets' refunds, and forgets its idempotency keys when a refunded ticket is requested again, so that any resend pays twice. "Single"
+ * refunds are unrelated ones, timed to show that the tickets do not hold them up. Thread-safe.
  */
 final class CancelledEvent implements AutoCloseable {
 
@@ -39,10 +40,10 @@ final class CancelledEvent implements AutoCloseable {
     private final Set<String> ticketsReceived = new HashSet<>();
     private final Set<String> refusedForFunds = new HashSet<>();
     private final Map<String, Long> singlesRequestedAt = new HashMap<>();
-    private int requests;
+    private int ticketRequestCount;
     private int lostReplies;
     private int singles;
-    private long slowestSingleNanos;
+    private long longestSingleWaitNanos;
     private boolean isBalanceEmpty;
 
     CancelledEvent(int tickets) throws IOException {
@@ -51,13 +52,15 @@ final class CancelledEvent implements AutoCloseable {
         stripe.beforeRefunding(this::onRefundRequest);
     }
 
-    /** Adds the provider to the plan, with a rate limit at which the sends take at least 40 seconds from 500 tickets up. */
+    /**
+     * Configures the demo's application for this fake, with a rate limit at which refunding 500 or more tickets takes at least 40 seconds.
+     */
     StackPlan addTo(StackPlan plan) {
         return plan.with(stripe.environment(PROVIDER))
                 .with("REFUNDS_PROVIDERS_STRIPE_REQUESTS_PER_SECOND", "" + Math.max(25, tickets / 20));
     }
 
-    /** The file of refunds. Each line carries its payment. */
+    /** Returns the CSV file to upload: a line for each ticket, with its refund and the details of its payment. */
     String file() {
         return IntStream.range(0, tickets)
                 .mapToObj(number -> "ticket-" + number + "," + PROVIDER + "," + TICKET_PREFIX + number + ","
@@ -74,7 +77,7 @@ final class CancelledEvent implements AutoCloseable {
         if (!payment.startsWith(TICKET_PREFIX)) {
             Long requestedAt = singlesRequestedAt.remove(payment);
             if (requestedAt != null) {
-                slowestSingleNanos = Math.max(slowestSingleNanos, System.nanoTime() - requestedAt);
+                longestSingleWaitNanos = Math.max(longestSingleWaitNanos, System.nanoTime() - requestedAt);
             }
             return;
         }
@@ -86,19 +89,19 @@ final class CancelledEvent implements AutoCloseable {
             refusedForFunds.add(payment);
             stripe.simulateLowBalance(payment);
         }
-        requests++;
-        if (lostReplies < requests / LOSE_EVERY_NTH_REPLY) {
+        ticketRequestCount++;
+        if (lostReplies < ticketRequestCount / LOSE_EVERY_NTH_REPLY) {
             lostReplies++;
             stripe.injectFaults(payment, FakeProvider.Fault.REPLY_IS_LOST);
         }
     }
 
-    /** Stripe refuses the tickets' refunds until {@link #topUp}. */
+    /** Makes Stripe refuse the tickets' refunds for lack of funds, until {@link #topUp}. */
     synchronized void emptyBalance() {
         isBalanceEmpty = true;
     }
 
-    /** Returns how many tickets Stripe had refused. */
+    /** Refills the Stripe balance, and returns how many tickets' refunds were refused while it was empty. */
     synchronized int topUp() {
         isBalanceEmpty = false;
         refusedForFunds.forEach(stripe::topUp);
@@ -132,9 +135,9 @@ final class CancelledEvent implements AutoCloseable {
         return singles;
     }
 
-    /** From a single refund's request until its arrival at Stripe. */
+    /** The longest time that a single refund took from its request until its arrival at Stripe. */
     synchronized Duration slowestSingle() {
-        return Duration.ofNanos(slowestSingleNanos);
+        return Duration.ofNanos(longestSingleWaitNanos);
     }
 
     /** For how many tickets Stripe has received a request. */

@@ -29,7 +29,10 @@ import org.springframework.util.FileSystemUtils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Runs the demo on a temporary stack, with the example files and the ledger as the faulty provider. */
+/**
+ * The command {@code ./refunds demo}. It starts a temporary stack (database, Temporal, application and ledger), and pays example refunds
+ * through a provider that fails on purpose: by default the ledger, the project's reference provider.
+ */
 @Command(
         name = "demo",
         mixinStandardHelpOptions = true,
@@ -44,8 +47,8 @@ final class Demo implements Callable<Integer> {
 
     private static final String LEDGER = "ledger";
     private static final String LEDGER_CALLER = "refunds";
-    private static final int REFUNDS = 60;
-    private static final int TICKETS = 500;
+    private static final int DEFAULT_REFUNDS = 60;
+    private static final int DEFAULT_TICKETS = 500;
     // With fewer tickets, the batch could end before the demo has injected its last fault.
     private static final int MIN_TICKETS = 300;
 
@@ -70,8 +73,8 @@ final class Demo implements Callable<Integer> {
     @Option(
             names = "--refunds",
             paramLabel = "N",
-            description = "The first N of the file's 300 lines (" + REFUNDS
-                    + ", enough for every fault). With --mass, the number of tickets (" + TICKETS + ", at least "
+            description = "The first N of the file's 300 lines (" + DEFAULT_REFUNDS
+                    + ", enough for every fault). With --mass, the number of tickets (" + DEFAULT_TICKETS + ", at least "
                     + MIN_TICKETS + ").")
     private @Nullable Integer refunds;
 
@@ -83,7 +86,7 @@ final class Demo implements Callable<Integer> {
     private String provider = LEDGER;
 
     @Option(names = "--keep", description = "Leave the stack up afterwards, until Ctrl-C, and print its addresses.")
-    private boolean keep;
+    private boolean keepStack;
 
     @Option(names = "--no-kill", description = "Do not kill the application on the way.")
     private boolean noKill;
@@ -97,16 +100,16 @@ final class Demo implements Callable<Integer> {
         if (mass && !List.of(LEDGER, "stripe").contains(provider)) {
             throw new IllegalArgumentException("--mass runs only at the fake Stripe; leave out --provider");
         }
-        return run(System.out, keep) ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
+        return run(System.out, keepStack) ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
     }
 
     private int refundCount() {
-        return Objects.requireNonNullElse(refunds, mass ? TICKETS : REFUNDS);
+        return Objects.requireNonNullElse(refunds, mass ? DEFAULT_TICKETS : DEFAULT_REFUNDS);
     }
 
     /**
-     * Runs the demo, and returns whether the records agree and nothing is left open. With {@code leaveReviews} it also
-     * leaves two refunds in manual review, for the user to decide at the desk.
+     * Runs the demo, and returns whether the requested, paid and recorded refunds agree and none is unfinished. With {@code leaveReviews}
+     * it also leaves two refunds in manual review, for the user to decide in the operators' web UI.
      */
     boolean run(PrintStream out, boolean leaveReviews) throws IOException {
         StackPlan plan = plan(Folders.home().resolve(".cache/demo/" + System.currentTimeMillis()));
@@ -115,9 +118,9 @@ final class Demo implements Callable<Integer> {
                 return runOnNewStack(event.addTo(plan), out, stack -> runMassDemo(event, stack, plan.folder(), out));
             }
         }
-        try (FakeProviderShop shop = provider.equals(LEDGER) ? null : new FakeProviderShop(provider)) {
+        try (FakeProviderShop fake = provider.equals(LEDGER) ? null : new FakeProviderShop(provider)) {
             return runOnNewStack(
-                    shop == null ? plan : shop.addTo(plan), out, stack -> demonstrate(stack, shop, leaveReviews, out));
+                    fake == null ? plan : fake.addTo(plan), out, stack -> runFaultDemo(stack, fake, leaveReviews, out));
         }
     }
 
@@ -128,29 +131,29 @@ final class Demo implements Callable<Integer> {
     private boolean runOnNewStack(StackPlan plan, PrintStream out, Script script) throws IOException {
         long started = System.nanoTime();
         Path folder = plan.folder();
-        boolean clean;
+        boolean passed;
         try (Stack stack = Stack.start(Progress.to(out), plan, DatabaseStartup::migrate)) {
-            clean = script.play(stack);
+            passed = script.play(stack);
             out.printf(
                     Locale.ROOT,
                     "%nThe demo took %d s.%n",
                     Duration.ofNanos(System.nanoTime() - started).toSeconds());
-            if (keep) {
+            if (keepStack) {
                 // Other ./refunds commands find the running stack through this file.
                 StackState.ofThisProcess(stack.addresses()).save(folder);
-                stayUp(stack, out);
-            } else if (clean) {
+                printLoginsAndWait(stack, out);
+            } else if (passed) {
                 out.print(WHAT_TO_TRY_NEXT);
             }
         }
-        tidyUp(folder, clean, out);
-        return clean;
+        deleteFolderIfPassed(folder, passed, out);
+        return passed;
     }
 
     /** Keeps the database and the logs (half a gigabyte) only after a failed run. */
-    private static void tidyUp(Path folder, boolean clean, PrintStream out) {
+    private static void deleteFolderIfPassed(Path folder, boolean passed, PrintStream out) {
         try {
-            if (clean) {
+            if (passed) {
                 FileSystemUtils.deleteRecursively(folder);
             } else {
                 out.println("logs and data are kept in " + folder);
@@ -161,20 +164,20 @@ final class Demo implements Callable<Integer> {
     }
 
     static StackPlan plan(Path folder) {
-        // The lease and the admission time-out are short, so that the restarted application takes over the refunds in
-        // flight within seconds of the kill.
+        // Shortens how long a refund stays assigned to a dead worker (the lease) or waits for a worker to pick it up (the admission
+        // time-out), so that the restarted application takes over within seconds of the kill.
         return StackPlan.temporary(folder).with("REFUNDS_LEASE", "15s").with("REFUNDS_ADMISSION_TIMEOUT", "5s");
     }
 
     private boolean runMassDemo(CancelledEvent event, Stack stack, Path folder, PrintStream out) throws IOException {
         out.println("the provider is our own fake of Stripe, and the contract's waits are cut to seconds\n");
-        try (ApplicationTables records = new ApplicationTables(stack.applicationSchema())) {
-            return new MassDemo(stack, event, records, out)
+        try (ApplicationTables tables = new ApplicationTables(stack.applicationSchema())) {
+            return new MassDemo(stack, event, tables, out)
                     .run(noKill ? Set.of() : Set.of(MassDemo.Phase.SENDS), folder.resolve("festival.result.csv"));
         }
     }
 
-    private boolean demonstrate(Stack stack, @Nullable FakeProviderShop shop, boolean leaveReviews, PrintStream out) {
+    private boolean runFaultDemo(Stack stack, @Nullable FakeProviderShop fake, boolean leaveReviews, PrintStream out) {
         List<RefundRequest> requests =
                 ExampleFile.refunds(
                                 Folders.home().resolve("examples/refunds.csv"),
@@ -183,36 +186,36 @@ final class Demo implements Callable<Integer> {
                         .limit(refundCount())
                         .toList();
         List<ShopPayment> payments = ExampleFile.payments(Folders.home().resolve("examples/refunds.csv"));
-        if (shop != null) {
+        if (fake != null) {
             out.println(
                     "the provider is our own fake for " + provider + ", and the contract's waits are cut to seconds");
-            if (!shop.hasIdempotencyKeys()) {
+            if (!fake.hasIdempotencyKeys()) {
                 out.println(
                         "only-refunder is on; without it a person would decide each partial refund whose reply is lost");
             }
-            shop.sendWebhooksTo(stack);
-            List<ShopPayment> taken = shop.payments(payments);
-            return new Demonstration(stack, shop, !noKill, out).run(shop.requests(requests, taken), taken);
+            fake.sendWebhooksTo(stack);
+            List<ShopPayment> taken = fake.payments(payments);
+            return new Demonstration(stack, fake, !noKill, out).run(fake.requests(requests, taken), taken);
         }
         DemoLedger ledger =
                 new DemoLedger(stack.ledger().url(), new Signer(LEDGER_CALLER, SigningSecret.of(stack.ledgerSecret())));
         Demonstration demonstration = new Demonstration(stack, ledger, !noKill, out);
-        boolean clean = demonstration.run(requests, payments);
-        if (clean) {
-            try (ApplicationTables records = new ApplicationTables(stack.applicationSchema())) {
-                clean = new LateWorker(stack, ledger, records, out).run();
+        boolean passed = demonstration.run(requests, payments);
+        if (passed) {
+            try (ApplicationTables tables = new ApplicationTables(stack.applicationSchema())) {
+                passed = new LateWorker(stack, ledger, tables, out).run();
             }
         }
-        if (clean && leaveReviews) {
+        if (passed && leaveReviews) {
             demonstration.leaveTwoInReview();
         }
-        return clean;
+        return passed;
     }
 
-    private void stayUp(Stack stack, PrintStream out) {
+    private void printLoginsAndWait(Stack stack, PrintStream out) {
         out.println("\nthe stack stays up until Ctrl-C:");
         stack.addresses().forEach((what, where) -> out.printf("  %-14s %s%n", what, where));
-        // These passwords open only this stack, which listens on loopback and ends with this process.
+        // Printing the passwords is safe: they open only this stack, which listens on loopback and ends with this process.
         out.println(
                 "\nopen " + stack.applicationUrl() + "/desk and log in; a decision by one is approved by the other:");
         for (var operator : List.of(stack.operators().first(), stack.operators().second())) {
@@ -223,7 +226,7 @@ final class Demo implements Callable<Integer> {
         }
     }
 
-    /** A client of the stack's application that signs as the stack's caller. */
+    /** Returns a client for the application's HTTP API, signing with the credentials that the stack has configured. */
     static HttpRefundClient client(Stack stack) {
         StackCaller caller = stack.caller();
         return new HttpRefundClient(URI.create(stack.applicationUrl()), caller.caller(), caller.secret());

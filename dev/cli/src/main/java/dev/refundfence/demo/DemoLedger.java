@@ -15,7 +15,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
-/** The ledger as the demo's provider, used over its HTTP API. */
+/** A client of the ledger, the project's reference payment provider, in which a payment is a debit from a shopper's wallet. */
 final class DemoLedger implements FaultyProvider {
 
     private final RestClient ledger;
@@ -56,7 +56,7 @@ final class DemoLedger implements FaultyProvider {
                 .toList());
     }
 
-    /** Replaces the faults of one debit's refunds, and keeps those of the others. */
+    /** Replaces the faults that the ledger injects into this debit's refunds, and keeps those for other debits. */
     void setFaults(String debit, List<Map<String, Object>> faults) {
         List<Map<String, Object>> all = new ArrayList<>(activeFaults());
         all.removeIf(fault -> debit.equals(fault.get("for_ref_tx")));
@@ -69,14 +69,14 @@ final class DemoLedger implements FaultyProvider {
     }
 
     private void replaceFaults(List<Map<String, Object>> faults) {
-        ledger.put().uri("/ledger/_faults").body(new Plan(faults)).retrieve().toBodilessEntity();
+        ledger.put().uri("/ledger/_faults").body(new FaultPlan(faults)).retrieve().toBodilessEntity();
     }
 
     private List<Map<String, Object>> activeFaults() {
-        return get(Plan.class, "/ledger/_faults").faults();
+        return get(FaultPlan.class, "/ledger/_faults").faults();
     }
 
-    private record Plan(List<Map<String, Object>> faults) {}
+    private record FaultPlan(List<Map<String, Object>> faults) {}
 
     /** Makes the debit final, so that the ledger declines its refunds from now on. */
     void settleDebit(String debit) {
@@ -101,13 +101,13 @@ final class DemoLedger implements FaultyProvider {
         return refundsByPayment(orders, entry -> entry.status().equals("RETURNED"));
     }
 
-    private Map<String, RefundTotal> refundsByPayment(List<ShopPayment> orders, Predicate<Entry> wanted) {
+    private Map<String, RefundTotal> refundsByPayment(List<ShopPayment> orders, Predicate<LedgerRefund> wanted) {
         Map<String, RefundTotal> sums = new HashMap<>();
         for (ShopPayment order : orders) {
-            // One page has 100 refunds, and the demo makes at most three for a payment.
-            RefundTotal sum = get(Page.class, "/ledger/v1/debits/{debit}/refunds", order.debit()).items().stream()
+            // The first page is enough: it holds 100 refunds, and the demo makes at most three for a payment.
+            RefundTotal sum = get(RefundPage.class, "/ledger/v1/debits/{debit}/refunds", order.debit()).items().stream()
                     .filter(wanted)
-                    .map(Entry::amountMinor)
+                    .map(LedgerRefund::amountMinor)
                     .reduce(RefundTotal.ZERO, RefundTotal::plusRefund, RefundTotal::plus);
             sums.put(order.paymentId(), sum);
         }
@@ -119,9 +119,9 @@ final class DemoLedger implements FaultyProvider {
                 ledger.get().uri(path, pathVariables).retrieve().body(type));
     }
 
-    private record Page(List<Entry> items) {}
+    private record RefundPage(List<LedgerRefund> items) {}
 
-    private record Entry(
+    private record LedgerRefund(
             String status,
             @JsonProperty("amount_minor") long amountMinor,
             @JsonProperty("refunded_minor") long refundedMinor) {}

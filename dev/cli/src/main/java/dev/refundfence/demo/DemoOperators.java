@@ -21,8 +21,8 @@ import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClient;
 
 /**
- * Plays the operators who decide the demo's manual reviews, through the operator API. It proposes as the second
- * operator, so that the user can log in as the first one and approve.
+ * Plays the operators who decide the demo's manual reviews, through the operator API. A decision may need one operator to propose it and
+ * another to approve. This class proposes as the second operator, so that the user can log in as the first and approve.
  */
 final class DemoOperators {
 
@@ -34,7 +34,7 @@ final class DemoOperators {
         approver = login(stack, stack.operators().first());
     }
 
-    /** A client of the operator API. */
+    /** Returns a client of the operator API that authenticates as {@code operator}. */
     static RestClient login(Stack stack, StackOperators.Operator operator) {
         return RestClient.builder()
                 .baseUrl(stack.applicationUrl() + "/operator/v1")
@@ -48,7 +48,7 @@ final class DemoOperators {
 
     private List<Review> openReviews() {
         Reviews open = proposer.get().uri("/reviews").retrieve().body(Reviews.class);
-        // The list also has cases, which are questions about closed refunds or payments. The demo ignores them.
+        // The list also has questions about finished refunds and about payments, which the demo ignores.
         return open == null
                 ? List.of()
                 : open.items().stream()
@@ -60,7 +60,7 @@ final class DemoOperators {
         return openReviews().size();
     }
 
-    /** Resolves every open review with another look-up. */
+    /** Resolves every open review by telling the application to ask the provider again for the refund's outcome. */
     void lookUpAgain() {
         openReviews().forEach(this::lookUpAgain);
     }
@@ -69,36 +69,36 @@ final class DemoOperators {
 
     private record Evidence(@Nullable String provider_refund_id) {}
 
-    private record Details(Refund refund, List<Evidence> evidence) {}
+    private record RefundDetails(Refund refund, List<Evidence> evidence) {}
 
-    private record Proposed(long id, String status) {}
+    private record ResolutionResponse(long id, String status) {}
 
     /**
-     * Decides each open review at a provider without idempotency keys, where the kill can stop a send that was about to
-     * leave. The demo's shop never refunds in the dashboard, so a rise of the payment's refunded total must be our
-     * refund, which is confirmed as paid. Without such evidence the refund is closed as unpaid.
+     * Decides each open review at a provider without idempotency keys, where the application cannot tell whether a request left before it
+     * was killed. Nobody else refunds in the demo, so if the provider's refunded total for the payment has risen (the review's evidence),
+     * the refund is confirmed as paid. Otherwise it is closed as unpaid.
      *
      * @return for each refund that was closed as unpaid, a request to replace it under a new operation key
      */
     List<RefundRequest> decideByRefundedTotal() {
-        List<RefundRequest> again = new ArrayList<>();
+        List<RefundRequest> replacements = new ArrayList<>();
         for (Review review : openReviews()) {
-            Details details = Objects.requireNonNull(proposer.get()
+            RefundDetails details = Objects.requireNonNull(proposer.get()
                     .uri("/refunds/{caller}/{key}", review.caller(), review.operation_key())
                     .retrieve()
-                    .body(Details.class));
+                    .body(RefundDetails.class));
             Refund refund = details.refund();
-            String paidAs = details.evidence().isEmpty()
+            String providerRefundId = details.evidence().isEmpty()
                     ? null
                     : details.evidence().getLast().provider_refund_id();
             try {
-                decide(review, paidAs, new Money(refund.amount_minor(), refund.currency()));
+                proposeAndApprove(review, providerRefundId, new Money(refund.amount_minor(), refund.currency()));
             } catch (HttpClientErrorException.Conflict tooEarly) {
                 lookUpAgain(review);
                 continue;
             }
-            if (paidAs == null) {
-                again.add(RefundRequest.of(
+            if (providerRefundId == null) {
+                replacements.add(RefundRequest.of(
                         review.caller(),
                         review.operation_key() + "-again",
                         refund.payment_id(),
@@ -106,31 +106,31 @@ final class DemoOperators {
                         refund.currency()));
             }
         }
-        return again;
+        return replacements;
     }
 
-    private void decide(Review review, @Nullable String paidAs, Money amount) {
+    private void proposeAndApprove(Review review, @Nullable String providerRefundId, Money amount) {
         Map<String, String> body = new HashMap<>(Map.of(
                 "resolution",
-                paidAs == null ? "confirm_nothing_moved" : "confirm_succeeded",
+                providerRefundId == null ? "confirm_nothing_moved" : "confirm_succeeded",
                 "evidence",
                 "the provider's dashboard",
                 "reason",
-                paidAs == null ? "it shows no such refund" : "the refund came from our system"));
-        if (paidAs != null) {
-            body.put("provider_refund_id", paidAs);
+                providerRefundId == null ? "it shows no such refund" : "the refund came from our system"));
+        if (providerRefundId != null) {
+            body.put("provider_refund_id", providerRefundId);
         }
-        Proposed proposed = Objects.requireNonNull(resolve(review, body).body(Proposed.class));
+        ResolutionResponse proposed = Objects.requireNonNull(resolve(review, body).body(ResolutionResponse.class));
         if (!proposed.status().equals("applied")) {
-            String effect = (paidAs == null ? "release " : "book ") + amount;
+            String effect = (providerRefundId == null ? "release " : "book ") + amount;
             post(approver, "/resolutions/{id}/approve", Map.of("effect", effect), proposed.id())
                     .toBodilessEntity();
         }
     }
 
     /**
-     * Proposes to book the refund with its requested amount, if it is in review. The proposal must name the provider's
-     * id of the refund, which at the ledger is our provider key.
+     * If the refund is in review, proposes to record it as paid in full, and leaves the approval to the user. That needs the provider's id
+     * of the refund, which at the ledger (the demo's provider) is the idempotency key that the application sent.
      */
     void proposeBooking(RefundRequest request) {
         RefundKey key = new RefundKey(new Caller(request.caller()), new OperationKey(request.operationKey()));

@@ -21,8 +21,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Requests a shop's refunds at a faulty provider, and kills the application half way. It then compares three
- * independent records: what was requested, what the provider paid, and what the application booked.
+ * Requests a shop's refunds at a faulty provider, and kills the application half way. It then compares three independent records: what was
+ * requested, what the provider paid, and what the application recorded as paid (booked).
  *
  * @param kill whether the application is killed and started again half way
  */
@@ -33,14 +33,14 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /**
-     * Returns whether the three records agree and no refund is left open.
+     * Runs the demo, and returns whether the requested, paid and booked refunds agree and none is unfinished.
      *
-     * @param paid all payments of the shop; only those that {@code requests} refer to are captured
+     * @param shopPayments all payments of the shop; only those that {@code requests} refer to are captured
      */
-    boolean run(List<RefundRequest> requests, List<ShopPayment> paid) {
+    boolean run(List<RefundRequest> requests, List<ShopPayment> shopPayments) {
         return run(
                 requests,
-                paid,
+                shopPayments,
                 payments -> provider.hasIdempotencyKeys()
                         ? FaultScenario.all(requests, payments, provider.hasLookUp())
                         : FaultScenario.withoutKeys());
@@ -49,16 +49,16 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
     /** Like the other {@code run}, with the faults that {@code plan} chooses for the payments. */
     boolean run(
             List<RefundRequest> requests,
-            List<ShopPayment> paid,
+            List<ShopPayment> shopPayments,
             Function<List<ShopPayment>, List<FaultScenario>> plan) {
         Set<String> wanted = requests.stream().map(RefundRequest::paymentId).collect(Collectors.toSet());
-        List<ShopPayment> payments = paid.stream()
+        List<ShopPayment> payments = shopPayments.stream()
                 .filter(payment -> wanted.contains(payment.paymentId()))
                 .toList();
         out.printf(Locale.ROOT, "%nA shop registers %d payments.%n", payments.size());
-        CompletableFuture<Void> taken = CompletableFuture.runAsync(() -> payments.forEach(provider::capture));
+        CompletableFuture<Void> captures = CompletableFuture.runAsync(() -> payments.forEach(provider::capture));
         register(payments);
-        taken.join();
+        captures.join();
         out.printf(
                 Locale.ROOT,
                 "It asks for %d refunds, at a provider that fails on purpose.%s%n",
@@ -68,11 +68,11 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         provider.inject(scenarios);
 
         RefundSubmitter.Result submitted = submit(requests, kill ? this::killAndRestart : () -> {});
-        try (ApplicationTables records = new ApplicationTables(stack.applicationSchema())) {
+        try (ApplicationTables tables = new ApplicationTables(stack.applicationSchema())) {
             long returns = scenarios.stream().filter(FaultScenario::isReturn).count();
-            awaitEnd(records, submitted.accepted(), returns);
+            awaitEnd(tables, submitted.accepted(), returns);
             List<Long> injectionCounts = provider.injectionCounts();
-            // Clearing the faults makes hidden refunds visible, so that they are counted.
+            // Clears the faults, because one of them hides refunds from the provider's answers, and the report must count those too.
             provider.inject(List.of());
             Map<String, String> currencies =
                     payments.stream().collect(Collectors.toMap(ShopPayment::paymentId, ShopPayment::currency));
@@ -81,9 +81,9 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                     submitted.totalsByPayment(),
                     provider.paidByPayment(payments),
                     provider.returnedByPayment(payments),
-                    records.bookedByPayment(),
-                    records.refundsByState());
-            printFaults(scenarios, injectionCounts.iterator(), records);
+                    tables.bookedByPayment(),
+                    tables.refundsByState());
+            printFaults(scenarios, injectionCounts.iterator(), tables);
             submitted.printRefusals(out);
             report.print(out);
             return report.isClean();
@@ -102,12 +102,12 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         register(payments);
         provider.inject(payments.stream().map(FaultScenario::causingReview).toList());
         List<RefundRequest> requests = payments.stream()
-                .map(paid -> new RefundRequest(
+                .map(shopPayments -> new RefundRequest(
                         stack.caller().caller(),
-                        paid.paymentId().replace("pay", "refund"),
-                        paid.paymentId(),
-                        paid.capturedMinor(),
-                        paid.currency(),
+                        shopPayments.paymentId().replace("pay", "refund"),
+                        shopPayments.paymentId(),
+                        shopPayments.capturedMinor(),
+                        shopPayments.currency(),
                         "arrived damaged",
                         null))
                 .toList();
@@ -136,9 +136,9 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         }
     }
 
-    private RefundSubmitter.Result submit(List<RefundRequest> requests, Runnable half) {
+    private RefundSubmitter.Result submit(List<RefundRequest> requests, Runnable atHalfWay) {
         try (RefundSubmitter submission = new RefundSubmitter(stack)) {
-            return submission.submit(requests, half);
+            return submission.submit(requests, atHalfWay);
         }
     }
 
@@ -147,18 +147,21 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         stack.application().start();
     }
 
-    /** Waits until all these refunds are closed, and this many are known to be returned. */
-    private void awaitEnd(ApplicationTables records, List<RefundRequest> accepted, long returned) {
+    /**
+     * Waits until all accepted refunds have ended, and {@code returned} of them have failed or were sent back by the bank. Meanwhile it
+     * plays the operators who decide manual reviews.
+     */
+    private void awaitEnd(ApplicationTables tables, List<RefundRequest> accepted, long returned) {
         DemoOperators reviewer = new DemoOperators(stack);
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
         long stuckAt = System.nanoTime() + STALL_TIMEOUT.toNanos();
         try (ProgressDisplay bar = new ProgressDisplay("closing", accepted.size())) {
             while (System.nanoTime() < deadline) {
-                Map<String, Long> states = records.refundsByState();
+                Map<String, Long> states = tables.refundsByState();
                 bar.stepTo(accepted.size() - Report.undecided(states));
-                // A refund whose reply was lost and that was returned before its look-up is never booked: it ends as
-                // failed.
-                if (Report.undecided(states) == 0 && records.failedOrReturned() >= returned) {
+                // Failed refunds count too: if the provider's reply is lost and the money comes back before the application asks again, the
+                // refund ends as failed, not as returned.
+                if (Report.undecided(states) == 0 && tables.failedOrReturned() >= returned) {
                     return;
                 }
                 if (provider.hasIdempotencyKeys()) {
@@ -187,7 +190,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         }
     }
 
-    private void printFaults(List<FaultScenario> scenarios, Iterator<Long> injectionCounts, ApplicationTables records) {
+    private void printFaults(List<FaultScenario> scenarios, Iterator<Long> injectionCounts, ApplicationTables tables) {
         out.printf("%nWhat went wrong, how often, and what became of it%n");
         for (FaultScenario scenario : scenarios) {
             long times = scenario.faults().stream()
@@ -200,9 +203,9 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
             printRow(
                     1,
                     "kill of the application",
-                    records.callsWithoutResult() + " calls that it had begun were never heard of, and looked up");
+                    tables.callsWithoutResult() + " calls that it had begun were never heard of, and looked up");
         }
-        Map<String, Long> calls = records.calls();
+        Map<String, Long> calls = tables.calls();
         out.printf(
                 Locale.ROOT,
                 "The provider was called for %d sends and %d look-ups.%n",

@@ -14,15 +14,16 @@ import picocli.CommandLine.IExecutionExceptionHandler;
 
 /** The production command line plus the commands that start services on a developer's machine. */
 public final class DevMain {
-    // MySQL's driver makes it print a notice about tracing. A logger keeps its level only while it is referenced.
-    private static final Logger TRACING = Logger.getLogger("io.opentelemetry");
+    // Silences a notice that OpenTelemetry logs when MySQL's driver uses it. It is a field because a logger that is garbage-collected loses
+    // its level.
+    private static final Logger OPEN_TELEMETRY_LOGGER = Logger.getLogger("io.opentelemetry");
 
     private static final Set<String> COMMANDS_WITH_OWN_SERVERS = Set.of("demo", "up", "bench");
 
     private DevMain() {}
 
     public static void main(String[] arguments) {
-        TRACING.setLevel(Level.WARNING);
+        OPEN_TELEMETRY_LOGGER.setLevel(Level.WARNING);
         if (arguments.length > 0 && COMMANDS_WITH_OWN_SERVERS.contains(arguments[0])) {
             List<String> ignored = ProductionVariables.removeFromThisJvm();
             if (!ignored.isEmpty()) {
@@ -39,11 +40,11 @@ public final class DevMain {
         line.addSubcommand(new Demo()).addSubcommand(new Up()).addSubcommand(new Down());
         line.addSubcommand(new CommandLine(new TestPayment()).setCaseInsensitiveEnumValuesAllowed(true));
         line.addSubcommand(new CommandLine(new BenchCommand()).setCaseInsensitiveEnumValuesAllowed(true));
-        // The help lists commands in the order in which they were added.
+        // Removes and re-adds the production commands so that the help lists them last: it keeps the order of adding.
         for (String name : production) {
             line.addSubcommand(name, line.getCommandSpec().removeSubcommand(name));
             if (name.equals("serve")) {
-                // Its --key=value settings look like options.
+                // The ledger's --key=value settings must reach it as parameters, although they look like unknown options.
                 line.addSubcommand(
                         new CommandLine(new LedgerSubcommand()).setUnmatchedOptionsArePositionalParams(true));
             }

@@ -11,13 +11,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Reads the example file, whose refunds carry their payments. */
+/** Reads a CSV file such as {@code examples/refunds.csv}, where a line has a refund and may have the details of the refunded payment. */
 final class ExampleFile {
 
     /**
      * The payment that a line of the file refunds.
      *
-     * @param providerPaymentId at the ledger, the wallet and the debit, as in {@code shopper-1001/order-1001}
+     * @param providerPaymentId the provider's id of the payment. For the provider "ledger" it is a wallet's id and the id of a debit from
+     *     that wallet, as in {@code shopper-1001/order-1001}.
      */
     record ShopPayment(
             String paymentId, String provider, String providerPaymentId, long capturedMinor, String currency) {

@@ -30,15 +30,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * One of the fake providers as the demo's provider. It translates the demo's faults, which are written for the ledger
- * ({@code docs/reference/ledger.md}), into the fake's own.
+ * Lets the demo run against the fake of a real provider, such as Stripe. The demo's payments and faults are written for the ledger, our
+ * reference provider ({@code docs/reference/ledger.md}); this class translates them for the fake.
  */
 final class FakeProviderShop implements FaultyProvider, AutoCloseable {
 
-    private record Fault(Map<String, Object> spec, AtomicLong injected) {
+    private record Fault(Map<String, Object> spec, AtomicLong timesInjected) {
 
         boolean applies(String payment, long request) {
-            if (injected.get() >= number("times", Long.MAX_VALUE)) {
+            if (timesInjected.get() >= number("times", Long.MAX_VALUE)) {
                 return false;
             }
             return spec.containsKey("every") ? request % number("every", 1) == 0 : isFor(payment);
@@ -53,32 +53,32 @@ final class FakeProviderShop implements FaultyProvider, AutoCloseable {
         }
     }
 
-    private static final long CENTS = 100;
+    private static final long CENTS_PER_DOLLAR = 100;
 
     private final String name;
     private final FakeProvider fake;
     private List<Fault> faults = List.of();
-    private long requests;
+    private long requestCount;
 
-    /** Starts that provider's fake. Throws {@link IllegalArgumentException} if it has none. */
+    /** Starts the fake of the provider with this name. Throws {@link IllegalArgumentException} if there is no such fake. */
     FakeProviderShop(String name) throws IOException {
         this.name = name;
         fake = FakeProvider.start(name);
-        fake.beforeRefunding(this::injectInto);
+        fake.beforeRefunding(this::injectDueFaults);
     }
 
-    /** Adds this provider to the plan. The contract's waits are cut from minutes and hours to what a fake needs. */
+    /** Configures the demo's application for this fake, with waiting times cut from minutes and hours to seconds. */
     StackPlan addTo(StackPlan plan) {
         String contract = "REFUNDS_PROVIDERS_" + name.toUpperCase(Locale.ROOT) + "_CONTRACT_";
-        // The demo's shop never refunds in the provider's dashboard, so any rise of a refunded total is our refund.
+        // ONLY_REFUNDER declares that nobody else refunds at the provider. The application may then take a rise of the provider's refunded
+        // total for a payment as proof that its own refund was paid.
         return (hasIdempotencyKeys() ? plan : plan.with(contract + "ONLY_REFUNDER", "true"))
                 .with(fake.environment(name))
-                // The fault "hide" hides a refund from one look-up. A second look-up must find it, or it would be sent
-                // again.
+                // A refund counts as absent, and is sent again, only after two empty look-ups, because the fault "hide" causes one.
                 .with(contract + "NOT_FOUND_TIMES", "2")
                 .with(contract + "POLLING", "2s")
-                // With the default of one hour, Mollie's key expires before a resend is allowed. A send that the kill
-                // stopped would then need a person.
+                // A request may be repeated only after this time. With the default of one hour, Mollie would have forgotten the idempotency
+                // key by then, and an operator would have to decide a refund that the kill interrupted.
                 .with(contract + "MAX_IN_FLIGHT", "10s");
     }
 
@@ -86,47 +86,49 @@ final class FakeProviderShop implements FaultyProvider, AutoCloseable {
         fake.sendWebhooksTo(URI.create(stack.applicationUrl() + "/webhooks/" + name));
     }
 
-    /** The example's payments as if this provider had taken them, all in euros, or in whole dollars of TWD at a provider without keys. */
-    List<ShopPayment> payments(List<ShopPayment> atTheLedger) {
-        return IntStream.range(0, atTheLedger.size())
+    /** Converts the example payments for this provider: all in euros, or in whole Taiwan dollars if it has no idempotency keys. */
+    List<ShopPayment> payments(List<ShopPayment> examples) {
+        return IntStream.range(0, examples.size())
                 .mapToObj(number -> new ShopPayment(
-                        atTheLedger.get(number).paymentId(),
+                        examples.get(number).paymentId(),
                         name,
                         fake.paymentId(number),
                         hasIdempotencyKeys()
-                                ? atTheLedger.get(number).capturedMinor()
+                                ? examples.get(number).capturedMinor()
                                 : inTaiwanDollars(
-                                        atTheLedger.get(number).capturedMinor(),
-                                        atTheLedger.get(number).currency()),
+                                        examples.get(number).capturedMinor(),
+                                        examples.get(number).currency()),
                         hasIdempotencyKeys() ? "EUR" : "TWD"))
                 .toList();
     }
 
-    /** The example's refunds for these payments. NewebPay refunds only whole payments, so there each has one. */
-    List<RefundRequest> requests(List<RefundRequest> atTheLedger, List<ShopPayment> payments) {
+    /**
+     * Converts the example refunds to match {@code payments}. NewebPay refunds only in full, so there each payment gets one full refund.
+     */
+    List<RefundRequest> requests(List<RefundRequest> examples, List<ShopPayment> payments) {
         if (hasIdempotencyKeys()) {
-            return requests(atTheLedger);
+            return inEuros(examples);
         }
         Map<String, Long> captured =
                 payments.stream().collect(Collectors.toMap(ShopPayment::paymentId, ShopPayment::capturedMinor));
-        boolean whole = name.equals("newebpay");
+        boolean onlyFullRefunds = name.equals("newebpay");
         Set<String> refunded = new HashSet<>();
-        return atTheLedger.stream()
-                .filter(request -> refunded.add(request.paymentId()) || !whole)
+        return examples.stream()
+                .filter(request -> refunded.add(request.paymentId()) || !onlyFullRefunds)
                 .map(request -> RefundRequest.of(
                         request.caller(),
                         request.operationKey(),
                         request.paymentId(),
-                        whole
+                        onlyFullRefunds
                                 ? Objects.requireNonNull(captured.get(request.paymentId()))
                                 : inTaiwanDollars(request.amountMinor(), request.currency()),
                         "TWD"))
                 .toList();
     }
 
-    /** Converts an amount into whole Taiwan dollars, in minor units. Example: 42.37 EUR becomes 4,237.00 TWD. */
+    /** Makes an amount of whole Taiwan dollars (in minor units) by counting each cent as a dollar: 42.37 EUR becomes 4,237.00 TWD. */
     private static long inTaiwanDollars(long minor, String currency) {
-        return currency.equals("TWD") ? minor : minor * CENTS;
+        return currency.equals("TWD") ? minor : minor * CENTS_PER_DOLLAR;
     }
 
     @Override
@@ -138,11 +140,11 @@ final class FakeProviderShop implements FaultyProvider, AutoCloseable {
      * The example's refunds in euros. Equal refunds of one payment are made to differ by a cent, because Mollie refuses
      * the second of two equal refunds for an hour.
      */
-    private static List<RefundRequest> requests(List<RefundRequest> atTheLedger) {
-        Map<List<Object>, Long> equal = new HashMap<>();
+    private static List<RefundRequest> inEuros(List<RefundRequest> examples) {
+        Map<List<Object>, Long> timesSeen = new HashMap<>();
         List<RefundRequest> requests = new ArrayList<>();
-        for (RefundRequest request : atTheLedger) {
-            long earlier = equal.merge(List.of(request.paymentId(), request.amountMinor()), 1L, Long::sum) - 1;
+        for (RefundRequest request : examples) {
+            long earlier = timesSeen.merge(List.of(request.paymentId(), request.amountMinor()), 1L, Long::sum) - 1;
             requests.add(RefundRequest.of(
                     request.caller(),
                     request.operationKey(),
@@ -169,23 +171,23 @@ final class FakeProviderShop implements FaultyProvider, AutoCloseable {
                 .flatMap(scenario -> scenario.faults().stream())
                 .map(spec -> new Fault(spec, new AtomicLong()))
                 .toList();
-        requests = 0;
+        requestCount = 0;
     }
 
     @Override
     public synchronized List<Long> injectionCounts() {
-        return faults.stream().map(fault -> fault.injected().get()).toList();
+        return faults.stream().map(fault -> fault.timesInjected().get()).toList();
     }
 
-    private synchronized void injectInto(String payment) {
-        // A payment with faults of its own gets no others, because a cut reply could hide their effect.
+    private synchronized void injectDueFaults(String payment) {
+        // A payment with faults of its own is spared those that hit every n-th request, because a lost reply could hide their effect.
         List<Fault> own = faults.stream().filter(fault -> fault.isFor(payment)).toList();
         if (own.isEmpty()) {
-            requests++;
+            requestCount++;
         }
         for (Fault fault : own.isEmpty() ? faults : own) {
-            if (fault.applies(payment, requests)) {
-                fault.injected().incrementAndGet();
+            if (fault.applies(payment, requestCount)) {
+                fault.timesInjected().incrementAndGet();
                 apply(payment, fault);
             }
         }
@@ -211,15 +213,15 @@ final class FakeProviderShop implements FaultyProvider, AutoCloseable {
 
     @Override
     public Map<String, RefundTotal> paidByPayment(List<ShopPayment> orders) {
-        return sums(orders, fake::moved);
+        return totalsByPayment(orders, fake::moved);
     }
 
     @Override
     public Map<String, RefundTotal> returnedByPayment(List<ShopPayment> orders) {
-        return sums(orders, fake::returned);
+        return totalsByPayment(orders, fake::returned);
     }
 
-    private static Map<String, RefundTotal> sums(List<ShopPayment> orders, Function<String, List<Long>> amounts) {
+    private static Map<String, RefundTotal> totalsByPayment(List<ShopPayment> orders, Function<String, List<Long>> amounts) {
         return orders.stream()
                 .collect(Collectors.toMap(
                         ShopPayment::paymentId,

@@ -17,29 +17,30 @@ import java.util.stream.Collectors;
  */
 record FaultScenario(List<Map<String, Object>> faults, String description, String outcome) {
 
-    private static final String LOOKED_UP = "looked up, not sent again";
+    private static final String LOOKED_UP_OUTCOME = "looked up, not sent again";
 
-    // Longer than the application's read time-out.
-    private static final int TOO_LATE_MILLIS = 4_000;
-    private static final int HIDDEN_MILLIS = 8_000;
-    private static final int AT_ONCE_MILLIS = 1;
-    // Long enough that the money comes back after the provider's reply, and short enough that the demo is still
-    // running.
-    private static final int SOON_MILLIS = 5_000;
+    // Delays the provider's reply beyond the application's read time-out.
+    private static final int LATE_REPLY_MILLIS = 4_000;
+    private static final int HIDE_REFUND_MILLIS = 8_000;
+    private static final int INSTANT_RETURN_MILLIS = 1;
+    // The delay until a paid refund's money comes back: after the provider's reply, but while the demo is still running.
+    private static final int LATER_RETURN_MILLIS = 5_000;
 
-    private FaultScenario(Map<String, Object> fault, String what, String then) {
-        this(List.of(fault), what, then);
+    private FaultScenario(Map<String, Object> fault, String description, String outcome) {
+        this(List.of(fault), description, outcome);
     }
 
-    /** The demo's scenarios, far more frequent than at a real provider. Those that occur once each use one of {@code payments}. */
+    /**
+     * Returns the scenarios for a provider with idempotency keys. Some hit every n-th request; the others each hit one of {@code payments}.
+     */
     static List<FaultScenario> all(List<RefundRequest> requests, List<ShopPayment> payments, boolean hasLookUp) {
         List<FaultScenario> scenarios = new ArrayList<>(List.of(
                 new FaultScenario(
-                        Map.of("do", "cut_reply", "every", 10), "replies cut after the money moved", LOOKED_UP),
+                        Map.of("do", "cut_reply", "every", 10), "replies cut after the money moved", LOOKED_UP_OUTCOME),
                 new FaultScenario(
-                        Map.of("do", "delay_after", "ms", TOO_LATE_MILLIS, "every", 37),
+                        Map.of("do", "delay_after", "ms", LATE_REPLY_MILLIS, "every", 37),
                         "answers that came too late",
-                        LOOKED_UP)));
+                        LOOKED_UP_OUTCOME)));
         List<String> single = debitsWithOneRefund(requests, payments);
         if (single.size() >= 5) {
             scenarios.addAll(oneTimeScenarios(single));
@@ -53,22 +54,20 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
                         .toList();
     }
 
-    /**
-     * The scenarios for a provider without idempotency keys, where a look-up reads only the payment's refunded total.
-     */
+    /** The scenarios for a provider without idempotency keys, which can only be asked how much of a payment is refunded in total. */
     static List<FaultScenario> withoutKeys() {
         String recognised = "told by the rise of the payment's total";
         return List.of(
                 new FaultScenario(
                         Map.of("do", "cut_reply", "every", 5), "replies cut after the money moved", recognised),
                 new FaultScenario(
-                        Map.of("do", "delay_after", "ms", TOO_LATE_MILLIS, "every", 17),
+                        Map.of("do", "delay_after", "ms", LATE_REPLY_MILLIS, "every", 17),
                         "answers that came too late",
                         recognised));
     }
 
     private FaultScenario withoutLookUp() {
-        String recognised = outcome.replace(LOOKED_UP, "told by its webhook, or by a resend with the same key")
+        String recognised = outcome.replace(LOOKED_UP_OUTCOME, "told by its webhook, or by a resend with the same key")
                 .replace("a look-up", "its webhook")
                 .replace("looked up, and never booked: failed", "told by two webhooks: failed or returned");
         return new FaultScenario(faults, description, recognised);
@@ -78,7 +77,7 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
         return List.of(
                 new FaultScenario(
                         List.of(
-                                Map.of("do", "hide", "ms", HIDDEN_MILLIS, "for_ref_tx", debits.get(0), "times", 1),
+                                Map.of("do", "hide", "ms", HIDE_REFUND_MILLIS, "for_ref_tx", debits.get(0), "times", 1),
                                 Map.of("do", "cut_reply", "for_ref_tx", debits.get(0), "times", 1)),
                         "reply cut, and hidden from look-ups",
                         "looked up until it was shown"),
@@ -87,24 +86,24 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
                         "answer with a wrong amount",
                         "stopped, and booked as a look-up showed it"),
                 new FaultScenario(
-                        Map.of("do", "return", "ms", SOON_MILLIS, "for_ref_tx", debits.get(2), "times", 1),
+                        Map.of("do", "return", "ms", LATER_RETURN_MILLIS, "for_ref_tx", debits.get(2), "times", 1),
                         "refund whose money came back",
                         "returned: the payment can be refunded again"),
                 new FaultScenario(
                         List.of(
-                                Map.of("do", "return", "ms", AT_ONCE_MILLIS, "for_ref_tx", debits.get(3), "times", 1),
+                                Map.of("do", "return", "ms", INSTANT_RETURN_MILLIS, "for_ref_tx", debits.get(3), "times", 1),
                                 Map.of("do", "cut_reply", "for_ref_tx", debits.get(3), "times", 1)),
                         "reply cut, and the money back at once",
                         "looked up, and never booked: failed"),
-                // The 502 has a payment of its own. At every n-th request it could replace the reply that one of the
-                // scenarios above needs.
+                // The 502 is tied to one payment. If it hit every n-th request, it could replace a reply that one of the scenarios above
+                // needs.
                 new FaultScenario(
                         Map.of("do", "answer_502", "for_ref_tx", debits.get(4), "times", 1),
                         "\"502\" for what was carried out",
-                        LOOKED_UP));
+                        LOOKED_UP_OUTCOME));
     }
 
-    /** The debits with exactly one refund, so that a fault for the debit affects only that refund. */
+    /** The provider's ids of the payments with exactly one refund, so that a fault for such a payment affects only that refund. */
     private static List<String> debitsWithOneRefund(List<RefundRequest> requests, List<ShopPayment> payments) {
         Map<String, Long> refunds = requests.stream()
                 .collect(Collectors.groupingBy(RefundRequest::paymentId, HashMap::new, Collectors.counting()));
@@ -115,8 +114,8 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
     }
 
     /**
-     * Sends the payment's refund to manual review with a wrong amount. Its webhook is dropped and its look-ups find
-     * nothing, because either would end the review.
+     * Forces the payment's refund into manual review: the provider replies with a wrong amount. It also drops the refund's webhook and
+     * hides the refund from queries, because either would reveal the right amount and end the review.
      */
     static FaultScenario causingReview(ShopPayment payment) {
         return new FaultScenario(

@@ -4,7 +4,7 @@ import dev.refundfence.demo.ExampleFile.ShopPayment;
 import java.util.List;
 import java.util.Map;
 
-/** The demo's provider. It captures payments, injects faults and reports which money really moved. */
+/** The payment provider of the demo. It captures payments, fails on request, and reports which refunds it has really paid. */
 interface FaultyProvider {
 
     /** Captures the payment at the provider. Idempotent. */
@@ -20,15 +20,15 @@ interface FaultyProvider {
         return true;
     }
 
-    /** Replaces the active faults. */
+    /** Makes the provider fail as these scenarios say, in place of any earlier ones. */
     void inject(List<FaultScenario> scenarios);
 
     /** How often each fault was injected, in the order of the scenarios. */
     List<Long> injectionCounts();
 
-    /** Paid refunds that were not returned, by payment. */
+    /** Totals by payment id the refunds that were paid, without those whose money came back. */
     Map<String, RefundTotal> paidByPayment(List<ShopPayment> orders);
 
-    /** Returned refunds, by payment. */
+    /** Totals by payment id the refunds that were paid, but whose money then came back. */
     Map<String, RefundTotal> returnedByPayment(List<ShopPayment> orders);
 }

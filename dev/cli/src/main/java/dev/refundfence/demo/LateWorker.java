@@ -38,46 +38,48 @@ import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Shows that the fence refuses a worker that wakes too late, as in docs/explanation/fencing.md. This thread is worker
- * A: it claims a refund and sends it with the application's own classes, and stalls before it stores the reply. The
- * running application is worker B, which takes the refund over.
+ * Shows that a worker that stalls cannot overwrite a refund that another worker has taken over: the write is refused, because its attempt
+ * number (the fence, see docs/explanation/fencing.md) is out of date. This thread is worker A: it claims a refund, sends it with the
+ * application's own classes, and stalls before it stores the reply. The running application is worker B, which takes over.
  *
- * <p>Worker A runs outside Temporal on purpose. Temporal usually drops a stalled worker's task before that worker
- * reaches the fence.
+ * <p>Worker A runs outside Temporal on purpose. Temporal usually drops a stalled worker's task before that worker can try to write.
  */
-record LateWorker(Stack stack, DemoLedger ledger, ApplicationTables records, PrintStream out) {
+record LateWorker(Stack stack, DemoLedger ledger, ApplicationTables tables, PrintStream out) {
 
-    private static final String ID = "maria-1";
+    private static final String PAYMENT_ID = "maria-1";
     private static final Money AMOUNT = new Money(3_000, "EUR");
     private static final ShopPayment PAYMENT =
-            new ShopPayment(ID, "ledger", "maria/" + ID, AMOUNT.minor(), AMOUNT.currency());
+            new ShopPayment(PAYMENT_ID, "ledger", "maria/" + PAYMENT_ID, AMOUNT.minor(), AMOUNT.currency());
     private static final Duration LEASE = Duration.ofSeconds(12);
     private static final Duration TIME_LIMIT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    /** Returns whether the late reply was kept, the late write refused, and the refund paid once. */
+    /**
+     * Runs the demo. Returns whether A's late reply was kept as evidence, A's update of the refund was refused, and the refund was paid
+     * once.
+     */
     boolean run() {
         out.printf("%nOne worker stalls, and wakes too late%n");
         ledger.capture(PAYMENT);
         ledger.setFaults(PAYMENT.debit(), List.of(Map.of("do", "webhook_never")));
-        Demo.client(stack).register(new NewPayment(ID, PAYMENT.provider(), PAYMENT.providerPaymentId(), AMOUNT));
+        Demo.client(stack).register(new NewPayment(PAYMENT_ID, PAYMENT.provider(), PAYMENT.providerPaymentId(), AMOUNT));
         SchemaAccess schema = stack.applicationSchema();
         try (HikariDataSource pool =
                 Databases.pool(new DatabaseLogin(schema.url(), schema.user(), schema.password()), "late-worker", 1)) {
             return stallAndWake(
                     new Transactions(pool),
-                    new RefundKey(new Caller(stack.caller().caller()), new OperationKey(ID)));
+                    new RefundKey(new Caller(stack.caller().caller()), new OperationKey(PAYMENT_ID)));
         }
     }
 
     private boolean stallAndWake(Transactions database, RefundKey key) {
-        ProviderGateway provider = provider();
+        ProviderGateway provider = openProvider();
         var calls = new FencedCalls(database, any -> provider.contract(), any -> provider.account(), LEASE);
-        // Blocks worker B for five seconds. Otherwise it could take the refund between its acceptance and A's claim.
-        records.useUpRateLimit(PAYMENT.provider(), Duration.ofSeconds(5));
+        // Blocks worker B for five seconds, so that B cannot claim the new refund before A does.
+        tables.useUpRateLimit(PAYMENT.provider(), Duration.ofSeconds(5));
         var noLimits = new DailyLimits(Map.of());
         var intake = new RefundIntake(database, any -> provider.contract(), noLimits, Map.of(), null, request -> {});
-        intake.accept(new ValidRefundRequest(key, ID, AMOUNT, ValidRefundRequest.Extras.NONE));
+        intake.accept(new ValidRefundRequest(key, PAYMENT_ID, AMOUNT, ValidRefundRequest.Extras.NONE));
         var claims = new Claims(database, new Claims.Holder("A", any -> LEASE), any -> provider.account());
         ClaimAnswer claim = claims.claim(key, UUID.randomUUID(), null);
         Fence fence = Objects.requireNonNull(claim.fence());
@@ -94,12 +96,12 @@ record LateWorker(Stack stack, DemoLedger ledger, ApplicationTables records, Pri
                 "" + LEASE.toSeconds());
 
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
-        while (!records.state(ID).equals("succeeded") && System.nanoTime() < deadline) {
+        while (!tables.state(PAYMENT_ID).equals("succeeded") && System.nanoTime() < deadline) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         out.printf(
                 "  Worker B takes over, and asks the ledger before it sends anything (%s).%n",
-                String.join("; ", records.calls(ID)));
+                String.join("; ", tables.calls(PAYMENT_ID)));
 
         FencedCalls.StoreOutcome stored =
                 calls.store(new CallResult(key, fence, NextAction.SEND, sent.outcome(), sent.reply()));
@@ -110,14 +112,14 @@ record LateWorker(Stack stack, DemoLedger ledger, ApplicationTables records, Pri
         out.printf(
                 "  A writes its result as attempt %s: %s.%n",
                 fence.attempt(), refused ? "REFUSED, because no row has that attempt any more" : written.result());
-        RefundTotal paid = ledger.paidByPayment(List.of(PAYMENT)).getOrDefault(ID, RefundTotal.ZERO);
+        RefundTotal paid = ledger.paidByPayment(List.of(PAYMENT)).getOrDefault(PAYMENT_ID, RefundTotal.ZERO);
         out.printf(
                 "  The refund is %s. Refunds at the ledger: %s, of %s in all.%n",
-                records.state(ID), "" + paid.count(), new Money(paid.minor(), AMOUNT.currency()));
+                tables.state(PAYMENT_ID), "" + paid.count(), new Money(paid.minor(), AMOUNT.currency()));
         return kept && refused && paid.equals(new RefundTotal(1, AMOUNT.minor()));
     }
 
-    private ProviderGateway provider() {
+    private ProviderGateway openProvider() {
         var type = new LedgerProvider();
         return type.open(new ProviderSettings(
                 URI.create(stack.ledger().url()),

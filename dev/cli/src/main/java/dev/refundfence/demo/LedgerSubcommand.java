@@ -9,7 +9,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Runs the ledger alone, or verifies its books. */
+/** Runs the ledger, the project's reference payment provider, without the other services, or checks its sums against its entries. */
 @Command(
         name = "ledger",
         mixinStandardHelpOptions = true,

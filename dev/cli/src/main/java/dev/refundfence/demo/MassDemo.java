@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
-/** Refunds a {@link CancelledEvent} as one batch. It plays both operators, and reads the result as they would. Not thread-safe. */
+/**
+ * Refunds the tickets of a {@link CancelledEvent} as one batch (an uploaded CSV file), playing the operator who uploads it and the one who
+ * approves it. Unrelated "single" refunds are requested meanwhile, to show that the batch does not hold them up. Not thread-safe.
+ */
 final class MassDemo {
 
     /** The phases of a batch in which the demo can kill the application. */
@@ -34,7 +37,7 @@ final class MassDemo {
     private static final Duration STATUS_INTERVAL = Duration.ofMillis(500);
     private static final Duration SINGLE_REFUND_INTERVAL = Duration.ofSeconds(3);
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
-    private static final int SINGLES_IN_THE_PAUSE = 5;
+    private static final int SINGLES_DURING_PAUSE = 5;
     private static final Map<String, Long> EXPECTED_ACTIONS =
             Map.of("upload_batch", 1L, "approve_batch", 1L, "pause_batch", 1L, "resume_batch", 1L, "report_top_up", 1L);
 
@@ -55,17 +58,17 @@ final class MassDemo {
 
     private final Stack stack;
     private final CancelledEvent event;
-    private final ApplicationTables records;
+    private final ApplicationTables tables;
     private final PrintStream out;
     private final RestClient uploader;
     private final RestClient approver;
-    private final long began = System.nanoTime();
+    private final long startNanoTime = System.nanoTime();
     private long batchId;
 
-    MassDemo(Stack stack, CancelledEvent event, ApplicationTables records, PrintStream out) {
+    MassDemo(Stack stack, CancelledEvent event, ApplicationTables tables, PrintStream out) {
         this.stack = stack;
         this.event = event;
-        this.records = records;
+        this.tables = tables;
         this.out = out;
         uploader = DemoOperators.login(stack, stack.operators().first());
         approver = DemoOperators.login(stack, stack.operators().second());
@@ -76,35 +79,35 @@ final class MassDemo {
      * once, the result file agrees, and operators had to do nothing beyond {@link #EXPECTED_ACTIONS}. Throws
      * {@link IllegalStateException} if the batch stands still, or a phase ended before its kill.
      */
-    boolean run(Set<Phase> kills, Path result) throws IOException {
+    boolean run(Set<Phase> killPhases, Path result) throws IOException {
         upload();
-        if (kills.contains(Phase.CHECK)) {
+        if (killPhases.contains(Phase.CHECK)) {
             killDuring("the check", "checked_lines", 1);
         }
         approve();
-        if (kills.contains(Phase.ACCEPTANCE)) {
+        if (killPhases.contains(Phase.ACCEPTANCE)) {
             killDuring("the acceptance", "accepted_lines", event.tickets / 4);
         }
         awaitPercentPaid(20);
-        if (kills.contains(Phase.SENDS)) {
+        if (killPhases.contains(Phase.SENDS)) {
             await("the single refunds", event::haveSinglesArrived);
             stack.application().kill();
-            say("kill -9 during the sends, after " + event.receivedTicketCount() + " lines");
+            printProgress("kill -9 during the sends, after " + event.receivedTicketCount() + " lines");
             stack.application().start();
         }
         awaitPercentPaid(40);
-        boolean hasPauseHeld = pauseAndResume();
+        boolean didPauseStopSends = pauseAndResume();
         awaitPercentPaid(60);
-        runOutOfBalance();
+        emptyBalanceAndTopUp();
 
         Comparison comparison = finish(result);
-        Map<String, Long> actions = records.operatorActions();
-        long reviews = records.resolutionsAndCases();
+        Map<String, Long> actions = tables.operatorActions();
+        long reviews = tables.resolutionsAndCases();
         out.println("People, by the audit log: " + formatCounts(actions) + ". Decisions of reviews, and cases: "
                 + reviews + ".");
         return comparison.differences() == 0
                 && comparison.atProvider().count() == event.tickets
-                && hasPauseHeld
+                && didPauseStopSends
                 && actions.equals(EXPECTED_ACTIONS)
                 && reviews == 0;
     }
@@ -119,29 +122,29 @@ final class MassDemo {
                         .retrieve()
                         .body(Batch.class))
                 .id();
-        say("an event is cancelled, and an operator has uploaded " + event.tickets + " refunds with their payments");
-        // This password opens only this stack, which listens on loopback and ends with this process.
+        printProgress("an event is cancelled, and an operator has uploaded " + event.tickets + " refunds with their payments");
+        // Printing the password is safe: it opens only the demo's application, which listens on loopback and ends with this process.
         out.println("        watch at " + stack.applicationUrl() + "/desk/batch?id=" + batchId + "\n        as "
                 + stack.operators().first().name() + ", password "
                 + stack.operators().first().secret());
     }
 
     void approve() {
-        await("the check", () -> records.batchProgress(batchId, "checked_lines") == event.tickets);
+        await("the check", () -> tables.batchProgress(batchId, "checked_lines") == event.tickets);
         post(
                 "/batches/" + batchId + "/start",
                 Map.of("digest", Objects.requireNonNull(readBatch().digest())));
-        say("a second operator has approved the preview; Stripe loses a fifth of its replies");
+        printProgress("a second operator has approved the preview; Stripe loses a fifth of its replies");
     }
 
-    private void killDuring(String phase, String cursor, int afterLines) {
-        await(phase, () -> records.batchProgress(batchId, cursor) >= afterLines);
+    private void killDuring(String phase, String counterColumn, int afterLines) {
+        await(phase, () -> tables.batchProgress(batchId, counterColumn) >= afterLines);
         stack.application().kill();
-        long reached = records.batchProgress(batchId, cursor);
+        long reached = tables.batchProgress(batchId, counterColumn);
         if (reached == event.tickets) {
             throw new IllegalStateException(phase + " had ended before the kill; use more lines");
         }
-        say("kill -9 during " + phase + ", after " + reached + " lines");
+        printProgress("kill -9 during " + phase + ", after " + reached + " lines");
         stack.application().start();
     }
 
@@ -149,46 +152,46 @@ final class MassDemo {
         watchUntil(batch -> 100 * batch.paid() >= (long) percent * event.tickets);
     }
 
-    /** Returns whether Stripe got no further line of the batch while several single refunds were sent. */
+    /** Pauses the batch, sends several single refunds, and resumes it. Returns whether no refund of the batch began during the pause. */
     private boolean pauseAndResume() {
         post("/batches/" + batchId + "/pause", Map.of("reason", "the organiser is on the phone"));
-        // A send that began just before the pause may still reach Stripe. One single refund gives such sends time to be
-        // recorded, before they are counted.
-        sendSingle();
-        long begun = records.sendsBegun(batchId);
-        for (int i = 1; i < SINGLES_IN_THE_PAUSE; i++) {
-            sendSingle();
+        // A request begun just before the pause may still reach Stripe. Waiting for one single refund gives the application time to record
+        // such requests, so that they are counted as begun before the pause.
+        sendSingleRefund();
+        long begun = tables.sendsBegun(batchId);
+        for (int i = 1; i < SINGLES_DURING_PAUSE; i++) {
+            sendSingleRefund();
         }
         long further = Math.max(0, event.receivedTicketCount() - begun);
         post("/batches/" + batchId + "/resume", Map.of());
-        say("paused and resumed; meanwhile Stripe got " + SINGLES_IN_THE_PAUSE + " single refunds and " + further
+        printProgress("paused and resumed; meanwhile Stripe got " + SINGLES_DURING_PAUSE + " single refunds and " + further
                 + " further lines");
         return further == 0;
     }
 
-    private void sendSingle() {
+    private void sendSingleRefund() {
         event.requestSingleRefund(stack);
         await("a single refund", event::haveSinglesArrived);
     }
 
-    private void runOutOfBalance() {
+    private void emptyBalanceAndTopUp() {
         event.emptyBalance();
         watchUntil(batch -> "low_balance".equals(batch.pause()));
         int refused = event.topUp();
         post("/low-balances/stripe/topped-up", Map.of("reason", "transfer from the bank"));
-        say("the balance ran out, and the batch paused itself after " + refused + " refusals; one top-up is reported");
+        printProgress("the balance ran out, and the batch paused itself after " + refused + " refusals; one top-up is reported");
     }
 
     void cancel() {
         post("/batches/" + batchId + "/cancel", Map.of("reason", "the event takes place after all"));
-        say("cancelled after " + event.receivedTicketCount() + " lines");
+        printProgress("cancelled after " + event.receivedTicketCount() + " lines");
     }
 
     /** Waits for the batch's end, saves its result file, and prints how it compares with Stripe's records. */
     Comparison finish(Path result) throws IOException {
         watchUntil(batch -> batch.ended_at() != null);
         await("the single refunds", event::haveSinglesArrived);
-        say("the batch has ended");
+        printProgress("the batch has ended");
         Files.write(
                 result,
                 Objects.requireNonNull(uploader.get()
@@ -216,7 +219,7 @@ final class MassDemo {
         return comparison;
     }
 
-    /** Shows the batch's progress, and requests a single refund every few seconds. */
+    /** Until {@code isDone} holds, shows the batch's progress and requests a single refund every few seconds. */
     private void watchUntil(Predicate<Batch> isDone) {
         long movedAt = System.nanoTime();
         long singleAt = movedAt;
@@ -266,11 +269,11 @@ final class MassDemo {
                 .collect(Collectors.joining(", "));
     }
 
-    private void say(String line) {
+    private void printProgress(String line) {
         out.printf(
                 Locale.ROOT,
                 "%4d s  %s%n",
-                Duration.ofNanos(System.nanoTime() - began).toSeconds(),
+                Duration.ofNanos(System.nanoTime() - startNanoTime).toSeconds(),
                 line);
     }
 }

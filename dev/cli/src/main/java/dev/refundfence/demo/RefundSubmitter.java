@@ -77,31 +77,31 @@ final class RefundSubmitter implements AutoCloseable {
         Queue<String> refusals = new ConcurrentLinkedQueue<>();
         AtomicInteger answered = new AtomicInteger();
         int halfWay = Math.max(1, requests.size() / 2);
-        FutureTask<Object> atHalf = new FutureTask<>(Executors.callable(atHalfWay));
+        FutureTask<Object> halfWayTask = new FutureTask<>(Executors.callable(atHalfWay));
         try (ProgressDisplay bar = new ProgressDisplay("asking", requests.size());
                 ExecutorService shop = Executors.newFixedThreadPool(THREADS);
-                ExecutorService aside = Executors.newSingleThreadExecutor()) {
+                ExecutorService halfWayExecutor = Executors.newSingleThreadExecutor()) {
             List<? extends Future<?>> asked = requests.stream()
                     .map(request -> shop.submit(() -> {
-                        refusal(request(request, atHalf))
+                        refusalReason(request(request, halfWayTask))
                                 .ifPresentOrElse(
                                         reason -> refusals.add(request.operationKey() + ": " + reason),
                                         () -> accepted.add(request));
                         bar.step();
                         if (answered.incrementAndGet() == halfWay) {
-                            aside.execute(atHalf);
+                            halfWayExecutor.execute(halfWayTask);
                         }
                     }))
                     .toList();
             asked.forEach(order -> await(order, "a refund request failed"));
             if (!requests.isEmpty()) {
-                await(atHalf, "the action half way through the requests failed");
+                await(halfWayTask, "the action half way through the requests failed");
             }
         }
         return new Result(List.copyOf(accepted), List.copyOf(refusals));
     }
 
-    private static Optional<String> refusal(Acceptance answer) {
+    private static Optional<String> refusalReason(Acceptance answer) {
         return switch (answer) {
             case Acceptance.Refused(String code, String message) -> Optional.of(code + "\n      " + message);
             case Acceptance.Deferred(String code, String message) -> Optional.of(code + "\n      " + message);
@@ -111,12 +111,13 @@ final class RefundSubmitter implements AutoCloseable {
         };
     }
 
-    private Acceptance request(RefundRequest request, Future<?> atHalf) {
+    private Acceptance request(RefundRequest request, Future<?> halfWayTask) {
         for (int tries = 1; ; tries++) {
-            // If the restart half way has failed, every request would time out in turn and hide that cause.
-            if (atHalf.state() == Future.State.FAILED) {
+            // Fails early if the half-way action (the application's restart) has failed. Otherwise each request would time out and hide
+            // why.
+            if (halfWayTask.state() == Future.State.FAILED) {
                 throw new IllegalStateException(
-                        "the action half way through the requests failed", atHalf.exceptionNow());
+                        "the action half way through the requests failed", halfWayTask.exceptionNow());
             }
             try {
                 Money amount = new Money(request.amountMinor(), request.currency());

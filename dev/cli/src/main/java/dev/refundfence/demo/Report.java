@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.TreeSet;
 
 /**
- * The demo's result. It compares three independent records: what was requested, what the provider paid, and what the
- * application booked. Except for {@code states}, each map's key is the payment's id.
+ * The demo's result. It compares three independent records: what was requested, what the provider paid, and what the application recorded
+ * as paid (booked). Except for {@code states}, each map's key is the payment's id.
  *
  * @param payments each payment's currency
  * @param requested the accepted refund requests
@@ -25,11 +25,11 @@ record Report(
         Map<String, RefundTotal> booked,
         Map<String, Long> states) {
 
-    private static final String ROW = "  %-3s %20s %22s %16s %20s%n";
+    private static final String ROW_FORMAT = "  %-3s %20s %22s %16s %20s%n";
     private static final int MAX_PRINTED_DIFFERENCES = 10;
-    private static final String REVIEW = "manual_review";
+    private static final String REVIEW_STATE = "manual_review";
 
-    /** Counts the payments whose three records differ. */
+    /** Counts the payments for which the requested, paid and booked refunds do not agree. */
     long differences() {
         return payments.keySet().stream()
                 .filter(payment -> !recordsAgree(payment))
@@ -49,39 +49,39 @@ record Report(
     }
 
     boolean isClean() {
-        return differences() == 0 && duplicates() == 0 && open(states) == 0 && inReview() == 0;
+        return differences() == 0 && duplicates() == 0 && countOpen(states) == 0 && countInReview() == 0;
     }
 
-    /** Counts the refunds that are open or in review. */
+    /** Counts the refunds that are still waiting, running or in manual review. */
     static long undecided(Map<String, Long> states) {
-        return open(states) + states.getOrDefault(REVIEW, 0L);
+        return countOpen(states) + states.getOrDefault(REVIEW_STATE, 0L);
     }
 
-    private static long open(Map<String, Long> states) {
+    private static long countOpen(Map<String, Long> states) {
         return states.getOrDefault("ready", 0L) + states.getOrDefault("running", 0L);
     }
 
-    private long inReview() {
-        return states.getOrDefault(REVIEW, 0L);
+    private long countInReview() {
+        return states.getOrDefault(REVIEW_STATE, 0L);
     }
 
     void print(PrintStream out) {
         out.printf("%nThree independent records must agree. Each sum has its number of refunds in brackets.%n");
-        out.printf(ROW, "", "asked for", "paid by the provider", "came back", "booked by us");
+        out.printf(ROW_FORMAT, "", "asked for", "paid by the provider", "came back", "booked by us");
         for (String currency : new TreeSet<>(payments.values())) {
             out.printf(
-                    ROW,
+                    ROW_FORMAT,
                     currency,
-                    total(requested, currency),
-                    total(paid, currency),
-                    total(returned, currency),
-                    total(booked, currency));
+                    formatTotal(requested, currency),
+                    formatTotal(paid, currency),
+                    formatTotal(returned, currency),
+                    formatTotal(booked, currency));
         }
         out.printf(
                 Locale.ROOT,
                 "%nopen: %d   in review: %d   differences: %d   duplicates: %d%n",
-                open(states),
-                inReview(),
+                countOpen(states),
+                countInReview(),
                 differences(),
                 duplicates());
         payments.keySet().stream()
@@ -102,7 +102,7 @@ record Report(
                 totalFor(booked, payment).format(currency));
     }
 
-    private String total(Map<String, RefundTotal> sums, String currency) {
+    private String formatTotal(Map<String, RefundTotal> sums, String currency) {
         return payments.keySet().stream()
                 .filter(payment -> currency.equals(payments.get(payment)))
                 .map(payment -> totalFor(sums, payment))

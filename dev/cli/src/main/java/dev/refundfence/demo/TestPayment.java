@@ -22,7 +22,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes a payment at the ledger of the running stack, registers it, and chooses what happens to its refunds. */
+/**
+ * The command {@code ./refunds test-payment}. It makes a payment at the ledger (the local test provider that {@code up} started), registers
+ * the payment with the application, and sets how the ledger will treat its refunds.
+ */
 @Command(
         name = "test-payment",
         mixinStandardHelpOptions = true,
@@ -73,8 +76,8 @@ final class TestPayment implements Callable<Integer> {
         var ledger = new DemoLedger(
                 Objects.requireNonNull(addresses.get("ledger")),
                 new Signer("refunds", SigningSecret.of(LoginFile.ledgerSecret(LocalStack.folder()))));
-        // The debit comes before the registration, because the ledger refuses a known id with another amount. The
-        // application would accept a higher amount as a further capture.
+        // The ledger is called first, because it refuses a reused id with another amount. The application would not notice that mistake: it
+        // takes a higher amount as a further capture.
         ledger.capture(new ShopPayment(id, "ledger", payment.providerPaymentId(), captured.minor(), currency));
         if (new HttpRefundClient(application, StackCaller.CALLER, LoginFile.callerSecret(LocalStack.folder()))
                         .register(payment)

@@ -20,7 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Starts the stack and leaves it running, owned by a process of its own that {@link Down} ends. */
+/** Starts the local stack (database, Temporal, ledger and application), by default in a background process that {@link Down} ends. */
 @Command(
         name = "up",
         mixinStandardHelpOptions = true,
@@ -53,7 +53,7 @@ final class Up implements Callable<Integer> {
                         "the stack is up, but its application has ended: run ./refunds down, then ./refunds up");
             }
             progress.say("the stack is up already (process " + running.get().pid() + "); ./refunds down stops it");
-            print(running.get().addresses(), System.out);
+            printAddresses(running.get().addresses(), System.out);
             printLoginHints(progress);
             if (allInterfaces) {
                 throw new IllegalArgumentException("--all-interfaces changes no running stack: ./refunds down first");
@@ -71,7 +71,7 @@ final class Up implements Callable<Integer> {
                 "up",
                 "--foreground",
                 "--all-interfaces=" + allInterfaces);
-        print(state.addresses(), System.out);
+        printAddresses(state.addresses(), System.out);
         printLoginHints(progress);
         progress.say("./refunds down stops it");
         return ExitStatus.SUCCESS;
@@ -83,7 +83,7 @@ final class Up implements Callable<Integer> {
         try (Stack stack = Stack.start(
                 progress, allInterfaces ? plan.with("SERVER_ADDRESS", "0.0.0.0") : plan, DatabaseStartup::migrate)) {
             LoginFile.saveCallerScript(LocalStack.folder(), stack);
-            print(stack.addresses(), System.out);
+            printAddresses(stack.addresses(), System.out);
             StackState.ofThisProcess(stack.addresses()).save(LocalStack.folder());
             new CountDownLatch(1).await();
             return ExitStatus.SUCCESS;
@@ -100,7 +100,7 @@ final class Up implements Callable<Integer> {
         progress.say("log in at the desk as 'operator'; to approve that operator's proposals, as 'second-operator'");
     }
 
-    private static void print(Map<String, String> addresses, PrintStream out) {
+    private static void printAddresses(Map<String, String> addresses, PrintStream out) {
         addresses.forEach((what, where) -> out.printf("  %-12s %s%n", what, where));
         out.flush();
     }
