@@ -23,35 +23,38 @@ final class DatabaseCheck {
     /** Checks that the server is reachable and writable, and that the session is READ COMMITTED in UTC. */
     void checkServer() {
         try (Connection connection = database.getConnection()) {
-            require(connection, "SELECT @@global.read_only", "0", "is read-only");
-            require(
+            requireSetting(connection, "SELECT @@global.read_only", "0", "is read-only");
+            requireSetting(
                     connection,
                     "SELECT @@session.transaction_isolation",
                     "READ-COMMITTED",
                     "does not run this session at READ COMMITTED");
-            require(
+            requireSetting(
                     connection,
                     "SELECT TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(), NOW())",
                     "0",
                     "does not run this session in UTC");
             connection.rollback();
         } catch (SQLException failure) {
-            throw refused("does not answer: " + reason(failure), failure);
+            throw refused("does not answer: " + rootCauseSummary(failure), failure);
         }
     }
 
-    /** Checks that the tables exist; for {@code verify}, which does not migrate. */
+    /** Checks that the ledger's tables exist. The {@code verify} command needs this, because it runs no migrations. */
     void checkTables() {
         try (Connection connection = database.getConnection();
                 Statement statement = connection.createStatement()) {
             statement.executeQuery("SELECT 1 FROM wallet_tx LIMIT 1");
             connection.rollback();
         } catch (SQLException failure) {
-            throw refused("has no ledger tables: " + reason(failure), failure);
+            throw refused("has no ledger tables: " + rootCauseSummary(failure), failure);
         }
     }
 
-    /** Checks that an UPDATE counts matched rows, not changed rows. The probe is rolled back. */
+    /**
+     * Checks that an UPDATE reports the rows that it matched, not only those that it changed, because the ledger's writes fail unless they
+     * report exactly one row. The test write is rolled back.
+     */
     void checkCountsMatchedRows() {
         try (Connection connection = database.getConnection();
                 Statement statement = connection.createStatement()) {
@@ -63,7 +66,7 @@ final class DatabaseCheck {
                 throw refused("counts changed rows instead of matched ones; is there a proxy in front of it?", null);
             }
         } catch (SQLException failure) {
-            throw refused("refuses a write: " + reason(failure), failure);
+            throw refused("refuses a write: " + rootCauseSummary(failure), failure);
         }
     }
 
@@ -72,17 +75,17 @@ final class DatabaseCheck {
     }
 
     /** The first line of the innermost cause's message, because the driver's own message runs to five lines. */
-    private static String reason(Throwable failure) {
+    private static String rootCauseSummary(Throwable failure) {
         Throwable innermost = NestedExceptionUtils.getMostSpecificCause(failure);
         return String.valueOf(innermost.getMessage()).lines().findFirst().orElse("no reason given");
     }
 
-    private void require(Connection connection, String query, String expected, String otherwise) throws SQLException {
+    private void requireSetting(Connection connection, String query, String expected, String complaint) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet result = statement.executeQuery(query)) {
             result.next();
             if (!expected.equals(result.getString(1))) {
-                throw refused(otherwise + " (" + query + " says " + result.getString(1) + ")", null);
+                throw refused(complaint + " (" + query + " says " + result.getString(1) + ")", null);
             }
         }
     }

@@ -9,8 +9,9 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * The ledger's entry point. It serves by default; with {@code verify} it recomputes the books and prints the differences. Exit status: 0
- * success, 1 the books differ or the start failed (including wrong settings), 3 the database is unreachable or unsuitable.
+ * The ledger's entry point. By default it serves the HTTP API. With {@code verify} it recomputes the stored balances and totals from the
+ * debits and refunds, and prints the differences. Exit status: 0 success, 1 differences were found or the start failed (including wrong
+ * settings), 3 the database is unreachable or unsuitable.
  */
 @SpringBootApplication
 public class LedgerApplication {
@@ -39,12 +40,12 @@ public class LedgerApplication {
         try {
             return builder(WebApplicationType.SERVLET).run(arguments);
         } catch (BeansException failed) {
-            throw refusal(failed);
+            throw unwrapStartFailure(failed);
         }
     }
 
     /** Unwraps a {@link LedgerStartException} from Spring's bean creation exceptions. */
-    private static RuntimeException refusal(BeansException failed) {
+    private static RuntimeException unwrapStartFailure(BeansException failed) {
         Throwable cause = failed;
         while (cause != null && !(cause instanceof LedgerStartException)) {
             cause = cause.getCause();

@@ -34,7 +34,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.web.servlet.config.annotation.ContentNegotiationConfigurer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Wires the book to its database and to HTTP. */
+/** The ledger's beans: booking, request authentication, webhook delivery and the database checks at start-up. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(LedgerProperties.class)
 @EnableScheduling
@@ -99,7 +99,7 @@ class LedgerConfiguration implements WebMvcConfigurer {
         return new DatabaseCheck(database, address);
     }
 
-    /** Checks the server before migrating; the row-count check needs the tables, so it runs afterwards. */
+    /** Checks the server's settings, migrates, then checks how UPDATE counts rows. That last check writes to the migrated tables. */
     @Bean
     FlywayMigrationStrategy checkThenMigrate(DatabaseCheck check) {
         return flyway -> {

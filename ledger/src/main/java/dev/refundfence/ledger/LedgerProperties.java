@@ -17,10 +17,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The ledger's callers and the signature window.
+ * The ledger's settings: the applications that may call it, and how old their request signatures may be.
  *
- * @param callers by name
- * @param signatureWindow how far a signature's time may be from ours, in both directions
+ * @param callers the settings of each calling application, by its name
+ * @param signatureWindow how far a request signature's timestamp may be before or after the ledger's clock
  */
 @ConfigurationProperties("ledger")
 record LedgerProperties(
@@ -28,11 +28,10 @@ record LedgerProperties(
         @DefaultValue("300s") Duration signatureWindow) {
 
     /**
-     * One caller.
+     * The settings of one application that calls the ledger.
      *
-     * @param secrets Required. The secret that the caller signs with, or two during a rotation. Each has at least 32
-     *     bytes.
-     * @param webhook null if the caller has none
+     * @param secrets Required. The secret that the caller signs with, or two during a rotation. Each has at least 32 bytes.
+     * @param webhook where to notify the caller of its refunds' results; null if not configured
      */
     record CallerSettings(
             @DefaultValue List<String> secrets, @Nullable Hook webhook) {
@@ -54,7 +53,7 @@ record LedgerProperties(
     record Hook(
             @DefaultValue("") String url, @DefaultValue("") String secret) {
 
-        /** An empty environment variable counts as unset. */
+        /** Whether a URL or a secret is given. Blank text, as from an empty environment variable, counts as not given. */
         boolean isSet() {
             return !url.isBlank() || !secret.isBlank();
         }
@@ -69,7 +68,7 @@ record LedgerProperties(
     /**
      * The validated settings.
      *
-     * @param webhooks by name, of those callers that have one
+     * @param webhooks by the caller's name; callers without a webhook are absent
      */
     record Validated(SignatureVerifier verifier, Map<String, Webhook> webhooks) {}
 
@@ -89,14 +88,14 @@ record LedgerProperties(
         }
         callers.forEach((caller, callerSettings) ->
                 secrets.put(caller, CallerSecrets.read("ledger.callers", caller, callerSettings.secrets(), errors)));
-        Map<String, Webhook> webhooks = webhooks(errors);
+        Map<String, Webhook> webhooks = parseWebhooks(errors);
         if (!errors.isEmpty()) {
             throw LedgerStartException.settings(String.join("; ", errors));
         }
         return new Validated(new SignatureVerifier(secrets, signatureWindow), webhooks);
     }
 
-    private Map<String, Webhook> webhooks(List<String> errors) {
+    private Map<String, Webhook> parseWebhooks(List<String> errors) {
         Map<String, Webhook> webhooks = new TreeMap<>();
         callers.forEach((caller, callerSettings) -> {
             if (callerSettings.webhook() != null && callerSettings.webhook().isSet()) {

@@ -17,8 +17,8 @@ public final class LedgerStartException extends RuntimeException {
             + " named shop: LEDGER_CALLERS_SHOP_SECRETS_0=$(openssl rand -hex 32).";
 
     /**
-     * The exit status for an unavailable service. It is not passed to Spring, which would publish it to a closed context and print a
-     * second failure.
+     * The exit status when the database is unreachable or unsuitable. {@code main} exits with it directly: given to Spring, it would be
+     * published as an event to the closed context, which prints a second failure.
      */
     static final int EXIT_NO_DATABASE = 3;
 
@@ -51,7 +51,7 @@ public final class LedgerStartException extends RuntimeException {
         return exitCode;
     }
 
-    /** Prints it as a description and a fix instead of a stack trace. Named in {@code META-INF/spring.factories}. */
+    /** Prints this exception as a description and a fix instead of a stack trace. Named in {@code META-INF/spring.factories}. */
     static class Analyzer extends AbstractFailureAnalyzer<LedgerStartException> {
 
         @Override

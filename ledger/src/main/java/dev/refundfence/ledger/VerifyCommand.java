@@ -7,12 +7,12 @@ import java.util.List;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Recomputes the books, also while a ledger is running. It writes and migrates nothing. */
+/** The {@code verify} command: checks the stored balances and totals against the debits and refunds. Read-only, so safe while serving. */
 final class VerifyCommand {
 
     private VerifyCommand() {}
 
-    /** Returns the exit status: 0 the books are correct, 1 they differ, 3 the database is unavailable. */
+    /** Returns the exit status: 0 all stored sums are correct, 1 some differ, 3 the database is unavailable. */
     static int run(String[] arguments, PrintStream out) {
         try (ConfigurableApplicationContext context = LedgerApplication.builder(WebApplicationType.NONE)
                 // Lazy, so that the service's beans are not created and no callers need to be configured.
@@ -25,7 +25,7 @@ final class VerifyCommand {
             DatabaseCheck check = context.getBean(DatabaseCheck.class);
             check.checkServer();
             check.checkTables();
-            return print(context.getBean(Audit.class).differences(), out);
+            return reportDifferences(context.getBean(Audit.class).differences(), out);
         } catch (LedgerStartException refused) {
             out.println(refused.getMessage());
             out.println(refused.action());
@@ -33,7 +33,7 @@ final class VerifyCommand {
         }
     }
 
-    private static int print(List<Difference> differences, PrintStream out) {
+    private static int reportDifferences(List<Difference> differences, PrintStream out) {
         differences.forEach(out::println);
         out.println("differences: " + differences.size());
         return differences.isEmpty() ? 0 : 1;

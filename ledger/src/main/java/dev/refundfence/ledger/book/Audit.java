@@ -20,7 +20,10 @@ import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
 
-/** Recomputes the stored sums from the entries. Reads one snapshot, so it can run while the ledger is in use. Thread-safe. */
+/**
+ * Recomputes the stored wallet balances and per-debit totals from the entries (debits, refunds and settlements), and reports what differs.
+ * Reads one snapshot, so it can run while the ledger is in use. Thread-safe.
+ */
 public final class Audit {
 
     private static final WalletTx DEBIT = WALLET_TX.as("debit");
@@ -28,8 +31,8 @@ public final class Audit {
     private static final WalletTx SETTLEMENT = WALLET_TX.as("settlement");
     private static final String OK = Status.OK.name();
 
-    // A debit moves its amount. A refund moves its refunded_minor, which is 0 if it cancelled its debit. A returned
-    // refund nets to zero and is not counted.
+    // How much an entry changed its wallet's balance, without sign: a debit's amount_minor, or a refund's refunded_minor. The latter is 0
+    // if the refund arrived before its debit and so only cancelled that debit.
     private static final Field<Long> MOVED_AMOUNT =
             when(WALLET_TX.OP.eq(Op.DEBIT.name()), WALLET_TX.AMOUNT_MINOR).otherwise(WALLET_TX.REFUNDED_MINOR);
     private static final Condition MOVES_MONEY =
@@ -41,7 +44,7 @@ public final class Audit {
         this.transactions = transactions;
     }
 
-    /** All inconsistencies; empty if the books are correct. */
+    /** All inconsistencies; empty if there are none. */
     public List<Difference> differences() {
         return transactions.read(sql -> {
             // All statements must read one snapshot, or concurrent bookings would appear as differences.
@@ -64,53 +67,51 @@ public final class Audit {
 
     /** A balance is the opening balance minus debits plus refunds. */
     private static List<Difference> checkBalances(DSLContext sql) {
-        Field<Long> signed =
+        Field<Long> balanceChange =
                 when(WALLET_TX.OP.eq(Op.DEBIT.name()), MOVED_AMOUNT.neg()).otherwise(MOVED_AMOUNT);
         Field<BigDecimal> recomputed =
-                WALLETS.OPENING_MINOR.cast(BigDecimal.class).plus(coalesce(sum(signed), inline(BigDecimal.ZERO)));
+                WALLETS.OPENING_MINOR.cast(BigDecimal.class).plus(coalesce(sum(balanceChange), inline(BigDecimal.ZERO)));
         return sql.select(WALLETS.CALLER, WALLETS.ACCOUNT_ID, WALLETS.BALANCE_MINOR, recomputed)
                 .from(WALLETS)
                 .leftJoin(WALLET_TX)
                 .on(WALLET_TX.CALLER.eq(WALLETS.CALLER), WALLET_TX.ACCOUNT_ID.eq(WALLETS.ACCOUNT_ID), MOVES_MONEY)
                 .groupBy(WALLETS.CALLER, WALLETS.ACCOUNT_ID, WALLETS.OPENING_MINOR, WALLETS.BALANCE_MINOR)
                 .having(WALLETS.BALANCE_MINOR.cast(BigDecimal.class).ne(recomputed))
-                .fetch(row -> difference("balance_minor of a wallet", row));
+                .fetch(row -> toDifference("balance_minor of a wallet", row));
     }
 
     /**
-     * Compares a stored total of each debit with the sum over its refunds. {@code refunded_minor} must equal what its
-     * refunds moved, and {@code pending_minor} the amounts of its pending refunds.
+     * Compares a stored total of each debit with the sum over its refunds. {@code refunded_minor} must equal what its refunds paid back,
+     * and {@code pending_minor} the amounts of its pending refunds.
      */
     private static List<Difference> checkDebitTotals(
-            DSLContext sql, Field<Long> stored, Field<Long> summed, Condition refunds) {
+            DSLContext sql, Field<Long> stored, Field<Long> summed, Condition refundFilter) {
         Field<BigDecimal> recomputed = coalesce(sum(summed), inline(BigDecimal.ZERO));
         return sql.select(DEBIT.CALLER, DEBIT.TX_ID, stored, recomputed)
                 .from(DEBIT)
                 .leftJoin(REFUND)
-                .on(references(REFUND, DEBIT), REFUND.OP.eq(Op.REFUND.name()), refunds)
+                .on(references(REFUND, DEBIT), REFUND.OP.eq(Op.REFUND.name()), refundFilter)
                 .where(DEBIT.OP.eq(Op.DEBIT.name()))
                 .groupBy(DEBIT.CALLER, DEBIT.TX_ID, stored)
                 .having(stored.cast(BigDecimal.class).ne(recomputed))
-                .fetch(row -> difference(stored.getName() + " of a debit", row));
+                .fetch(row -> toDifference(stored.getName() + " of a debit", row));
     }
 
     /** A settled debit has exactly one settlement; any other debit has none. */
     private static List<Difference> checkSettlements(DSLContext sql) {
-        Field<Integer> settled = count(SETTLEMENT.TX_ID);
+        Field<Integer> settlementCount = count(SETTLEMENT.TX_ID);
         Field<Integer> expected = when(DEBIT.SETTLED_AT.isNull(), 0).otherwise(1);
-        return sql.select(DEBIT.CALLER, DEBIT.TX_ID, expected, settled)
+        return sql.select(DEBIT.CALLER, DEBIT.TX_ID, expected, settlementCount)
                 .from(DEBIT)
                 .leftJoin(SETTLEMENT)
                 .on(references(SETTLEMENT, DEBIT), SETTLEMENT.OP.eq(Op.SETTLEMENT.name()), SETTLEMENT.STATUS.eq(OK))
                 .where(DEBIT.OP.eq(Op.DEBIT.name()))
                 .groupBy(DEBIT.CALLER, DEBIT.TX_ID, DEBIT.SETTLED_AT)
-                .having(settled.ne(expected))
-                .fetch(row -> difference("settlements of a debit", row));
+                .having(settlementCount.ne(expected))
+                .fetch(row -> toDifference("settlements of a debit", row));
     }
 
-    /**
-     * Finds refunds and settlements that reference no debit of the same wallet and currency. No foreign key does that.
-     */
+    /** Finds refunds and settlements that reference no debit of the same wallet and currency; no foreign key prevents such rows. */
     private static List<Difference> checkDebitReferences(DSLContext sql) {
         return sql.select(
                         WALLET_TX.CALLER, WALLET_TX.TX_ID, WALLET_TX.REF_TX, inline("no such debit of the same wallet"))
@@ -122,10 +123,10 @@ public final class Audit {
                         DEBIT.ACCOUNT_ID.eq(WALLET_TX.ACCOUNT_ID),
                         DEBIT.CURRENCY.eq(WALLET_TX.CURRENCY))
                 .where(WALLET_TX.OP.ne(Op.DEBIT.name()))
-                .fetch(row -> difference("ref_tx of an entry", row));
+                .fetch(row -> toDifference("ref_tx of an entry", row));
     }
 
-    /** Finds entries that belong to no wallet of the same currency. No foreign key does that. */
+    /** Finds entries that belong to no wallet of the same currency; no foreign key prevents such rows. */
     private static List<Difference> checkWalletReferences(DSLContext sql) {
         return sql.select(
                         WALLET_TX.CALLER,
@@ -138,18 +139,18 @@ public final class Audit {
                         WALLETS.CALLER.eq(WALLET_TX.CALLER),
                         WALLETS.ACCOUNT_ID.eq(WALLET_TX.ACCOUNT_ID),
                         WALLETS.CURRENCY.eq(WALLET_TX.CURRENCY))
-                .fetch(row -> difference("account_id of an entry", row));
+                .fetch(row -> toDifference("account_id of an entry", row));
     }
 
     private static Condition references(WalletTx entry, WalletTx debit) {
         return entry.CALLER.eq(debit.CALLER).and(entry.REF_TX.eq(debit.TX_ID));
     }
 
-    private static Difference difference(String rule, Record row) {
-        return new Difference(rule, row.get(0) + "/" + row.get(1), text(row, 2), text(row, 3));
+    private static Difference toDifference(String rule, Record row) {
+        return new Difference(rule, row.get(0) + "/" + row.get(1), columnText(row, 2), columnText(row, 3));
     }
 
-    private static String text(Record row, int column) {
+    private static String columnText(Record row, int column) {
         return Objects.toString(row.get(column), "nothing");
     }
 
@@ -157,7 +158,7 @@ public final class Audit {
      * A stored sum that differs from the entries, or an entry that breaks a rule that no constraint can express.
      *
      * @param rule the name of the broken rule
-     * @param identity the row: caller and name
+     * @param identity the wrong row, as {@code caller/account_id} for a wallet or {@code caller/tx_id} for an entry
      * @param stored the stored value
      * @param recomputed the value computed from the entries
      */

@@ -11,16 +11,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Books each idempotency key once and replays the stored result for repeated requests. Safe for many threads and many processes on one
- * database. The rules are in {@code docs/reference/ledger.md}.
+ * Records debits, refunds and settlements ("entries") and updates the wallets' balances. Each idempotency key is executed once; a repeated
+ * request gets the stored result. Safe for many threads and processes on one database. See {@code docs/reference/ledger.md}.
  */
 public final class Book {
 
     /**
-     * How often a booking is tried. A refund that finds no debit inserts a tombstone (a cancelled entry) under the
-     * debit's key. If the debit arrives in between, that insert fails, and the next try finds the debit.
+     * A refund that finds no debit inserts a tombstone (a cancelled entry) under the debit's key. If the debit arrives just before that,
+     * the insert fails, and the next try finds the debit.
      */
-    private static final int TRIES = 3;
+    private static final int MAX_BOOKING_TRIES = 3;
 
     private final LedgerTransactions transactions;
 
@@ -28,7 +28,7 @@ public final class Book {
         this.transactions = transactions;
     }
 
-    /** Books the request with {@link Execution#AT_ONCE}. */
+    /** Books the request so that a refund moves its money immediately and is never left pending. */
     public BookingResult book(EntryRequest request) {
         return book(request, Execution.AT_ONCE);
     }
@@ -36,7 +36,7 @@ public final class Book {
     /**
      * Books the request, or returns the stored result if its key was used before.
      *
-     * @param execution when a refund moves its money; ignored for a replay
+     * @param execution whether a refund moves its money now or is left pending; ignored if the key was used before
      * @throws Busy if rows stayed locked too long; nothing was booked
      * @throws CommitUnknownException if the COMMIT was not acknowledged; repeat the request to learn what happened
      */
@@ -54,13 +54,13 @@ public final class Book {
                     return new TransactionResult<>(booked, booked instanceof BookingResult.Stored);
                 });
             } catch (DuplicateKeyException duplicate) {
-                Optional<BookingResult> earlier = replayOrConflict(request);
-                if (earlier.isPresent()) {
-                    return earlier.get();
+                Optional<BookingResult> repeatResult = replayOrConflict(request);
+                if (repeatResult.isPresent()) {
+                    return repeatResult.get();
                 }
                 // The duplicate key was not this request's own. The debit arrived just before this refund inserted a
                 // tombstone under the debit's key, so the refund is tried again.
-                if (tries == TRIES) {
+                if (tries == MAX_BOOKING_TRIES) {
                     throw duplicate;
                 }
             }
@@ -68,27 +68,27 @@ public final class Book {
     }
 
     /**
-     * Ends a pending refund. Repeating it changes nothing and returns the refund's current state.
+     * Makes a pending refund succeed or fail. If the refund is no longer pending, changes nothing and returns its current state.
      *
      * @throws Busy if rows stayed locked too long; nothing was changed
      * @throws CommitUnknownException if the COMMIT was not acknowledged; look the refund up to learn what happened
      */
     public ChangeResult finish(EntryKey refund, Ending ending) {
-        return change(refund, ending == Ending.OK ? Transition.SUCCEED : Transition.FAIL);
+        return applyTransition(refund, ending == Ending.OK ? Transition.SUCCEED : Transition.FAIL);
     }
 
     /**
-     * Takes the money of a booked refund out of the wallet again, as when a bank cannot deliver it. The debit can then be refunded
+     * Takes the money of a successful refund out of the wallet again, as when a bank cannot deliver it. The debit can then be refunded
      * again. Changes nothing if the balance is too low.
      *
      * @throws Busy as {@link #finish}
      * @throws CommitUnknownException as {@link #finish}
      */
     public ChangeResult returnRefund(EntryKey refund) {
-        return change(refund, Transition.RETURN);
+        return applyTransition(refund, Transition.RETURN);
     }
 
-    private ChangeResult change(EntryKey refund, Transition transition) {
+    private ChangeResult applyTransition(EntryKey refund, Transition transition) {
         return transactions.run(sql -> {
             ChangeResult changed = new RefundChange(sql, transition).apply(refund);
             return new TransactionResult<>(changed, changed instanceof ChangeResult.Applied);
@@ -139,10 +139,10 @@ public final class Book {
     /** The result of booking a request. */
     public sealed interface BookingResult {
 
-        /** The entry is stored, by this request or an earlier one with the same key. Business refusals are stored too. */
+        /** The entry is stored, by this request or an earlier one with the same key. Its status may be a refusal, such as no funds. */
         record Stored(EntryResult answer) implements BookingResult {}
 
-        /** Another request held this key for longer than the lock wait. This request changed nothing. */
+        /** Timed out waiting for a concurrent request with the same key to finish. This request changed nothing. */
         record InProgress() implements BookingResult {}
 
         /** The request is invalid; nothing was booked or stored. */
@@ -162,9 +162,9 @@ public final class Book {
 
         /** Why a change was not made. */
         enum NotAppliedReason {
-            /** The refund does not have the required status. */
+            /** The refund is not PENDING (needed to finish it) or not OK (needed to return it). */
             STATUS,
-            /** The refund cancelled its debit and moved no money, so there is nothing to return. */
+            /** The refund arrived before its debit, so it only cancelled that debit and paid nothing that could be taken back. */
             NOTHING_MOVED,
             /** The balance would become negative. */
             WALLET_HOLDS_LESS
@@ -173,7 +173,7 @@ public final class Book {
 
     /** How a pending refund ends. */
     public enum Ending {
-        /** The money moves now. */
+        /** The refund succeeds: its amount is credited to the wallet. */
         OK,
         /** No money moves, and the amount reserved on the debit is released. */
         FAILED

@@ -1,14 +1,14 @@
 package dev.refundfence.ledger.book;
 
 /**
- * Identifies an entry: the caller's name and its idempotency key.
+ * Identifies a debit, refund or settlement by the application that requested it and that request's idempotency key.
  *
- * @param caller the caller, {@code [a-z0-9-]{1,64}}; it cannot see other callers' entries
- * @param txId the key, {@code [A-Za-z0-9._:@-]{1,128}}
+ * @param caller the application's name, {@code [a-z0-9-]{1,64}}; different callers can use the same key independently
+ * @param txId the idempotency key, {@code [A-Za-z0-9._:@-]{1,128}}
  */
 public record EntryKey(String caller, String txId) {
 
-    /** The key of another entry of the same caller. */
+    /** The same caller with another idempotency key, such as that of the debit which a refund references. */
     EntryKey withTxId(String otherTxId) {
         return new EntryKey(caller, otherTxId);
     }

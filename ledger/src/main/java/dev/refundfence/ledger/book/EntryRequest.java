@@ -6,25 +6,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to book one entry. Its key must identify the business operation. A key that contains a session id or a time
- * differs in a retry, which is then booked a second time.
+ * A request for a debit, refund or settlement. Its idempotency key must identify the business operation. A key that contains a session id
+ * or a time differs in a retry, which is then executed a second time.
  */
 public sealed interface EntryRequest {
 
     EntryKey key();
 
-    /** Takes the movement out of the wallet. */
+    /** Takes an amount out of a wallet. */
     record Debit(EntryKey key, Movement movement) implements EntryRequest {}
 
     /**
-     * Gives the movement back to the wallet that a debit took it from.
+     * Pays all or part of a debit back into the wallet that it was taken from.
      *
      * @param refTx the key of the same caller's debit
      */
     record Refund(EntryKey key, String refTx, Movement movement) implements EntryRequest {}
 
     /**
-     * Makes a debit final. It moves no money.
+     * Makes a debit final, so that it can no longer be refunded. It moves no money.
      *
      * @param refTx the key of the same caller's debit
      */
@@ -48,13 +48,13 @@ public sealed interface EntryRequest {
     }
 
     /**
-     * SHA-256, in hexadecimal, of the request's business fields: operation, account, amount, currency, referenced entry. Times, nonces
-     * and signatures are left out, because a legitimate retry changes them.
+     * SHA-256, in hexadecimal, of the request's business fields: operation, account, amount, currency, referenced debit. It tells a retry
+     * from a different request with the same key. Times, nonces and signatures are left out, because a legitimate retry changes them.
      */
     default String hash() {
         Stream<String> parts = switch (this) {
-            case Debit debit -> parts(debit.movement(), "");
-            case Refund refund -> parts(refund.movement(), refund.refTx());
+            case Debit debit -> fieldsToHash(debit.movement(), "");
+            case Refund refund -> fieldsToHash(refund.movement(), refund.refTx());
             case Settlement settlement -> Stream.of(settlement.refTx());
         };
         String fields = Stream.concat(Stream.of(op().name()), parts)
@@ -64,7 +64,7 @@ public sealed interface EntryRequest {
         return Sha256.hex(fields);
     }
 
-    private static Stream<String> parts(Movement movement, String reference) {
+    private static Stream<String> fieldsToHash(Movement movement, String reference) {
         return Stream.of(movement.accountId(), Long.toString(movement.amountMinor()), movement.currency(), reference);
     }
 

@@ -18,13 +18,15 @@ import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jspecify.annotations.Nullable;
 
-/** The statements on {@code wallet_tx}, inside the transaction that {@code sql} belongs to. */
+/**
+ * The SQL on {@code wallet_tx}, which has one row (an entry) for each debit, refund and settlement. Runs in the transaction of {@code sql}.
+ */
 final class EntryRows {
 
     // Placeholder: a settlement's wallet and amount come from its debit, which is read after the insert.
     private static final Movement MOVEMENT_PLACEHOLDER = new Movement("", 0, "");
-    // A tombstone (see insertTombstone) must have a response when it is inserted. The real response has the wallet's
-    // balance, and the wallet is locked only afterwards.
+    // A CHECK constraint requires a response in a cancelled entry (see insertTombstone). The real response contains the wallet's balance,
+    // so it is written later in the transaction, once the wallet is locked.
     private static final String RESPONSE_PLACEHOLDER = "{}";
 
     private static final Field<LocalDateTime> NOW = DSL.field("UTC_TIMESTAMP(6)", SQLDataType.LOCALDATETIME);
@@ -36,13 +38,13 @@ final class EntryRows {
     }
 
     /**
-     * Reserves the key by inserting its entry, so exactly one request executes. If another transaction holds the key, this waits, then
-     * fails with a duplicate key if that one commits or succeeds if it rolls back.
+     * Inserts the request's entry, so that only one request with this idempotency key executes. If another transaction has inserted the
+     * same key, this waits for it, then throws a duplicate key error if it commits, or succeeds if it rolls back.
      *
      * @return false if the lock wait timed out
      */
     boolean insert(EntryRequest request) {
-        Movement movement = movement(request);
+        Movement movement = movementOf(request);
         try {
             sql.insertInto(WALLET_TX)
                     .set(WALLET_TX.CALLER, request.key().caller())
@@ -64,7 +66,7 @@ final class EntryRows {
         }
     }
 
-    private static Movement movement(EntryRequest request) {
+    private static Movement movementOf(EntryRequest request) {
         return switch (request) {
             case EntryRequest.Debit debit -> debit.movement();
             case EntryRequest.Refund refund -> refund.movement();
@@ -93,18 +95,18 @@ final class EntryRows {
     void writeFirstResult(EntryKey key, Cause cause, EntryResult answer) {
         StateTable.ENTRIES.require(null, cause, answer.status());
         // A tombstone is inserted with its final status; only its response is missing.
-        Status before = cause == Cause.TOMBSTONE ? Status.CANCELLED : Status.PENDING;
-        write(key, before, answer);
+        Status expectedStatus = cause == Cause.TOMBSTONE ? Status.CANCELLED : Status.PENDING;
+        storeResult(key, expectedStatus, answer);
     }
 
-    /** Changes an existing entry, if it still has the status that was read. */
+    /** Stores an existing entry's new status and result. Throws if its status is no longer the one in {@code seen}. */
     void change(StoredEntry seen, Cause cause, EntryResult answer) {
         StateTable.ENTRIES.require(seen.status(), cause, answer.status());
-        write(seen.key(), seen.status(), answer);
+        storeResult(seen.key(), seen.status(), answer);
     }
 
-    /** Stores the result if the entry still has the status {@code before}, and queues its webhook event. */
-    private void write(EntryKey key, Status before, EntryResult answer) {
+    /** Stores the result if the entry still has the status {@code expectedStatus}, and queues its webhook event. */
+    private void storeResult(EntryKey key, Status expectedStatus, EntryResult answer) {
         int rows = sql.update(WALLET_TX)
                 .set(WALLET_TX.ACCOUNT_ID, answer.accountId())
                 .set(WALLET_TX.AMOUNT_MINOR, answer.amountMinor())
@@ -113,42 +115,42 @@ final class EntryRows {
                 .set(WALLET_TX.RESPONSE, StoredJson.write(answer))
                 .set(WALLET_TX.REFUNDED_MINOR, answer.refundedMinor())
                 .where(hasKey(key))
-                .and(WALLET_TX.STATUS.eq(before.name()))
+                .and(WALLET_TX.STATUS.eq(expectedStatus.name()))
                 .execute();
         requireOneRow(rows, "entry", key);
         WebhookEvents.enqueue(sql, key, answer);
     }
 
     /**
-     * Updates a debit's totals, if they are still the ones that were read. As a second guard, CHECK constraints reject refunding too
-     * much and settling a refunded debit.
+     * Writes a debit's refunded amount, pending amount and settled flag; throws if they changed since {@code debit} was read. As a second
+     * guard, CHECK constraints reject refunding too much and settling a refunded debit.
      */
-    void updateTotals(StoredEntry debit, Cause cause, Totals now) {
+    void updateTotals(StoredEntry debit, Cause cause, Totals updated) {
         Totals seen = debit.totals();
-        StateTable.DEBITS.require(seen.state(), cause, now.state());
+        StateTable.DEBITS.require(seen.state(), cause, updated.state());
         int rows = sql.update(WALLET_TX)
-                .set(WALLET_TX.REFUNDED_MINOR, now.refundedMinor())
-                .set(WALLET_TX.PENDING_MINOR, now.pendingMinor())
-                .set(WALLET_TX.SETTLED_AT, now.settled() ? NOW : WALLET_TX.SETTLED_AT)
+                .set(WALLET_TX.REFUNDED_MINOR, updated.refundedMinor())
+                .set(WALLET_TX.PENDING_MINOR, updated.pendingMinor())
+                .set(WALLET_TX.SETTLED_AT, updated.settled() ? NOW : WALLET_TX.SETTLED_AT)
                 .where(hasKey(debit.key()))
                 .and(WALLET_TX.REFUNDED_MINOR.eq(seen.refundedMinor()))
                 .and(WALLET_TX.PENDING_MINOR.eq(seen.pendingMinor()))
-                // Settled is final.
+                // A settled debit must never change again.
                 .and(WALLET_TX.SETTLED_AT.isNull())
                 .execute();
         requireOneRow(rows, "debit", debit.key());
     }
 
     /**
-     * Whether the entry exists, read without a lock. That is safe: an existing entry is locked next, and a tombstone
-     * for a missing one fails on the primary key if the entry has appeared meanwhile.
+     * Whether the entry exists, read without a lock. A stale "no" is harmless: a refund then calls {@link #insertTombstone}, which fails on
+     * the primary key, and a settlement is refused and can be sent again.
      */
     boolean exists(EntryKey key) {
         return sql.fetchExists(WALLET_TX, hasKey(key));
     }
 
     Optional<StoredEntry> find(EntryKey key) {
-        return sql.selectFrom(WALLET_TX).where(hasKey(key)).fetchOptional(EntryRows::read);
+        return sql.selectFrom(WALLET_TX).where(hasKey(key)).fetchOptional(EntryRows::toEntry);
     }
 
     /** Locks an entry that is known to exist (entries are never deleted). */
@@ -157,7 +159,7 @@ final class EntryRows {
     }
 
     Optional<StoredEntry> lockIfExists(EntryKey key) {
-        return sql.selectFrom(WALLET_TX).where(hasKey(key)).forUpdate().fetchOptional(EntryRows::read);
+        return sql.selectFrom(WALLET_TX).where(hasKey(key)).forUpdate().fetchOptional(EntryRows::toEntry);
     }
 
     /** The refunds of a debit in the order of their keys, after {@code afterTxId} if given. */
@@ -170,7 +172,7 @@ final class EntryRows {
                 .and(after)
                 .orderBy(WALLET_TX.TX_ID)
                 .limit(limit)
-                .fetch(EntryRows::read);
+                .fetch(EntryRows::toEntry);
     }
 
     /** An update of a locked row must change exactly that row. Anything else is a bug, and the transaction rolls back. */
@@ -184,7 +186,7 @@ final class EntryRows {
         return WALLET_TX.CALLER.eq(key.caller()).and(WALLET_TX.TX_ID.eq(key.txId()));
     }
 
-    private static StoredEntry read(Record row) {
+    private static StoredEntry toEntry(Record row) {
         return new StoredEntry(
                 new EntryKey(row.get(WALLET_TX.CALLER), row.get(WALLET_TX.TX_ID)),
                 Op.valueOf(row.get(WALLET_TX.OP)),

@@ -1,8 +1,8 @@
 package dev.refundfence.ledger.book;
 
 /**
- * Whether a refund moves its money during the request or later. Debits, settlements, refusals and refunds that cancel a missing debit
- * are always decided during the request.
+ * Whether a refund moves its money during the request or later. Only a refund that will pay can be deferred: debits, settlements, refused
+ * refunds and refunds that arrive before their debit always get their final result during the request.
  */
 public enum Execution {
     /** The money moves during the request. */

@@ -12,8 +12,8 @@ import org.jooq.DSLContext;
 /** The ledger's transactions: retries lock conflicts, and reports contention as {@link Busy}. Thread-safe. */
 public final class LedgerTransactions extends TransactionRunner {
 
-    /** With the session's lock wait of 2 s, the last try ends after about 6 s. */
-    private static final int TRIES = 3;
+    /** Each try waits up to 2 s for a lock (innodb_lock_wait_timeout in ledger.yml), so a blocked transaction gives up after about 6 s. */
+    private static final int MAX_TRIES = 3;
 
     private final DataSource database;
 
@@ -30,7 +30,7 @@ public final class LedgerTransactions extends TransactionRunner {
                 throw new Busy(String.valueOf(failure.getMessage()), failure);
             }
             if (isLockConflict(errorCode(failure))) {
-                throw new Busy("rolled back " + TRIES + " times because of lock conflicts", failure);
+                throw new Busy("rolled back " + MAX_TRIES + " times because of lock conflicts", failure);
             }
             throw failure;
         }
@@ -43,7 +43,7 @@ public final class LedgerTransactions extends TransactionRunner {
 
     @Override
     protected int maxTries(int errorCode) {
-        return isLockConflict(errorCode) ? TRIES : 1;
+        return isLockConflict(errorCode) ? MAX_TRIES : 1;
     }
 
     private static boolean isLockConflict(int errorCode) {

@@ -1,6 +1,6 @@
 package dev.refundfence.ledger.book;
 
-/** What an entry does. The names are stored and appear in the API. */
+/** The kind of a ledger transaction. The constants' names are stored in the database and appear in the API. */
 public enum Op {
     /** Takes money out of a wallet. */
     DEBIT,

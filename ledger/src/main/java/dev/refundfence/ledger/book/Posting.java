@@ -8,9 +8,9 @@ import java.util.Optional;
 import org.jooq.DSLContext;
 
 /**
- * Books one request inside one transaction. Rows are always locked in this order: the request's own entry, the debit,
- * the wallet. After a {@link BookingResult.Refused} the request's entry is still inserted, so the transaction must be
- * rolled back.
+ * Executes one debit, refund or settlement inside one transaction, and stores it as a row (its entry). To avoid deadlocks, rows are always
+ * locked in this order: the request's own entry, the debit, the wallet. After a {@link BookingResult.Refused} the entry is still inserted,
+ * so the transaction must be rolled back.
  */
 final class Posting {
 
@@ -32,14 +32,14 @@ final class Posting {
             return new BookingResult.InProgress();
         }
         return switch (request) {
-            case EntryRequest.Debit debit -> new Posting(sql, debit, debit.movement()).debit();
+            case EntryRequest.Debit debit -> new Posting(sql, debit, debit.movement()).postDebit();
             case EntryRequest.Refund refund ->
-                new Posting(sql, refund, refund.movement()).refund(refund.key().withTxId(refund.refTx()), execution);
-            case EntryRequest.Settlement settlement -> settle(sql, settlement);
+                new Posting(sql, refund, refund.movement()).postRefund(refund.key().withTxId(refund.refTx()), execution);
+            case EntryRequest.Settlement settlement -> postSettlement(sql, settlement);
         };
     }
 
-    private BookingResult debit() {
+    private BookingResult postDebit() {
         Optional<Wallet> wallet = lockWallet();
         Optional<Refusal> refusal = checkWallet(wallet);
         if (refusal.isPresent()) {
@@ -50,11 +50,11 @@ final class Posting {
         return moveAndStoreResult(status, balance, status == Status.OK ? -movement.amountMinor() : 0);
     }
 
-    private BookingResult refund(EntryKey debitKey, Execution execution) {
-        return entries.exists(debitKey) ? refundExisting(debitKey, execution) : cancelMissingDebit(debitKey);
+    private BookingResult postRefund(EntryKey debitKey, Execution execution) {
+        return entries.exists(debitKey) ? refundExistingDebit(debitKey, execution) : cancelMissingDebit(debitKey);
     }
 
-    private BookingResult refundExisting(EntryKey debitKey, Execution execution) {
+    private BookingResult refundExistingDebit(EntryKey debitKey, Execution execution) {
         StoredEntry debit = entries.lock(debitKey);
         Optional<Refusal> refusal = Rules.requireMatchingDebit(debit, movement);
         if (refusal.isPresent()) {
@@ -80,9 +80,9 @@ final class Posting {
     }
 
     /**
-     * Handles a refund whose debit has not arrived: it inserts a tombstone, a cancelled entry under the debit's key, so
-     * that neither moves money. If the debit arrives at the same time, the primary key admits only one of the two. If
-     * the debit wins, this transaction fails and is retried.
+     * Handles a refund whose debit has not arrived: it inserts a tombstone, a cancelled entry under the debit's key, so that neither the
+     * refund nor the late debit moves money. If the debit arrives at the same time, only one of the two inserts succeeds. If the debit's
+     * does, this transaction fails and is retried.
      */
     private BookingResult cancelMissingDebit(EntryKey debitKey) {
         entries.insertTombstone(debitKey, movement);
@@ -92,12 +92,12 @@ final class Posting {
             return new BookingResult.Refused(refusal.get());
         }
         long balance = wallet.orElseThrow().balanceMinor();
-        entries.writeFirstResult(debitKey, Cause.TOMBSTONE, tombstone(debitKey, balance));
+        entries.writeFirstResult(debitKey, Cause.TOMBSTONE, cancelledDebitResult(debitKey, balance));
         return moveAndStoreResult(Status.OK, balance, 0);
     }
 
-    /** A settlement takes its wallet and amount from its debit. */
-    private static BookingResult settle(DSLContext sql, EntryRequest.Settlement request) {
+    /** Makes a debit final. The request names only the debit, so the settlement's wallet and amount are copied from that debit. */
+    private static BookingResult postSettlement(DSLContext sql, EntryRequest.Settlement request) {
         EntryRows entries = new EntryRows(sql);
         EntryKey debitKey = request.key().withTxId(request.refTx());
         if (!entries.exists(debitKey)) {
@@ -136,9 +136,9 @@ final class Posting {
                         "account_id " + movement.accountId() + " is in " + currency + "; send that currency"));
     }
 
-    private BookingResult moveAndStoreResult(Status status, long balance, long moved) {
-        if (moved != 0) {
-            wallets.add(request.key().caller(), movement.accountId(), moved);
+    private BookingResult moveAndStoreResult(Status status, long balance, long balanceChange) {
+        if (balanceChange != 0) {
+            wallets.add(request.key().caller(), movement.accountId(), balanceChange);
         }
         EntryResult answer = new EntryResult(
                 request.op(),
@@ -148,15 +148,15 @@ final class Posting {
                 movement.accountId(),
                 movement.amountMinor(),
                 movement.currency(),
-                balance + moved,
-                // A debit takes money out (moved < 0), and nothing of it is refunded yet.
-                Math.max(moved, 0),
+                balance + balanceChange,
+                // refundedMinor: what a refund paid into the wallet, and 0 for a debit, whose balanceChange is negative.
+                Math.max(balanceChange, 0),
                 false);
         entries.writeFirstResult(request.key(), Cause.of(request.op()), answer);
         return new BookingResult.Stored(answer);
     }
 
-    private EntryResult tombstone(EntryKey debitKey, long balance) {
+    private EntryResult cancelledDebitResult(EntryKey debitKey, long balance) {
         return new EntryResult(
                 Op.DEBIT,
                 Status.CANCELLED,

@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.jooq.DSLContext;
 
 /**
- * Finishes or returns an existing refund inside one transaction. The lock order is that of {@link Posting}. Of two concurrent changes,
- * the lock on the refund admits one; the other then sees the new status.
+ * Changes an existing refund inside one transaction: a pending one succeeds or fails, or a paid one is taken back. Rows are locked as in
+ * {@link Posting}: refund, debit, wallet. The second of two concurrent changes waits for the refund's lock, then sees the new status.
  */
 final class RefundChange {
 
@@ -25,40 +25,40 @@ final class RefundChange {
 
     ChangeResult apply(EntryKey key) {
         Optional<StoredEntry> refund = entries.lockIfExists(key).filter(entry -> entry.op() == Op.REFUND);
-        return refund.isPresent() ? change(refund.get()) : new ChangeResult.NoSuchRefund();
+        return refund.isPresent() ? applyIfAllowed(refund.get()) : new ChangeResult.NoSuchRefund();
     }
 
-    private ChangeResult change(StoredEntry refund) {
+    private ChangeResult applyIfAllowed(StoredEntry refund) {
         StoredEntry debit = entries.lock(refund.debitKey());
         long balance = wallets.lock(refund.key().caller(), refund.movement().accountId())
                 .orElseThrow()
                 .balanceMinor();
-        Optional<NotAppliedReason> obstacle = Rules.obstacle(transition, refund, balance);
-        return obstacle.isPresent()
-                ? new ChangeResult.NotApplied(refund.currentResult(), obstacle.get())
-                : new ChangeResult.Applied(write(refund, debit, balance));
+        Optional<NotAppliedReason> whyNot = Rules.obstacle(transition, refund, balance);
+        return whyNot.isPresent()
+                ? new ChangeResult.NotApplied(refund.currentResult(), whyNot.get())
+                : new ChangeResult.Applied(moveMoneyAndStoreStatus(refund, debit, balance));
     }
 
-    private EntryResult write(StoredEntry refund, StoredEntry debit, long balance) {
+    private EntryResult moveMoneyAndStoreStatus(StoredEntry refund, StoredEntry debit, long balance) {
         long amount = refund.movement().amountMinor();
-        long moved = transition.balanceChange(amount);
+        long balanceChange = transition.balanceChange(amount);
         entries.updateTotals(debit, transition.cause, transition.applyTo(debit.totals(), amount));
-        if (moved != 0) {
-            wallets.add(refund.key().caller(), refund.movement().accountId(), moved);
+        if (balanceChange != 0) {
+            wallets.add(refund.key().caller(), refund.movement().accountId(), balanceChange);
         }
-        // Money that left the wallet again is no longer refunded.
-        EntryResult answer = refund.replay().withStatus(transition.to, balance + moved, Math.max(moved, 0));
+        // The last argument is the refund's refunded amount: its full amount after SUCCEED, and 0 after FAIL or RETURN.
+        EntryResult answer = refund.replay().withStatus(transition.to, balance + balanceChange, Math.max(balanceChange, 0));
         entries.change(refund, transition.cause, answer);
         return answer;
     }
 
-    /** A change to a refund after its first result. */
+    /** A status change of a refund that is already stored. */
     enum Transition {
-        /** A pending refund moves its money. */
+        /** A pending refund succeeds: its amount is credited to the wallet. */
         SUCCEED(Status.PENDING, Cause.FINISH_OK, Status.OK),
-        /** A pending refund ends without moving anything. */
+        /** A pending refund fails: the wallet's balance stays as it is. */
         FAIL(Status.PENDING, Cause.FINISH_FAILED, Status.FAILED),
-        /** The money of a booked refund leaves the wallet again. */
+        /** A successful refund is reversed: its amount is taken out of the wallet again. */
         RETURN(Status.OK, Cause.RETURN, Status.RETURNED);
 
         final Status from;
@@ -80,7 +80,7 @@ final class RefundChange {
             };
         }
 
-        /** The debit's totals after this transition. */
+        /** The refunded and pending amounts of the refund's debit after this transition. */
         Totals applyTo(Totals debit, long amountMinor) {
             return switch (this) {
                 case SUCCEED -> debit.plusPending(-amountMinor).plusRefunded(amountMinor);

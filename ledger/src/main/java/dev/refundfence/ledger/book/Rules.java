@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The ledger's decisions, as pure functions of the locked rows. */
+/** Validates requests and decides their results, as pure functions of rows that the calling transaction has locked. */
 final class Rules {
 
     // Metals, test codes and "no currency" have no minor unit, so an integer amount of them means nothing.
-    private static final Set<String> CURRENCIES = Currency.getAvailableCurrencies().stream()
+    private static final Set<String> CURRENCIES_WITH_MINOR_UNIT = Currency.getAvailableCurrencies().stream()
             .filter(currency -> currency.getDefaultFractionDigits() >= 0)
             .map(Currency::getCurrencyCode)
             .collect(Collectors.toUnmodifiableSet());
@@ -35,7 +35,7 @@ final class Rules {
     }
 
     private static Optional<Refusal> validate(Movement movement) {
-        if (!CURRENCIES.contains(movement.currency())) {
+        if (!CURRENCIES_WITH_MINOR_UNIT.contains(movement.currency())) {
             return unknownCurrency();
         }
         if (movement.amountMinor() < 1 || movement.amountMinor() > Money.MAX_MINOR) {
@@ -45,7 +45,7 @@ final class Rules {
     }
 
     static Optional<Refusal> validate(OpenRequest opening) {
-        if (!CURRENCIES.contains(opening.currency())) {
+        if (!CURRENCIES_WITH_MINOR_UNIT.contains(opening.currency())) {
             return unknownCurrency();
         }
         if (opening.balanceMinor() < 0 || opening.balanceMinor() > Money.MAX_MINOR) {
@@ -59,7 +59,7 @@ final class Rules {
     }
 
     /**
-     * Whether a refund fits the debit's refundable amount. A cancelled or refused debit has none.
+     * The status that a refund of this amount gets: OK, or why the debit cannot be refunded that much.
      *
      * @param debit the locked row
      */
@@ -82,7 +82,7 @@ final class Rules {
     }
 
     /**
-     * Whether a debit can be made final.
+     * The status that a settlement gets: OK, or why the debit cannot be made final.
      *
      * @param debit the locked row
      */
@@ -104,28 +104,28 @@ final class Rules {
      * @param balanceMinor the balance of its locked wallet
      */
     static Optional<NotAppliedReason> obstacle(Transition transition, StoredEntry refund, long balanceMinor) {
-        long moves = transition.balanceChange(refund.movement().amountMinor());
+        long balanceChange = transition.balanceChange(refund.movement().amountMinor());
         if (refund.status() != transition.from) {
             return Optional.of(NotAppliedReason.STATUS);
         }
-        if (moves < 0 && refund.totals().refundedMinor() == 0) {
+        if (balanceChange < 0 && refund.totals().refundedMinor() == 0) {
             return Optional.of(NotAppliedReason.NOTHING_MOVED);
         }
-        return balanceMinor + moves < 0 ? Optional.of(NotAppliedReason.WALLET_HOLDS_LESS) : Optional.empty();
+        return balanceMinor + balanceChange < 0 ? Optional.of(NotAppliedReason.WALLET_HOLDS_LESS) : Optional.empty();
     }
 
     /** Refuses a refund unless it references a debit of the same wallet and currency. */
     static Optional<Refusal> requireMatchingDebit(StoredEntry referenced, Movement refund) {
-        String named = describeReference(referenced.key());
+        String reference = describeReference(referenced.key());
         Movement debit = referenced.movement();
         if (referenced.op() != Op.DEBIT) {
             return requireDebit(referenced);
         }
         if (!debit.accountId().equals(refund.accountId())) {
-            return refuse(Reason.ACCOUNT_MISMATCH, named + " belongs to another account; send the debit's account_id");
+            return refuse(Reason.ACCOUNT_MISMATCH, reference + " belongs to another account; send the debit's account_id");
         }
         if (!debit.currency().equals(refund.currency())) {
-            return refuse(Reason.CURRENCY_MISMATCH, named + " is in " + debit.currency() + "; send that currency");
+            return refuse(Reason.CURRENCY_MISMATCH, reference + " is in " + debit.currency() + "; send that currency");
         }
         return Optional.empty();
     }
@@ -139,8 +139,8 @@ final class Rules {
     }
 
     /**
-     * Refuses a settlement whose debit is unknown. The refusal is not stored under the key, because the debit may still
-     * arrive and the settlement can then be repeated.
+     * Refuses a settlement whose debit is unknown. The refusal is not stored under the settlement's idempotency key, because the debit may
+     * still arrive and the settlement can then be repeated.
      */
     static Refusal unknownDebit(EntryKey debit) {
         return new Refusal(

@@ -5,8 +5,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The allowed state transitions: one table for entries, one for booked debits. Both are immutable. {@code docs/reference/ledger.md} is generated
- * from both.
+ * The allowed state transitions: one table for the status of an entry (a debit, refund or settlement), one for whether a successful debit
+ * is refunded or settled. Immutable. The state diagrams in {@code docs/reference/ledger.md} are generated from both.
  *
  * @param <S> the states
  */
@@ -16,12 +16,12 @@ final class StateTable<S> {
      * One allowed change.
      *
      * @param from the state before; null for a new entry
-     * @param cause why
+     * @param cause the event that triggers the change
      * @param to the state after
      */
     record Row<S>(@Nullable S from, Cause cause, S to) {}
 
-    /** The status of an entry. */
+    /** The statuses that a new debit, refund or settlement can get, and the later changes of a refund's status. */
     static final StateTable<Status> ENTRIES = new StateTable<>(
             "an entry",
             List.of(
@@ -41,7 +41,7 @@ final class StateTable<S> {
                     new Row<>(Status.PENDING, Cause.FINISH_FAILED, Status.FAILED),
                     new Row<>(Status.OK, Cause.RETURN, Status.RETURNED)));
 
-    /** The state of a booked debit; it starts as open. */
+    /** How refunds and a settlement change the state of a successful debit, which starts as {@code OPEN}. */
     static final StateTable<DebitState> DEBITS = new StateTable<>(
             "a debit",
             List.of(
@@ -54,20 +54,20 @@ final class StateTable<S> {
                     new Row<>(DebitState.REFUNDED, Cause.RETURN, DebitState.OPEN),
                     new Row<>(DebitState.OPEN, Cause.SETTLE, DebitState.SETTLED)));
 
-    private final String what;
+    private final String subject;
     private final List<Row<S>> rows;
     private final Set<Row<S>> allowed;
 
-    StateTable(String what, List<Row<S>> rows) {
-        this.what = what;
+    StateTable(String subject, List<Row<S>> rows) {
+        this.subject = subject;
         this.rows = List.copyOf(rows);
         this.allowed = Set.copyOf(rows);
         if (allowed.size() < rows.size()) {
-            throw new IllegalStateException("a transition of " + what + " is listed twice");
+            throw new IllegalStateException("a transition of " + subject + " is listed twice");
         }
     }
 
-    /** All rows, in the order of an entry's life cycle. */
+    /** The allowed transitions, in the order in which they were declared. */
     List<Row<S>> rows() {
         return rows;
     }
@@ -75,7 +75,7 @@ final class StateTable<S> {
     /** Throws if the table has no such row. That is a bug, and the transaction rolls back. */
     void require(@Nullable S from, Cause cause, S to) {
         if (!allowed.contains(new Row<>(from, cause, to))) {
-            throw new IllegalStateException("no transition of " + what + " from " + (from == null ? "nothing" : from)
+            throw new IllegalStateException("no transition of " + subject + " from " + (from == null ? "nothing" : from)
                     + " by " + cause + " to " + to);
         }
     }
@@ -84,7 +84,7 @@ final class StateTable<S> {
     enum Cause {
         /** A debit was requested. */
         DEBIT,
-        /** A refund arrived before its debit and reserved the debit's key. */
+        /** A refund arrived before its debit, and stored that debit as cancelled so that it moves no money when it arrives. */
         TOMBSTONE,
         /** A refund was requested. */
         REFUND,
@@ -94,11 +94,11 @@ final class StateTable<S> {
         FINISH_OK,
         /** A pending refund failed. */
         FINISH_FAILED,
-        /** A refund was returned. */
+        /** A successful refund was reversed: its money was taken out of the wallet again. */
         RETURN;
 
-        static Cause of(Op asked) {
-            return switch (asked) {
+        static Cause of(Op op) {
+            return switch (op) {
                 case DEBIT -> DEBIT;
                 case REFUND -> REFUND;
                 case SETTLEMENT -> SETTLE;
@@ -106,11 +106,11 @@ final class StateTable<S> {
         }
     }
 
-    /** The state of a booked debit. Refunded and settled are mutually exclusive. */
+    /** The state of a successful debit. It cannot be both refunded and settled. */
     enum DebitState {
         /** Can be refunded or settled. */
         OPEN,
-        /** Has booked or pending refunds; the rest can still be refunded. */
+        /** Has successful or pending refunds; the rest can still be refunded. */
         REFUNDED,
         /** A settlement has made the debit final, so it cannot be refunded. */
         SETTLED

@@ -1,29 +1,29 @@
 package dev.refundfence.ledger.book;
 
-/** The business result of an entry. Refusals are stored and replayed like any other result. */
+/** The result of a debit, refund or settlement (an entry). Refusals are stored too, so a repeated request gets the same refusal. */
 public enum Status {
     /**
-     * Accepted but not finished: the amount is reserved on the debit and no balance has changed. Every entry also has this status inside
-     * its inserting transaction, where no other session can see it.
+     * A refund that is accepted but not paid yet: its amount counts against the debit's refundable amount, and no balance has changed. A
+     * new entry also has this status until its transaction stores the real result, but no other session can see that.
      */
     PENDING,
-    /** Booked. For a refund, {@code refunded_minor} is the amount moved; it is 0 if the refund cancelled its debit. */
+    /** Succeeded. A refund that arrived before its debit is also OK, with {@code refunded_minor} 0: it only cancelled that debit. */
     OK,
     /** The refund was accepted and then failed without moving money. */
     FAILED,
-    /** The refund was booked and then returned: its money left the wallet again. */
+    /** The refund succeeded and was later reversed: its money was taken out of the wallet again. */
     RETURNED,
     /** The balance was lower than the debit. */
     INSUFFICIENT_FUNDS,
     /** A refund arrived before this debit and cancelled it; the debit never moves money. */
     CANCELLED,
-    /** Booked and pending refunds already cover the debit, or the debit moved no money. */
+    /** Successful and pending refunds already cover the debit, or the debit moved no money. */
     NOTHING_TO_REFUND,
     /** The amount exceeds what is left to refund; nothing moved. */
     EXCEEDS_REFUNDABLE,
     /** The debit is settled, so it cannot be refunded or settled again. */
     ALREADY_SETTLED,
-    /** The debit has booked or pending refunds, so it cannot be settled. */
+    /** The debit has successful or pending refunds, so it cannot be settled. */
     ALREADY_REFUNDED,
     /** The debit moved no money, so there is nothing to settle. */
     NOTHING_TO_SETTLE

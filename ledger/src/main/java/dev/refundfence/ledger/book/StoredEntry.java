@@ -5,7 +5,7 @@ import dev.refundfence.ledger.book.StateTable.DebitState;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A row of {@code wallet_tx}. */
+/** A debit, refund or settlement as stored in {@code wallet_tx}. */
 record StoredEntry(
         EntryKey key,
         Op op,
@@ -17,8 +17,8 @@ record StoredEntry(
         Totals totals) {
 
     /**
-     * Whether the request repeats the one that created this entry. A debit that was cancelled before it arrived (a
-     * tombstone) has no hash, and matches any debit.
+     * Whether the request repeats the one that created this entry. If a refund arrived before its debit and stored that debit as cancelled,
+     * the entry has no request hash, and any debit request with its key counts as a repeat.
      */
     boolean isRepeatedBy(EntryRequest request) {
         return requestHash == null ? request instanceof EntryRequest.Debit : requestHash.equals(request.hash());
@@ -43,9 +43,9 @@ record StoredEntry(
     }
 
     /**
-     * An entry's running totals. An update must pass the totals that it read before.
+     * The columns that refunds and settlements update.
      *
-     * @param refundedMinor for a debit, the sum of what its refunds moved; for a refund, what it moved
+     * @param refundedMinor for a debit, the sum that its refunds paid back; for a refund, what it paid back
      * @param pendingMinor for a debit, the sum of its pending refunds; otherwise 0
      * @param settled whether a debit is settled
      */
@@ -68,7 +68,7 @@ record StoredEntry(
             return new Totals(refundedMinor, pendingMinor, true);
         }
 
-        /** The state that these totals give a debit. It has a meaning only for a debit with the status {@code OK}. */
+        /** Whether the debit with these totals is open, refunded or settled. Meaningful only for a debit with the status {@code OK}. */
         DebitState state() {
             if (settled) {
                 return DebitState.SETTLED;

@@ -8,7 +8,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Reads and writes stored results and event data as JSON, with the field names of the API. */
 final class StoredJson {
 
-    // Entries are never deleted, so different versions read each other's JSON: unknown fields are ignored.
+    // Stored results are kept forever and may come from another version of the ledger, so unknown fields are ignored.
     private static final JsonMapper JSON = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .changeDefaultPropertyInclusion(value -> value.withValueInclusion(Include.NON_NULL))

@@ -3,7 +3,7 @@ package dev.refundfence.ledger.book;
 /**
  * A wallet and its current balance.
  *
- * @param accountId its name among the caller's wallets
+ * @param accountId the wallet's id, unique among the wallets of the application that owns it
  * @param currency ISO 4217
  * @param balanceMinor minor units, never below zero
  */

@@ -28,18 +28,18 @@ final class WalletRows {
     }
 
     /**
-     * Locks the wallet, which is last in the lock order. Locking a missing wallet cannot deadlock: at READ COMMITTED it locks nothing,
-     * and these transactions never insert a wallet.
+     * Locks the wallet; to avoid deadlocks, call it after locking any {@code wallet_tx} rows. Locking a missing wallet cannot deadlock: at
+     * READ COMMITTED it locks nothing, and the transactions that call this never insert a wallet.
      */
     Optional<Wallet> lock(String caller, String accountId) {
         return sql.selectFrom(WALLETS)
                 .where(hasKey(caller, accountId))
                 .forUpdate()
-                .fetchOptional(WalletRows::read);
+                .fetchOptional(WalletRows::toWallet);
     }
 
     Optional<Wallet> find(String caller, String accountId) {
-        return sql.selectFrom(WALLETS).where(hasKey(caller, accountId)).fetchOptional(WalletRows::read);
+        return sql.selectFrom(WALLETS).where(hasKey(caller, accountId)).fetchOptional(WalletRows::toWallet);
     }
 
     /** Whether the wallet was opened with the currency and balance of {@code opening}. */
@@ -64,7 +64,7 @@ final class WalletRows {
         return WALLETS.CALLER.eq(caller).and(WALLETS.ACCOUNT_ID.eq(accountId));
     }
 
-    private static Wallet read(Record row) {
+    private static Wallet toWallet(Record row) {
         return new Wallet(row.get(WALLETS.ACCOUNT_ID), row.get(WALLETS.CURRENCY), row.get(WALLETS.BALANCE_MINOR));
     }
 }

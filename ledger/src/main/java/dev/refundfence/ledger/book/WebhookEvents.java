@@ -22,17 +22,17 @@ import org.jooq.impl.SQLDataType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outbox of webhook events. Each event is written in the transaction that causes it. No lock is held while it is sent: taking an
- * event postpones its next try, so it becomes due again if the relay dies. Thread-safe; the public methods throw what {@link
- * LedgerTransactions#run} throws.
+ * The outbox of webhook events. Each event is written in the transaction that causes it. No lock is held while it is sent: the delivery
+ * task (the relay) takes an event by postponing its next try, so the event becomes due again if that task dies. Thread-safe; the public
+ * methods throw what {@link LedgerTransactions#run} throws.
  */
 public final class WebhookEvents {
 
     // Limits how many row locks one pruning transaction holds.
-    private static final int PRUNE_PAGE = 1_000;
+    private static final int PRUNE_BATCH_SIZE = 1_000;
 
     private static final Field<LocalDateTime> NOW = DSL.field("UTC_TIMESTAMP(6)", SQLDataType.LOCALDATETIME);
-    private static final Field<Long> AGE =
+    private static final Field<Long> AGE_SECONDS =
             DSL.field("TIMESTAMPDIFF(SECOND, {0}, UTC_TIMESTAMP(6))", SQLDataType.BIGINT, WEBHOOK_EVENTS.CREATED_AT);
 
     private final LedgerTransactions transactions;
@@ -56,30 +56,30 @@ public final class WebhookEvents {
             String currency,
             Status status) {}
 
-    /** Queues the event for this result, if it has one, in the transaction of {@code sql}. */
+    /** Queues a webhook event in the transaction of {@code sql}, if this result is that of a refund which is no longer pending. */
     static void enqueue(DSLContext sql, EntryKey key, EntryResult answer) {
         eventType(answer)
                 .ifPresent(type -> sql.insertInto(WEBHOOK_EVENTS)
                         .set(WEBHOOK_EVENTS.ID, UUID.randomUUID().toString())
                         .set(WEBHOOK_EVENTS.CALLER, key.caller())
                         .set(WEBHOOK_EVENTS.TYPE, type)
-                        .set(WEBHOOK_EVENTS.DATA, StoredJson.write(data(answer)))
+                        .set(WEBHOOK_EVENTS.DATA, StoredJson.write(toEventData(answer)))
                         .execute());
     }
 
     /** Deletes the events older than {@code age}, delivered or not, and returns how many. */
     public int prune(Duration age) {
-        int all = 0;
-        int page;
+        int total = 0;
+        int deleted;
         do {
-            page = transactions.write(sql -> sql.deleteFrom(WEBHOOK_EVENTS)
+            deleted = transactions.write(sql -> sql.deleteFrom(WEBHOOK_EVENTS)
                     .where(WEBHOOK_EVENTS.CREATED_AT.lt(nowPlus(age.negated())))
                     .orderBy(WEBHOOK_EVENTS.CREATED_AT)
-                    .limit(PRUNE_PAGE)
+                    .limit(PRUNE_BATCH_SIZE)
                     .execute());
-            all += page;
-        } while (page == PRUNE_PAGE);
-        return all;
+            total += deleted;
+        } while (deleted == PRUNE_BATCH_SIZE);
+        return total;
     }
 
     private static List<DueEvent> lockDueEvents(DSLContext sql, String caller, int atMost) {
@@ -89,7 +89,7 @@ public final class WebhookEvents {
                         WEBHOOK_EVENTS.CREATED_AT,
                         WEBHOOK_EVENTS.DATA,
                         WEBHOOK_EVENTS.TRIES,
-                        AGE)
+                        AGE_SECONDS)
                 .from(WEBHOOK_EVENTS)
                 .where(WEBHOOK_EVENTS.CALLER.eq(caller))
                 .and(WEBHOOK_EVENTS.NEXT_TRY_AT.le(NOW))
@@ -97,7 +97,7 @@ public final class WebhookEvents {
                 .limit(atMost)
                 .forUpdate()
                 .skipLocked()
-                .fetch(WebhookEvents::read);
+                .fetch(WebhookEvents::toDueEvent);
     }
 
     private void stopRetrying(Condition which, Field<LocalDateTime> deliveredAt, @Nullable String error) {
@@ -122,7 +122,7 @@ public final class WebhookEvents {
                 "UTC_TIMESTAMP(6) + INTERVAL {0} SECOND", SQLDataType.LOCALDATETIME, DSL.inline(delay.toSeconds()));
     }
 
-    private static EventData data(EntryResult answer) {
+    private static EventData toEventData(EntryResult answer) {
         return new EventData(
                 answer.txId(),
                 answer.refTx(),
@@ -133,17 +133,17 @@ public final class WebhookEvents {
                 answer.status());
     }
 
-    private static DueEvent read(Record row) {
+    private static DueEvent toDueEvent(Record row) {
         return new DueEvent(
                 row.get(WEBHOOK_EVENTS.ID),
                 row.get(WEBHOOK_EVENTS.TYPE),
                 row.get(WEBHOOK_EVENTS.CREATED_AT).toInstant(ZoneOffset.UTC),
                 row.get(WEBHOOK_EVENTS.DATA),
                 row.get(WEBHOOK_EVENTS.TRIES) + 1,
-                Duration.ofSeconds(row.get(AGE)));
+                Duration.ofSeconds(row.get(AGE_SECONDS)));
     }
 
-    /** Takes the oldest events first, and skips rows that another relay has locked. */
+    /** Hands one caller's due events to its delivery task, longest due first, skipping rows that another instance has locked. */
     private final class CallerEvents implements EventSource {
 
         private final String caller;
@@ -153,7 +153,7 @@ public final class WebhookEvents {
         }
 
         @Override
-        public List<DueEvent> takeDue(int atMost, Duration hold) {
+        public List<DueEvent> takeDue(int atMost, Duration postponeBy) {
             return transactions.write(sql -> {
                 List<DueEvent> due = lockDueEvents(sql, caller, atMost);
                 if (due.isEmpty()) {
@@ -161,7 +161,7 @@ public final class WebhookEvents {
                 }
                 sql.update(WEBHOOK_EVENTS)
                         .set(WEBHOOK_EVENTS.TRIES, WEBHOOK_EVENTS.TRIES.plus(1))
-                        .set(WEBHOOK_EVENTS.NEXT_TRY_AT, nowPlus(hold))
+                        .set(WEBHOOK_EVENTS.NEXT_TRY_AT, nowPlus(postponeBy))
                         .where(WEBHOOK_EVENTS.ID.in(
                                 due.stream().map(DueEvent::id).toList()))
                         .execute();
@@ -203,10 +203,10 @@ public final class WebhookEvents {
         }
         return switch (answer.status()) {
             case OK -> Optional.of("refund.succeeded");
-            // The refund moved no money or was returned; its status says which.
+            // The refund was refused, failed or was reversed after success; the event's status field says which.
             case FAILED, RETURNED, NOTHING_TO_REFUND, EXCEEDS_REFUNDABLE, ALREADY_SETTLED ->
                 Optional.of("refund.failed");
-            // The event follows when the refund ends.
+            // No event yet: one is queued when the refund succeeds or fails.
             case PENDING -> Optional.empty();
             // A refund never has these statuses.
             case INSUFFICIENT_FUNDS, CANCELLED, ALREADY_REFUNDED, NOTHING_TO_SETTLE -> Optional.empty();

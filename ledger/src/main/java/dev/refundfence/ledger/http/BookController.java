@@ -28,20 +28,20 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The booking endpoints. Business results, including refusals, have status 200 (202 while pending) and are replayed for a repeated
- * request.
+ * The endpoints that debit a wallet, refund a debit or make a debit final. A stored result, even a refusal such as insufficient funds, has
+ * status 200 (202 while pending), and a repeated request gets it again.
  */
 @RestController
 @RequestMapping("/ledger/v1")
 class BookController {
 
     private final Book book;
-    private final Function<EntryRequest, Execution> executions;
+    private final Function<EntryRequest, Execution> refundTiming;
 
-    BookController(Book book, ObjectProvider<Function<EntryRequest, Execution>> executions) {
+    BookController(Book book, ObjectProvider<Function<EntryRequest, Execution>> refundTiming) {
         this.book = book;
-        // Refunds are pending only if a bean chooses so for their request, as fault injection does.
-        this.executions = executions.getIfAvailable(() -> request -> Execution.AT_ONCE);
+        // Without this optional bean every refund completes during its request. Fault injection supplies one to make refunds pending.
+        this.refundTiming = refundTiming.getIfAvailable(() -> request -> Execution.AT_ONCE);
     }
 
     record DebitBody(String accountId, long amountMinor, String currency) {}
@@ -57,8 +57,8 @@ class BookController {
             @RequestHeader(IDEMPOTENCY_KEY) String key,
             @RequestBody(required = true) DebitBody body,
             HttpServletResponse response) {
-        Movement movement = movement(body.accountId(), body.amountMinor(), body.currency());
-        return book(new EntryRequest.Debit(new EntryKey(caller, key), movement), response);
+        Movement movement = toMovement(body.accountId(), body.amountMinor(), body.currency());
+        return bookAndRespond(new EntryRequest.Debit(new EntryKey(caller, key), movement), response);
     }
 
     @PostMapping("/refunds")
@@ -71,33 +71,33 @@ class BookController {
             @RequestBody(required = true) RefundBody body,
             HttpServletResponse response) {
         String refTx = StrictJson.requireKeyFormat("ref_tx", body.refTx());
-        Movement movement = movement(body.accountId(), body.amountMinor(), body.currency());
-        return book(new EntryRequest.Refund(new EntryKey(caller, key), refTx, movement), response);
+        Movement movement = toMovement(body.accountId(), body.amountMinor(), body.currency());
+        return bookAndRespond(new EntryRequest.Refund(new EntryKey(caller, key), refTx, movement), response);
     }
 
     @PostMapping("/settlements")
     @Operation(operationId = "settle", summary = "Make a debit final, so that it cannot be refunded")
-    EntryResult settlement(
+    EntryResult settle(
             @RequestAttribute(CALLER) String caller,
             @RequestHeader(IDEMPOTENCY_KEY) String key,
             @RequestBody(required = true) SettlementBody body,
             HttpServletResponse response) {
         String refTx = StrictJson.requireKeyFormat("ref_tx", body.refTx());
-        return book(new EntryRequest.Settlement(new EntryKey(caller, key), refTx), response);
+        return bookAndRespond(new EntryRequest.Settlement(new EntryKey(caller, key), refTx), response);
     }
 
-    private static Movement movement(String accountId, long amountMinor, String currency) {
+    private static Movement toMovement(String accountId, long amountMinor, String currency) {
         return new Movement(StrictJson.requireKeyFormat("account_id", accountId), amountMinor, currency);
     }
 
-    private EntryResult book(EntryRequest request, HttpServletResponse response) {
-        return switch (book.book(request, executions.apply(request))) {
-            case BookingResult.Stored answered -> {
-                EntryResult answer = answered.answer();
+    private EntryResult bookAndRespond(EntryRequest request, HttpServletResponse response) {
+        return switch (book.book(request, refundTiming.apply(request))) {
+            case BookingResult.Stored stored -> {
+                EntryResult answer = stored.answer();
                 response.setStatus((answer.status() == Status.PENDING ? HttpStatus.ACCEPTED : HttpStatus.OK).value());
                 yield answer;
             }
-            case BookingResult.InProgress again ->
+            case BookingResult.InProgress inProgress ->
                 throw new ProblemException(
                         Reason.REQUEST_IN_PROGRESS,
                         "another request with Idempotency-Key " + request.key().txId()

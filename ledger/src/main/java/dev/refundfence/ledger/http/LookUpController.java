@@ -23,8 +23,8 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/ledger/v1")
 class LookUpController {
 
-    private static final int MAX_PAGE = 500;
-    private static final String DEFAULT_PAGE = "100";
+    private static final int MAX_PAGE_SIZE = 500;
+    private static final String DEFAULT_PAGE_SIZE = "100";
 
     private final Book book;
 
@@ -34,16 +34,16 @@ class LookUpController {
 
     @GetMapping("/transactions/{tx}")
     @Operation(operationId = "getTransaction", summary = "Look an entry up by its key")
-    EntryResult transaction(@RequestAttribute(CALLER) String caller, @PathVariable String tx) {
+    EntryResult getTransaction(@RequestAttribute(CALLER) String caller, @PathVariable String tx) {
         return book.find(new EntryKey(caller, tx)).orElseThrow(() -> notFound("transaction", tx));
     }
 
     @GetMapping("/debits/{tx}/refunds")
     @Operation(operationId = "listRefunds", summary = "List the refunds of a debit, refused ones too")
-    Page refunds(
+    Page listRefunds(
             @RequestAttribute(CALLER) String caller,
             @PathVariable String tx,
-            @RequestParam(defaultValue = DEFAULT_PAGE) String limit,
+            @RequestParam(defaultValue = DEFAULT_PAGE_SIZE) String limit,
             @RequestParam(required = false) @Nullable String cursor) {
         EntryKey debit = new EntryKey(caller, tx);
         int size = parseLimit(limit);
@@ -58,8 +58,8 @@ class LookUpController {
     }
 
     private static int parseLimit(String limit) {
-        if (!limit.matches("[1-9][0-9]{0,2}") || Integer.parseInt(limit) > MAX_PAGE) {
-            throw new ProblemException(RequestProblem.PARAMETER_INVALID, "limit must be from 1 to " + MAX_PAGE);
+        if (!limit.matches("[1-9][0-9]{0,2}") || Integer.parseInt(limit) > MAX_PAGE_SIZE) {
+            throw new ProblemException(RequestProblem.PARAMETER_INVALID, "limit must be from 1 to " + MAX_PAGE_SIZE);
         }
         return Integer.parseInt(limit);
     }

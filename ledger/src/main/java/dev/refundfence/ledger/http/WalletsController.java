@@ -42,8 +42,8 @@ class WalletsController {
             @RequestAttribute(CALLER) String caller, @RequestBody(required = true) OpeningBody body) {
         String account = StrictJson.requireKeyFormat("account_id", body.accountId());
         return switch (wallets.open(new OpenRequest(caller, account, body.currency(), body.balanceMinor()))) {
-            case OpenResult.NewlyOpened made ->
-                Created.at("/ledger/v1/wallets/" + account).body(made.wallet());
+            case OpenResult.NewlyOpened created ->
+                Created.at("/ledger/v1/wallets/" + account).body(created.wallet());
             case OpenResult.AlreadyExists existing -> ResponseEntity.ok(existing.wallet());
             case OpenResult.Refused refused -> throw refused.refusal().problem();
         };

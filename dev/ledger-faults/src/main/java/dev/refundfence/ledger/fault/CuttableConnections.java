@@ -32,7 +32,7 @@ class CuttableConnections implements WebServerFactoryCustomizer<TomcatServletWeb
             getNext().invoke(request, response);
         }
 
-        /** Suspending discards later output, so the connection closes before any byte is sent. */
+        /** Suspends the response first, which discards anything written to it later, so the connection closes before any byte is sent. */
         private static void cut(Response response) {
             response.setSuspended(true);
             response.getCoyoteResponse().action(ActionCode.CLOSE_NOW, null);

@@ -17,7 +17,7 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/** Ends pending refunds or returns booked ones after a delay. The schedule is in memory, so a restart loses it. */
+/** After a delay, makes a pending refund succeed or fail, or reverses a successful one. A restart loses the in-memory schedule. */
 @Component
 @Profile({"dev", "test"})
 class DelayedChanges implements DisposableBean {
@@ -44,8 +44,8 @@ class DelayedChanges implements DisposableBean {
         } catch (Busy | DatabaseFailedException | CommitUnknownException outage) {
             LOG.warn("delayed change of {} will be retried: {}", refund, outage.getMessage());
             schedule(RETRY_MILLIS, refund, change);
-        } catch (RuntimeException unplanned) {
-            LOG.error("delayed change of {} failed", refund, unplanned);
+        } catch (RuntimeException unexpected) {
+            LOG.error("delayed change of {} failed", refund, unexpected);
         }
     }
 

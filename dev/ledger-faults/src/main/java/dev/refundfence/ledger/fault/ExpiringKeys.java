@@ -20,15 +20,15 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
 /**
- * Simulates idempotency keys that expire. The entry stays in the books under a generated key, so that both movements are counted and
- * the sums stay right.
+ * Simulates idempotency keys that expire, so that a repeated refund request pays again. The first refund's row (its entry) is kept under a
+ * generated key, so that both payouts stay recorded and the balances still add up.
  */
 @Component
 @Profile({"dev", "test"})
 class ExpiringKeys {
 
     private static final int UUID_LENGTH = 36;
-    private static final int MAX_KEY = 80;
+    private static final int MAX_UNSHORTENED_KEY_LENGTH = 80;
 
     private final Map<EntryKey, Instant> expiries = new ConcurrentHashMap<>();
     private final LedgerTransactions transactions;
@@ -45,8 +45,8 @@ class ExpiringKeys {
     }
 
     /**
-     * Renames the entry if its key has expired, so that the next request with that key is executed. A pending entry keeps its key
-     * until it ends, because it is ended by key.
+     * Renames the entry if its key has expired, so that the next request with that key is executed. A pending refund is not renamed yet,
+     * because the call that later makes it succeed or fail finds it by its key.
      */
     void expireIfDue(EntryKey key) {
         Instant expiry = expiries.get(key);
@@ -62,11 +62,11 @@ class ExpiringKeys {
 
     private boolean tryToRename(EntryKey key) {
         String renamed = expiredPrefix(key.txId()) + UUID.randomUUID();
-        Field<String> answer =
+        Field<String> responseWithNewKey =
                 DSL.field("JSON_SET({0}, '$.tx_id', {1})", String.class, WALLET_TX.RESPONSE, DSL.val(renamed));
         return transactions.write(sql -> sql.update(WALLET_TX)
                         .set(WALLET_TX.TX_ID, renamed)
-                        .set(WALLET_TX.RESPONSE, answer)
+                        .set(WALLET_TX.RESPONSE, responseWithNewKey)
                         .where(WALLET_TX.CALLER.eq(key.caller()))
                         .and(WALLET_TX.TX_ID.eq(key.txId()))
                         .and(WALLET_TX.STATUS.ne(Status.PENDING.name()))
@@ -90,9 +90,9 @@ class ExpiringKeys {
      * of itself, so that the name fits the column and stays unique.
      */
     private static String expiredPrefix(String key) {
-        String name = key.length() <= MAX_KEY
+        String name = key.length() <= MAX_UNSHORTENED_KEY_LENGTH
                 ? key
-                : key.substring(0, MAX_KEY - UUID_LENGTH)
+                : key.substring(0, MAX_UNSHORTENED_KEY_LENGTH - UUID_LENGTH)
                         + UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.US_ASCII));
         return "forgotten:" + name + ":";
     }

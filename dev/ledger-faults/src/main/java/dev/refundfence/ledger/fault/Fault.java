@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** One fault of a plan, and how often it was injected. Thread-safe. */
+/** One failure that a test asked the ledger to simulate: selects the requests that get it, and counts them. Thread-safe. */
 final class Fault {
 
     final FaultKind kind;
@@ -17,14 +17,14 @@ final class Fault {
 
     private final long seed;
 
-    // How often each request was drawn for. A draw depends only on the seed, the request and this count, so that the
-    // order of concurrent requests does not change which of them get the fault.
-    private final Map<String, Integer> draws = new HashMap<>();
+    // How many random numbers were drawn so far for each request (key and debit). The next one depends only on the seed, the request and
+    // this count, so that the order of concurrent requests does not change which of them get the fault.
+    private final Map<String, Integer> drawsByRequest = new HashMap<>();
 
-    private long requests;
-    private long injected;
+    private long newRequestCount;
+    private long injectedCount;
 
-    /** {@code spec} is already validated. {@code seed} is used by this fault alone. */
+    /** {@code spec} must be validated already. {@code seed} drives this fault's random choice of requests, and differs for each fault. */
     Fault(FaultKind kind, Moment moment, FaultSpec spec, long seed) {
         this.kind = kind;
         this.moment = moment;
@@ -32,7 +32,7 @@ final class Fault {
         this.seed = seed;
     }
 
-    /** The duration in milliseconds; 0 if not given. */
+    /** The length of the delay that this fault causes, in milliseconds; 0 if not given. */
     long ms() {
         return Objects.requireNonNullElse(spec.ms(), 0L);
     }
@@ -42,46 +42,46 @@ final class Fault {
         return Objects.requireNonNullElse(spec.byMinor(), 1L);
     }
 
-    /** How a pending refund ends. */
+    /** Whether a refund that this fault left pending later succeeds or fails. */
     Ending end() {
         return "failed".equals(spec.end()) ? Ending.FAILED : Ending.OK;
     }
 
     synchronized long injected() {
-        return injected;
+        return injectedCount;
     }
 
     /** Whether to inject the fault into this request. Call it once per request, because it updates the counters. */
     synchronized boolean applies(Target target) {
-        boolean isUsedUp = spec.times() != null && injected >= spec.times();
+        boolean isUsedUp = spec.times() != null && injectedCount >= spec.times();
         if (isUsedUp || !selects(target)) {
             return false;
         }
-        injected++;
+        injectedCount++;
         return true;
     }
 
     private boolean selects(Target target) {
         if (spec.every() != null) {
-            return !target.replay() && ++requests % spec.every() == 0;
+            return !target.replay() && ++newRequestCount % spec.every() == 0;
         }
         if (spec.probability() != null) {
-            return draw(target.key() + "/" + target.refTx()) < spec.probability();
+            return drawRandomFor(target.key() + "/" + target.refTx()) < spec.probability();
         }
         return spec.forKey() != null
                 ? spec.forKey().equals(target.key())
                 : Objects.equals(spec.forRefTx(), target.refTx());
     }
 
-    private double draw(String request) {
-        int times = draws.merge(request, 1, Integer::sum);
+    private double drawRandomFor(String request) {
+        int times = drawsByRequest.merge(request, 1, Integer::sum);
         return new SplittableRandom(seed * 31 + (request + "/" + times).hashCode()).nextDouble();
     }
 
     /**
      * The properties of a request that decide whether a fault applies to it.
      *
-     * @param key the entry's idempotency key; null when a debit's refunds are listed
+     * @param key the idempotency key that is sent or looked up; null when a debit's refunds are listed
      * @param refTx the debit that is refunded, or whose refunds are listed; null in the look-up of a debit
      * @param replay whether the request executes nothing, because it is a look-up or repeats an earlier request
      */

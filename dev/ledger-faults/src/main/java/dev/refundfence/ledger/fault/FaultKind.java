@@ -27,7 +27,7 @@ enum FaultKind {
     enum Moment {
         /** A refund request has arrived and nothing is executed yet. */
         REQUEST,
-        /** As {@link #REQUEST}, but only for a new key. */
+        /** A refund request is about to be executed, because its idempotency key is new. */
         EXECUTION,
         /** A refund was executed by this request. */
         EXECUTED,
@@ -37,14 +37,14 @@ enum FaultKind {
         REPLY_TEXT,
         /** The reply to a look-up is ready but not sent. */
         LOOK_UP,
-        /** The reply to a look-up is being built. This moment occurs once for each refund in it. */
+        /** The reply to a look-up is being built, and its amounts can be changed. Occurs once for each refund in the reply. */
         LOOK_UP_TEXT
     }
 
-    /** When it is injected into a refund request. */
+    /** The point at which this fault is injected into a refund request. */
     final Moment inRefunds;
 
-    /** When it is injected into a look-up; null if it cannot be. */
+    /** The point at which this fault is injected into a look-up; null if it does not apply to look-ups. */
     final @Nullable Moment inLookUps;
 
     FaultKind(Moment inRefunds, @Nullable Moment inLookUps) {
@@ -56,7 +56,7 @@ enum FaultKind {
         return Arrays.stream(values()).map(FaultKind::jsonName).toList();
     }
 
-    /** The fault's name in a plan's JSON, such as {@code cut_reply}. */
+    /** The fault's name in the JSON that configures faults, such as {@code cut_reply}. */
     String jsonName() {
         return name().toLowerCase(Locale.ROOT);
     }

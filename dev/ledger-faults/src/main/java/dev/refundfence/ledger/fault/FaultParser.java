@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Validates one fault of a plan, so that a mistake is refused instead of silently injecting nothing. */
+/** Validates one item of the list of faults to inject (the plan), so that a mistake is refused instead of silently injecting nothing. */
 final class FaultParser {
 
     private static final long MAX_MS = 3_600_000;
@@ -42,12 +42,12 @@ final class FaultParser {
         if (moment == null) {
             throw invalid("on", "left out: " + kind.jsonName() + " applies only to refunds");
         }
-        checkSelection();
+        checkRequestSelectors();
         checkOptions(kind);
         return new Fault(kind, moment, spec, seed);
     }
 
-    private void checkSelection() {
+    private void checkRequestSelectors() {
         List<@Nullable Object> selectors =
                 Arrays.asList(spec.forKey(), spec.forRefTx(), spec.probability(), spec.every());
         if (selectors.stream().filter(Objects::nonNull).count() != 1) {

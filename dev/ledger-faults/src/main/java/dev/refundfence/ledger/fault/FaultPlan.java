@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/** The active faults. They are kept in memory, so a restart clears them. Thread-safe. */
+/** The faults that the ledger currently injects (the plan). They are kept in memory, so a restart clears them. Thread-safe. */
 @Component
 @Profile({"dev", "test"})
 class FaultPlan {
@@ -33,7 +33,7 @@ class FaultPlan {
     private static final int MAX_FAULTS = 100;
 
     // The keys of the refunds that are hidden from look-ups, and until when.
-    private final Map<String, Instant> hidden = new ConcurrentHashMap<>();
+    private final Map<String, Instant> hiddenUntilByKey = new ConcurrentHashMap<>();
     private final Clock clock;
     private volatile Plan active = new Plan(0, List.of(), new CountDownLatch(1));
 
@@ -41,7 +41,7 @@ class FaultPlan {
         this.clock = clock;
     }
 
-    /** {@code replaced} is released when the plan is replaced, which ends its delays. */
+    /** The latch {@code replaced} opens when a new plan is set, which wakes the requests that this plan's faults are delaying. */
     private record Plan(long seed, List<Fault> faults, CountDownLatch replaced) {}
 
     /**
@@ -58,7 +58,7 @@ class FaultPlan {
      */
     record FaultResponse(@JsonUnwrapped FaultSpec fault, long injected) {}
 
-    /** Replaces the plan and resets the counts. */
+    /** Replaces all faults, which resets their injection counts, ends running delays and makes hidden refunds visible again. */
     PlanResponse replace(PlanBody body) {
         if (body.faults.size() > MAX_FAULTS) {
             throw StrictJson.invalid("the field faults must have at most " + MAX_FAULTS + " entries");
@@ -71,7 +71,7 @@ class FaultPlan {
         Plan before = active;
         active = new Plan(seed, faults, new CountDownLatch(1));
         before.replaced().countDown();
-        hidden.clear();
+        hiddenUntilByKey.clear();
         LOG.info("Faults: {}, seed {}", faults.size(), seed);
         return toResponse();
     }
@@ -96,7 +96,7 @@ class FaultPlan {
     /** Waits for the fault's duration, or until its plan is replaced. No lock or database connection is held meanwhile. */
     void pause(Fault fault) {
         Plan plan = active;
-        // The fault may be from a plan that was just replaced. The current plan's latch would not end its delay.
+        // Skip the delay if the fault's plan was replaced a moment ago: the latch that would end the delay early belongs to that old plan.
         if (plan.faults().contains(fault)) {
             try {
                 var unused = plan.replaced().await(fault.ms(), TimeUnit.MILLISECONDS);
@@ -106,13 +106,13 @@ class FaultPlan {
         }
     }
 
-    /** Hides the refund for {@code ms} milliseconds; if null, until the plan is replaced. */
+    /** Hides the refund from look-ups for {@code ms} milliseconds; if null, until the plan is replaced. */
     void hide(String key, @Nullable Long ms) {
-        hidden.put(key, ms == null ? Instant.MAX : clock.instant().plusMillis(ms));
+        hiddenUntilByKey.put(key, ms == null ? Instant.MAX : clock.instant().plusMillis(ms));
     }
 
     boolean isHidden(String key) {
-        return hidden.getOrDefault(key, Instant.MIN).isAfter(clock.instant());
+        return hiddenUntilByKey.getOrDefault(key, Instant.MIN).isAfter(clock.instant());
     }
 
     /** The JSON of a plan. */

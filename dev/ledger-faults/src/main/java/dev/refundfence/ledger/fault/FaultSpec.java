@@ -4,14 +4,14 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JSON of one fault, as {@code docs/reference/ledger.md} describes it. Omitted fields are null.
+ * The JSON of one failure for the ledger to simulate, as {@code docs/reference/ledger.md} describes it. Omitted fields are null.
  *
  * @param kind a {@link FaultKind} in lower case
- * @param on {@code refund}, which is the default, or {@code look_up}
+ * @param on the kind of request to affect: {@code refund}, which is the default, or {@code look_up}
  * @param forKey selects the requests with this idempotency key
  * @param forRefTx selects the refunds of this debit
  * @param probability selects each request with this probability
- * @param every selects every n-th request; replays are neither counted nor selected
+ * @param every selects every n-th request; repeats of an idempotency key are neither counted nor selected
  * @param times how often the fault is injected at most
  * @param end how a pending refund ends: {@code ok}, which is the default, or {@code failed}
  * @param byMinor what is added to a reported amount, in minor units

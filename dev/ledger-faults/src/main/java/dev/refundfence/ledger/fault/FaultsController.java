@@ -23,23 +23,25 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Sets faults and reports which money really moved. Exists only in the profiles {@code dev} and {@code test}. */
+/**
+ * Lets tests choose the failures that the ledger simulates, and see what money moved whatever the replies said. Profiles dev and test only.
+ */
 @RestController
 @Profile({"dev", "test"})
 @RequestMapping("/ledger/_faults")
 class FaultsController implements WebMvcConfigurer {
 
     private final FaultPlan plan;
-    private final MovedMoney moved;
+    private final MovedMoney movedMoney;
     private final Book book;
 
-    FaultsController(FaultPlan plan, MovedMoney moved, Book book) {
+    FaultsController(FaultPlan plan, MovedMoney movedMoney, Book book) {
         this.plan = plan;
-        this.moved = moved;
+        this.movedMoney = movedMoney;
         this.book = book;
     }
 
-    /** The money that really moved under one idempotency key. */
+    /** The totals that were debited, refunded and taken back under one idempotency key, whatever the faulty replies said. */
     record Movements(List<MovedMoney.Total> items) {}
 
     /**
@@ -56,18 +58,18 @@ class FaultsController implements WebMvcConfigurer {
     }
 
     @PutMapping
-    FaultPlan.PlanResponse set(HttpServletRequest request) {
+    FaultPlan.PlanResponse replacePlan(HttpServletRequest request) {
         return plan.replace(RequestReader.readBody(request, PlanBody.class));
     }
 
     @GetMapping
-    FaultPlan.PlanResponse show() {
+    FaultPlan.PlanResponse showPlan() {
         return plan.toResponse();
     }
 
     @GetMapping("/movements")
     Movements movements(@RequestParam String key) {
-        return new Movements(moved.totals(key));
+        return new Movements(movedMoney.totals(key));
     }
 
     @PostMapping("/status-changes")
@@ -81,8 +83,8 @@ class FaultsController implements WebMvcConfigurer {
             default -> throw StrictJson.invalid("the field change must be ok, failed or return");
         };
         return switch (changed) {
-            case ChangeResult.Applied made -> new StatusChangeResponse(true, made.answer());
-            case ChangeResult.NotApplied not -> new StatusChangeResponse(false, not.answer());
+            case ChangeResult.Applied applied -> new StatusChangeResponse(true, applied.answer());
+            case ChangeResult.NotApplied notApplied -> new StatusChangeResponse(false, notApplied.answer());
             case ChangeResult.NoSuchRefund none ->
                 throw new ProblemException(
                         RequestProblem.NOT_FOUND, "the caller " + body.caller() + " has no refund " + body.txId());
@@ -92,9 +94,9 @@ class FaultsController implements WebMvcConfigurer {
     /**
      * A request to change a refund's status now.
      *
-     * @param caller who booked it
-     * @param txId its key
-     * @param change {@code ok} or {@code failed} for one that is pending, {@code return} for one that is booked
+     * @param caller the application that requested the refund
+     * @param txId the refund's idempotency key
+     * @param change {@code ok} or {@code failed} to end a pending refund, {@code return} to reverse a successful one
      */
     record StatusChangeBody(String caller, String txId, String change) {}
 }

@@ -41,7 +41,7 @@ class FaultyExecutions implements Function<EntryRequest, Execution> {
         expiringKeys.expireIfDue(key);
         Target target = new Target(key.txId(), refund.refTx(), book.find(key).isPresent());
         plan.toInject(Moment.REQUEST, target).forEach(this::inject);
-        Optional<Fault> pending = target.replay() ? Optional.empty() : injectIntoNewKey(key.txId(), target);
+        Optional<Fault> pending = target.replay() ? Optional.empty() : injectIntoFirstRequest(key.txId(), target);
         new CurrentRefund(key, pending).storeInRequest();
         return pending.isPresent() ? Execution.PENDING : Execution.AT_ONCE;
     }
@@ -54,8 +54,8 @@ class FaultyExecutions implements Function<EntryRequest, Execution> {
         }
     }
 
-    /** Applies the faults for a new key. Returns the one that makes the refund pending, if any. */
-    private Optional<Fault> injectIntoNewKey(String key, Target target) {
+    /** Applies the faults that affect only a refund's first request, not its repeats. Returns the one that makes it pending, if any. */
+    private Optional<Fault> injectIntoFirstRequest(String key, Target target) {
         List<Fault> faults = plan.toInject(Moment.EXECUTION, target).toList();
         for (Fault fault : faults) {
             switch (fault.kind) {
@@ -69,8 +69,8 @@ class FaultyExecutions implements Function<EntryRequest, Execution> {
     }
 
     /**
-     * The refund of the current HTTP request. It is kept as a request attribute for {@link FaultyReplies}, which needs
-     * the entry's whole key and cannot find the caller's name in the reply.
+     * The refund of the current HTTP request. It is kept as a request attribute for {@link FaultyReplies}, which needs the caller's name to
+     * change the refund later, and cannot find it in the reply.
      *
      * @param pending the fault that keeps the refund pending, if any
      */

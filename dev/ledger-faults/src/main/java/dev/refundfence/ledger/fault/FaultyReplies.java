@@ -43,46 +43,46 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
     }
 
     @Override
-    public boolean supports(MethodParameter answered, Class<? extends HttpMessageConverter<?>> converter) {
-        return answered.getParameterType() == EntryResult.class || answered.getParameterType() == Page.class;
+    public boolean supports(MethodParameter returnType, Class<? extends HttpMessageConverter<?>> converter) {
+        return returnType.getParameterType() == EntryResult.class || returnType.getParameterType() == Page.class;
     }
 
     @Override
     public @Nullable Object beforeBodyWrite(
             @Nullable Object body,
-            MethodParameter answered,
+            MethodParameter returnType,
             MediaType type,
             Class<? extends HttpMessageConverter<?>> converter,
             ServerHttpRequest request,
             ServerHttpResponse response) {
         HttpServletRequest http = ((ServletServerHttpRequest) request).getServletRequest();
         return switch (body) {
-            case Page page -> onLookUp(page, http);
-            case EntryResult answer when !http.getMethod().equals("POST") -> onLookUp(answer, http);
+            case Page page -> injectIntoLookUp(page, http);
+            case EntryResult answer when !http.getMethod().equals("POST") -> injectIntoLookUp(answer, http);
             case EntryResult answer -> {
                 Optional<CurrentRefund> refund = CurrentRefund.current();
-                yield refund.isEmpty() ? answer : onRefundReply(answer, refund.get(), http);
+                yield refund.isEmpty() ? answer : injectIntoRefundReply(answer, refund.get(), http);
             }
             case null, default -> body;
         };
     }
 
-    private EntryResult onRefundReply(EntryResult answer, CurrentRefund refund, HttpServletRequest request) {
+    private EntryResult injectIntoRefundReply(EntryResult answer, CurrentRefund refund, HttpServletRequest request) {
         Target target = new Target(answer.txId(), answer.refTx(), answer.replayed());
         if (!answer.replayed()) {
-            onExecuted(answer, refund, target);
+            scheduleLaterFaults(answer, refund, target);
         }
         webhooks.awaitArrival(answer.txId());
         inject(Moment.REPLY, target, request);
         return withWrongAmount(answer, Moment.REPLY_TEXT, target);
     }
 
-    private void onExecuted(EntryResult answer, CurrentRefund refund, Target target) {
-        Optional<Fault> ends = refund.pending()
+    private void scheduleLaterFaults(EntryResult answer, CurrentRefund refund, Target target) {
+        Optional<Fault> timedPending = refund.pending()
                 .filter(pending -> answer.status() == Status.PENDING)
-                // Without a duration it stays pending until POST /ledger/_faults/status-changes ends it.
+                // If the fault gives no duration, the refund stays pending until POST /ledger/_faults/status-changes ends it.
                 .filter(pending -> pending.spec.ms() != null);
-        ends.ifPresent(pending -> delayedChanges.schedule(
+        timedPending.ifPresent(pending -> delayedChanges.schedule(
                 pending.ms(), refund.refund(), book -> book.finish(refund.refund(), pending.end())));
         plan.toInject(Moment.EXECUTED, target).forEach(fault -> {
             switch (fault.kind) {
@@ -94,7 +94,7 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
         });
     }
 
-    private EntryResult onLookUp(EntryResult answer, HttpServletRequest request) {
+    private EntryResult injectIntoLookUp(EntryResult answer, HttpServletRequest request) {
         if (plan.isHidden(answer.txId())) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "this caller has no transaction " + answer.txId());
         }
@@ -103,7 +103,7 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
         return withWrongAmount(answer, Moment.LOOK_UP_TEXT, target);
     }
 
-    private Page onLookUp(Page page, HttpServletRequest request) {
+    private Page injectIntoLookUp(Page page, HttpServletRequest request) {
         inject(Moment.LOOK_UP, new Target(null, debitInPath(request), true), request);
         List<EntryResult> items = page.items().stream()
                 .filter(item -> !plan.isHidden(item.txId()))
@@ -133,8 +133,8 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
 
     private EntryResult withWrongAmount(EntryResult answer, Moment moment, Target target) {
         // Only wrong_amount faults exist at these moments. If several apply, their errors add up.
-        long by = plan.toInject(moment, target).mapToLong(Fault::byMinor).sum();
-        return by == 0
+        long errorMinor = plan.toInject(moment, target).mapToLong(Fault::byMinor).sum();
+        return errorMinor == 0
                 ? answer
                 : new EntryResult(
                         answer.op(),
@@ -142,10 +142,10 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
                         answer.txId(),
                         answer.refTx(),
                         answer.accountId(),
-                        answer.amountMinor() + by,
+                        answer.amountMinor() + errorMinor,
                         answer.currency(),
                         answer.balanceMinor(),
-                        answer.refundedMinor() == 0 ? 0 : answer.refundedMinor() + by,
+                        answer.refundedMinor() == 0 ? 0 : answer.refundedMinor() + errorMinor,
                         answer.replayed());
     }
 }

@@ -23,8 +23,8 @@ class FaultyWebhookSender implements WebhookSender {
     private static final JsonMapper JSON = new JsonMapper();
 
     private final WebhookSender real;
-    private final Map<String, FaultKind> faults = new ConcurrentHashMap<>();
-    private final Map<String, CountDownLatch> awaited = new ConcurrentHashMap<>();
+    private final Map<String, FaultKind> faultsByRefundKey = new ConcurrentHashMap<>();
+    private final Map<String, CountDownLatch> awaitedDeliveries = new ConcurrentHashMap<>();
 
     FaultyWebhookSender(@Qualifier("webhookSender") WebhookSender real) {
         this.real = real;
@@ -36,15 +36,15 @@ class FaultyWebhookSender implements WebhookSender {
      */
     void setFault(String key, FaultKind fault) {
         if (fault == FaultKind.WEBHOOK_FIRST) {
-            awaited.put(key, new CountDownLatch(1));
+            awaitedDeliveries.put(key, new CountDownLatch(1));
         } else {
-            faults.put(key, fault);
+            faultsByRefundKey.put(key, fault);
         }
     }
 
-    /** For {@code webhook_first}, waits until the refund's webhook is delivered, at most as long as one try may take. */
+    /** If the refund's fault is to send its webhook before its reply, waits for that delivery, at most for the webhook time-out. */
     void awaitArrival(String key) {
-        CountDownLatch waiting = awaited.get(key);
+        CountDownLatch waiting = awaitedDeliveries.get(key);
         if (waiting != null) {
             try {
                 var unused = waiting.await(WebhookSender.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
@@ -52,29 +52,29 @@ class FaultyWebhookSender implements WebhookSender {
                 Thread.currentThread().interrupt();
             }
             // The latch stays in the map during the wait, so that send() can find it and release it.
-            awaited.remove(key, waiting);
+            awaitedDeliveries.remove(key, waiting);
         }
     }
 
     @Override
     public DeliveryResult send(Webhook webhook, DueEvent event) {
         String key = JSON.readTree(event.data()).path("tx_id").asString();
-        DeliveryResult tried = send(webhook, event, faults.get(key));
-        CountDownLatch waiting = awaited.get(key);
-        if (tried instanceof Delivered && waiting != null) {
+        DeliveryResult result = sendWithFault(webhook, event, faultsByRefundKey.get(key));
+        CountDownLatch waiting = awaitedDeliveries.get(key);
+        if (result instanceof Delivered && waiting != null) {
             waiting.countDown();
         }
-        return tried;
+        return result;
     }
 
-    private DeliveryResult send(Webhook webhook, DueEvent event, @Nullable FaultKind fault) {
+    private DeliveryResult sendWithFault(Webhook webhook, DueEvent event, @Nullable FaultKind fault) {
         return switch (fault) {
             case null -> real.send(webhook, event);
             // Reported as delivered, so it is never retried.
             case WEBHOOK_NEVER -> new Delivered();
             case WEBHOOK_TWICE -> {
-                DeliveryResult once = real.send(webhook, event);
-                yield once instanceof Delivered ? real.send(webhook, event) : once;
+                DeliveryResult first = real.send(webhook, event);
+                yield first instanceof Delivered ? real.send(webhook, event) : first;
             }
             // Failing the first try lets later events overtake this one.
             case WEBHOOK_LATE ->

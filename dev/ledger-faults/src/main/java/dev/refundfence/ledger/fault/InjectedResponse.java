@@ -18,24 +18,24 @@ final class InjectedResponse extends RuntimeException {
     private static final String BAD_GATEWAY_PAGE =
             "<html><head><title>502 Bad Gateway</title></head><body><h1>502 Bad Gateway</h1></body></html>";
 
-    private final transient ResponseEntity<String> answer;
+    private final transient ResponseEntity<String> response;
 
-    private InjectedResponse(ResponseEntity<String> answer) {
+    private InjectedResponse(ResponseEntity<String> response) {
         super("an injected fault");
-        this.answer = answer;
+        this.response = response;
     }
 
     static InjectedResponse tooManyRequests() {
         return new InjectedResponse(ResponseEntity.status(HttpStatus.TOO_MANY_REQUESTS)
                 .header(HttpHeaders.RETRY_AFTER, "1")
                 .contentType(MediaType.APPLICATION_PROBLEM_JSON)
-                .body(problem(HttpStatus.TOO_MANY_REQUESTS, "rate_limited")));
+                .body(problemJson(HttpStatus.TOO_MANY_REQUESTS, "rate_limited")));
     }
 
     static InjectedResponse internalError() {
         return new InjectedResponse(ResponseEntity.internalServerError()
                 .contentType(MediaType.APPLICATION_PROBLEM_JSON)
-                .body(problem(HttpStatus.INTERNAL_SERVER_ERROR, "fault_on_request")));
+                .body(problemJson(HttpStatus.INTERNAL_SERVER_ERROR, "fault_on_request")));
     }
 
     /** A proxy's HTML error page. */
@@ -45,7 +45,7 @@ final class InjectedResponse extends RuntimeException {
                 .body(BAD_GATEWAY_PAGE));
     }
 
-    private static String problem(HttpStatus status, String code) {
+    private static String problemJson(HttpStatus status, String code) {
         return "{\"title\":\"" + status.getReasonPhrase() + "\",\"status\":" + status.value() + ",\"code\":\"" + code
                 + "\"}";
     }
@@ -57,8 +57,8 @@ final class InjectedResponse extends RuntimeException {
     static class Handler {
 
         @ExceptionHandler
-        ResponseEntity<String> answer(InjectedResponse fault) {
-            return fault.answer;
+        ResponseEntity<String> respond(InjectedResponse fault) {
+            return fault.response;
         }
     }
 }

@@ -14,19 +14,19 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
 /**
- * Sums the money that really moved from the entries, including those of expired keys. A returned refund counts twice: once as paid,
- * once as returned.
+ * Sums the money that moved under an idempotency key from the stored debits and refunds, so that a test need not trust faulty replies. A
+ * refund that was later reversed is reported twice: once as REFUND, once as RETURN.
  */
 @Component
 @Profile({"dev", "test"})
 class MovedMoney {
 
-    private static final String RETURN = "RETURN";
-    private static final Condition RETURNED = WALLET_TX.STATUS.eq(Status.RETURNED.name());
-    private static final Condition WAS_BOOKED =
-            WALLET_TX.STATUS.eq(Status.OK.name()).or(RETURNED);
-    private static final Field<Long> AMOUNT = DSL.when(
-                    WALLET_TX.OP.eq(Op.DEBIT.name()).or(RETURNED), WALLET_TX.AMOUNT_MINOR)
+    private static final String RETURN_OP = "RETURN";
+    private static final Condition IS_RETURNED = WALLET_TX.STATUS.eq(Status.RETURNED.name());
+    private static final Condition EVER_SUCCEEDED =
+            WALLET_TX.STATUS.eq(Status.OK.name()).or(IS_RETURNED);
+    private static final Field<Long> MOVED_AMOUNT = DSL.when(
+                    WALLET_TX.OP.eq(Op.DEBIT.name()).or(IS_RETURNED), WALLET_TX.AMOUNT_MINOR)
             .otherwise(WALLET_TX.REFUNDED_MINOR);
 
     private final LedgerTransactions transactions;
@@ -36,26 +36,26 @@ class MovedMoney {
     }
 
     /**
-     * Movements of one currency in one direction.
+     * The number and sum of the debits, refunds or refund reversals in one currency.
      *
      * @param op {@code DEBIT}, {@code REFUND} or {@code RETURN}
      * @param sumMinor minor units of {@code currency}
      */
     record Total(String currency, String op, long count, long sumMinor) {}
 
-    /** The totals of the entries that have or had this key, over all callers. */
+    /** The totals for this idempotency key over all callers, including rows that {@link ExpiringKeys} renamed when the key expired. */
     List<Total> totals(String key) {
         Condition hasKey = ExpiringKeys.hasOrHadKey(key);
-        Condition booked = WAS_BOOKED
+        Condition booked = EVER_SUCCEEDED
                 .and(WALLET_TX.OP.in(Op.DEBIT.name(), Op.REFUND.name()))
-                .and(AMOUNT.gt(0L))
+                .and(MOVED_AMOUNT.gt(0L))
                 .and(hasKey);
-        var movements = DSL.select(WALLET_TX.CURRENCY, WALLET_TX.OP, AMOUNT.as("amount"))
+        var movements = DSL.select(WALLET_TX.CURRENCY, WALLET_TX.OP, MOVED_AMOUNT.as("amount"))
                 .from(WALLET_TX)
                 .where(booked)
-                .unionAll(DSL.select(WALLET_TX.CURRENCY, DSL.inline(RETURN), WALLET_TX.AMOUNT_MINOR)
+                .unionAll(DSL.select(WALLET_TX.CURRENCY, DSL.inline(RETURN_OP), WALLET_TX.AMOUNT_MINOR)
                         .from(WALLET_TX)
-                        .where(RETURNED)
+                        .where(IS_RETURNED)
                         .and(hasKey))
                 .asTable("movement");
         Field<String> currency = movements.field("currency", String.class);
