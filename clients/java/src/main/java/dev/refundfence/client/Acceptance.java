@@ -15,8 +15,8 @@ public sealed interface Acceptance {
     record AlreadyAccepted() implements Acceptance {}
 
     /**
-     * The refund is not accepted yet, for example because the payment is not registered, its provider does not answer,
-     * or today's limit is reached. Ask again later with the same key, and never with a new one.
+     * The refund is not accepted yet, for example because the payment is not registered, its provider does not answer, or a daily limit on
+     * refunds is reached. Repeat the request later with the same key, and never with a new one.
      *
      * @param code a stable error code, such as {@code payment_unknown} (docs/reference/errors.md)
      * @param message says in English what is wrong and how to fix it
@@ -32,7 +32,10 @@ public sealed interface Acceptance {
      */
     record Refused(String code, String message) implements Acceptance {}
 
-    /** The key already names a refund of another payment or amount, which may be paid. That is a bug in the caller. Nothing was stored. */
+    /**
+     * The key was already used for a refund of another payment or amount, which may have been paid. That is a bug in the caller. Nothing
+     * was stored.
+     */
     record Conflict(String message) implements Acceptance {}
 
     /**

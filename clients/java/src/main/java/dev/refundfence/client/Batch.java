@@ -6,18 +6,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot of a batch, which is an uploaded file of refunds. docs/how-to/submit-files.md explains the states,
- * verdicts and outcomes. Immutable.
+ * A snapshot of a batch, which is an uploaded file of refunds. docs/how-to/submit-files.md explains the states, verdicts and outcomes.
+ * Immutable.
  *
- * @param state {@code checking}, {@code checked}, {@code running}, {@code paused}, {@code finished} or
- *     {@code cancelled}
+ * @param state {@code checking}, {@code checked}, {@code running}, {@code paused}, {@code finished} or {@code cancelled}
  * @param pauseReason why the batch is paused; null if it is not
  * @param needsApproval true if an approver must start the batch, false if the caller may
- * @param digest identifies the preview, and must be passed to {@link BatchClient#start}; null until the batch is
- *     checked
+ * @param digest a hash that identifies the checked batch; pass it to {@link BatchClient#start} to confirm its totals; null until the batch
+ *     is checked
  * @param totals what the batch will pay; empty until it is checked
- * @param verdicts how many lines the check gave each verdict, such as {@code refused} or {@code looks_repeated}; empty
- *     until the batch is checked
+ * @param verdicts the number of lines by their validation result, such as {@code ready} or {@code refused}; empty until the batch is
+ *     checked
  * @param outcomes how many lines have each outcome, such as {@code paid} or {@code waiting}
  * @param hasEnded whether every line has its final outcome
  */

@@ -24,7 +24,7 @@ import java.util.Collections;
  * throw {@link NoAnswerException} and {@link CredentialsRefusedException}. Thread-safe.
  */
 public final class BatchClient {
-    private static final String BATCHES = "/v1/batches";
+    private static final String BATCHES_PATH = "/v1/batches";
     private static final byte[] NO_BODY = new byte[0];
 
     private final HttpRefundClient http;
@@ -43,8 +43,8 @@ public final class BatchClient {
     public record Refused(String code, String detail) implements Result {}
 
     /**
-     * Streams the file to the service, which checks it in the background and pays nothing before {@link #start}. The same bytes again give
-     * the same batch, unless that was cancelled.
+     * Streams the file to the service, which checks it in the background and pays nothing before {@link #start}. Uploading the same bytes
+     * again returns the existing batch, unless it was cancelled.
      *
      * @param timeout for the upload and for storing its lines, retries included
      * @throws IOException if the file cannot be read
@@ -57,38 +57,38 @@ public final class BatchClient {
         }
         // Checks the credentials with a small request first. The HTTP client would miss a refusal that arrives while it
         // is still sending a large body.
-        http.call("GET", BATCHES + "?limit=1", null, NO_BODY);
-        String path = BATCHES + "?name=" + URLEncoder.encode("" + file.getFileName(), StandardCharsets.UTF_8);
+        http.call("GET", BATCHES_PATH + "?limit=1", null, NO_BODY);
+        String path = BATCHES_PATH + "?name=" + URLEncoder.encode("" + file.getFileName(), StandardCharsets.UTF_8);
         BodyPublisher body = BodyPublishers.ofFile(file);
-        return answer(http.call(
+        return toResult(http.call(
                 () -> http.signedRequest("POST", path, null, sha256, "text/csv", body),
                 BodyHandlers.ofString(),
                 timeout));
     }
 
-    /** Reads the batch with its preview and its progress. Another caller's batch is refused as {@code not_found}. */
+    /** Reads the batch's state, totals and progress. Another caller's batch is refused as {@code not_found}. */
     public Result status(long id) {
-        return answer(http.call("GET", BATCHES + "/" + id, null, NO_BODY));
+        return toResult(http.call("GET", BATCHES_PATH + "/" + id, null, NO_BODY));
     }
 
-    /** Starts to pay a checked batch. {@code digest}: the {@link Batch#digest} that came with the preview. */
+    /** Starts to pay a checked batch. Pass the {@link Batch#digest} of the snapshot whose totals you have reviewed. */
     public Result start(long id, String digest) {
-        return command(id, "start", HttpRefundClient.json(Collections.singletonMap("digest", digest)));
+        return postCommand(id, "start", HttpRefundClient.json(Collections.singletonMap("digest", digest)));
     }
 
-    /** Stops every send that has not begun. */
+    /** Pauses the batch. Lines that have not yet been sent to the payment provider wait until {@link #resume}. */
     public Result pause(long id) {
-        return command(id, "pause", NO_BODY);
+        return postCommand(id, "pause", NO_BODY);
     }
 
     /** Ends a pause. A pause that only an operator may end is refused. */
     public Result resume(long id) {
-        return command(id, "resume", NO_BODY);
+        return postCommand(id, "resume", NO_BODY);
     }
 
-    /** Cancels every line whose send has not begun. */
+    /** Cancels every line that has not yet been sent to the payment provider. */
     public Result cancel(long id) {
-        return command(id, "cancel", NO_BODY);
+        return postCommand(id, "cancel", NO_BODY);
     }
 
     /**
@@ -104,7 +104,7 @@ public final class BatchClient {
         try {
             Reply reply = http.call(
                     () -> http.signedRequest(
-                            "GET", BATCHES + "/" + id + "/result", null, null, "", BodyPublishers.noBody()),
+                            "GET", BATCHES_PATH + "/" + id + "/result", null, null, "", BodyPublishers.noBody()),
                     head -> head.statusCode() == 200
                             ? BodySubscribers.mapping(
                                     BodySubscribers.ofFile(
@@ -113,7 +113,7 @@ public final class BatchClient {
                             : BodySubscribers.ofString(StandardCharsets.UTF_8),
                     timeout);
             if (reply.status() != 200) {
-                return answer(reply);
+                return toResult(reply);
             }
             Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
             return before;
@@ -122,11 +122,11 @@ public final class BatchClient {
         }
     }
 
-    private Result command(long id, String name, byte[] body) {
-        return answer(http.call("POST", BATCHES + "/" + id + "/" + name, null, body));
+    private Result postCommand(long id, String name, byte[] body) {
+        return toResult(http.call("POST", BATCHES_PATH + "/" + id + "/" + name, null, body));
     }
 
-    private static Result answer(Reply reply) {
+    private static Result toResult(Reply reply) {
         if (!reply.code().isEmpty()) {
             return new Refused(reply.code(), reply.detail());
         }

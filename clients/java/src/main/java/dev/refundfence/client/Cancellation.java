@@ -2,14 +2,16 @@ package dev.refundfence.client;
 
 /** The result of cancelling a refund. */
 public enum Cancellation {
-    /** No money moved or will move for this key. This is also the result of a repeat. */
+    /** The refund is cancelled, by this call or an earlier one. No money was or will be paid under its key. */
     CANCELLED,
-    /** Too late: a send has begun, whatever its outcome. */
+    /** Too late: the service has begun to send the refund to the payment provider. */
     ALREADY_BEGUN,
-    /** The refund is closed in another state. */
+    /** The refund already has an outcome other than cancelled, such as succeeded or failed. */
     ALREADY_CLOSED,
-    /** A worker holds the refund, or it is in review. Nothing was changed; try again in a few seconds. */
+    /** A worker is processing the refund, or it is in manual review. Nothing was changed; try again in a few seconds. */
     IN_PROGRESS,
-    /** This caller has no refund with that key. Nothing was stored, so a request that is still on its way will be accepted. */
+    /**
+     * This caller has no refund with that key. The cancellation is not remembered, so a delayed request for that refund is still accepted.
+     */
     NOT_FOUND
 }

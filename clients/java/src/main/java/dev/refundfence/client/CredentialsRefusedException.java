@@ -1,6 +1,9 @@
 package dev.refundfence.client;
 
-/** The service does not accept this caller's name, secret or clock. Every call fails until that is fixed; then repeat it with the same key. */
+/**
+ * The service does not accept this caller's name, secret or clock. Every call fails until that is fixed. Then repeat the failed call with
+ * the same idempotency key.
+ */
 public final class CredentialsRefusedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -34,7 +34,7 @@ public final class HttpRefundClient implements RefundClient {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
     private static final long FIRST_BACKOFF_MILLIS = 100;
     private static final long MAX_BACKOFF_MILLIS = 5_000;
-    private static final String REFUNDS = "/v1/refunds";
+    private static final String REFUNDS_PATH = "/v1/refunds";
 
     private final HttpClient http;
     private final URI address;
@@ -58,7 +58,7 @@ public final class HttpRefundClient implements RefundClient {
      * @throws IllegalArgumentException if the address, the caller's name or the secret is malformed
      */
     public HttpRefundClient(URI address, String caller, String secret, Duration timeout, HttpClient http) {
-        // Under a wrong path every refund would seem not to exist.
+        // The address is checked strictly, because with a wrong path status() would report every refund as not found.
         if (!address.toString().matches("https?://[^/?#@]+(/[\\w.~-]+)*/?") || address.getHost() == null) {
             throw new IllegalArgumentException(
                     "the address must be like https://host:port or https://host/path, without a user or a query");
@@ -72,14 +72,14 @@ public final class HttpRefundClient implements RefundClient {
 
     @Override
     public Registration register(NewPayment payment) {
-        Reply reply = call("PUT", "/v1/payments/" + payment.paymentId(), null, json(body(payment)));
+        Reply reply = call("PUT", "/v1/payments/" + payment.paymentId(), null, json(paymentBody(payment)));
         if (reply.isSuccessFor("payment_id", payment.paymentId())) {
             return reply.status() == 201 ? new Registration.Registered() : new Registration.AlreadyRegistered();
         }
         return Registration.ofRefusal(reply.requireRefusalCode(), reply.detail());
     }
 
-    private static Map<String, @Nullable Object> body(NewPayment payment) {
+    private static Map<String, @Nullable Object> paymentBody(NewPayment payment) {
         Map<String, @Nullable Object> body = new LinkedHashMap<>();
         body.put("provider", payment.provider());
         body.put("provider_account", payment.providerAccount());
@@ -90,11 +90,11 @@ public final class HttpRefundClient implements RefundClient {
         }
         body.put(
                 "earlier_refunds",
-                payment.earlierRefunds().stream().map(HttpRefundClient::entry).toList());
+                payment.earlierRefunds().stream().map(HttpRefundClient::earlierRefundBody).toList());
         return body;
     }
 
-    private static Map<String, @Nullable Object> entry(EarlierRefund refund) {
+    private static Map<String, @Nullable Object> earlierRefundBody(EarlierRefund refund) {
         Map<String, @Nullable Object> entry = new LinkedHashMap<>();
         entry.put("amount_minor", refund.amountMinor());
         entry.put("refunded_at", Objects.toString(refund.refundedAt(), null));
@@ -107,13 +107,13 @@ public final class HttpRefundClient implements RefundClient {
     public Acceptance request(NewRefund refund) {
         Map<String, @Nullable Object> body = new LinkedHashMap<>();
         body.put("payment_id", refund.paymentId());
-        body.put("payment", refund.payment() == null ? null : body(refund.payment()));
+        body.put("payment", refund.payment() == null ? null : paymentBody(refund.payment()));
         body.put("amount_minor", refund.amount().minor());
         body.put("currency", refund.amount().currency());
         body.put("reason", refund.reason());
         body.put("metadata", refund.metadata());
         body.put("bulk", refund.bulk());
-        Reply reply = call("POST", REFUNDS, refund.key(), json(body));
+        Reply reply = call("POST", REFUNDS_PATH, refund.key(), json(body));
         if (reply.isSuccessFor("operation_key", refund.key())) {
             return reply.status() == 201 ? new Acceptance.Accepted() : new Acceptance.AlreadyAccepted();
         }
@@ -123,7 +123,7 @@ public final class HttpRefundClient implements RefundClient {
     @Override
     public Optional<Refund> status(String key) {
         JsonFields.requireValidId("key", key);
-        Reply reply = call("GET", REFUNDS + "/" + key, null, new byte[0]);
+        Reply reply = call("GET", REFUNDS_PATH + "/" + key, null, new byte[0]);
         if (reply.code().equals("not_found")) {
             return Optional.empty();
         }
@@ -140,7 +140,7 @@ public final class HttpRefundClient implements RefundClient {
     @Override
     public Cancellation cancel(String key) {
         JsonFields.requireValidId("key", key);
-        Reply reply = call("POST", REFUNDS + "/" + key + "/cancel", null, new byte[0]);
+        Reply reply = call("POST", REFUNDS_PATH + "/" + key + "/cancel", null, new byte[0]);
         if (reply.isSuccessFor("operation_key", key)) {
             return Cancellation.CANCELLED;
         }
@@ -259,12 +259,13 @@ public final class HttpRefundClient implements RefundClient {
      */
     record Reply(int status, String body, long retryAfterSeconds) {
 
-        boolean isSuccessFor(String field, String name) {
-            return (status == 200 || status == 201) && field(field).equals(name);
+        boolean isSuccessFor(String idField, String expectedId) {
+            return (status == 200 || status == 201) && field(idField).equals(expectedId);
         }
 
         // replayed_request is retried, because the JDK's client may itself have sent the signed request twice.
-        // provider_unavailable is not retried, so that one provider's outage does not block the caller's threads.
+        // provider_unavailable is not retried, so that one payment provider's outage does not block the caller's
+        // threads.
         boolean isRetryable() {
             return (status >= 500 && !code().equals("provider_unavailable"))
                     || status == 429

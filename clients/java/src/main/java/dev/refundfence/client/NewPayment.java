@@ -9,11 +9,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A captured payment, as a caller registers it or sends it with a refund. Immutable.
  *
- * @param paymentId the caller's own id of the payment; it has the form of a refund's key
+ * @param paymentId the caller's own id of the payment; it has the same format as a refund's idempotency key
  * @param provider the provider's name in the service's settings, such as {@code stripe}
- * @param providerAccount the merchant account that took it; null for the one that is configured now
- * @param providerPaymentId the provider's id of the payment, such as {@code pi_…}, in any form that the provider's page gives
- * @param captured all that was captured so far, more than zero; null to have the provider asked, where its page says that it can be
+ * @param providerAccount the merchant account that took the payment; null for the account that the service now uses at that provider
+ * @param providerPaymentId the provider's id of the payment, such as {@code pi_…}, in any form that the documentation lists for that
+ *     provider
+ * @param captured the total captured so far, more than zero; null makes the service ask the provider for it, which not every provider
+ *     supports
  * @param earlierRefunds all refunds of the payment that other systems have made (docs/how-to/change-over.md); may be empty
  */
 public record NewPayment(

@@ -6,18 +6,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund request. A repeat under the same key must have the same payment and amount. Reason, metadata and
- * {@code bulk} are not compared, and those of the first request are kept. Immutable.
+ * A refund request. A repeat under the same key must have the same payment and amount. Reason, metadata and {@code bulk} are not compared,
+ * and those of the first request are kept. Immutable.
  *
- * @param key the operation key, which names one decision to refund, such as {@code return-7731}; see
- *     {@link OperationKey} for its form
+ * @param key the idempotency key, one for each decision to refund, such as {@code return-7731}; see {@link OperationKey} for its form
  * @param paymentId the caller's own id of the payment, as it was registered
  * @param amount more than zero, in the payment's currency
  * @param reason the caller's free text, of at most {@value #MAX_REASON} characters; null if none
  * @param metadata the caller's labels; may be empty
  * @param bulk see {@link #asBulk}
- * @param payment the payment with this {@code paymentId}, which is then registered first; null if it is registered
- *     already
+ * @param payment the payment with this {@code paymentId}, which is then registered first; null if it is registered already
  */
 public record NewRefund(
         String key,
@@ -75,7 +73,7 @@ public record NewRefund(
         return new NewRefund(key, paymentId, amount, reason, metadata, true, payment);
     }
 
-    /** Whether {@code other} has the same payment and amount, so that under the same key it is a repeat. */
+    /** Whether {@code other} has the same payment and amount, and so would be a repeat, not a conflict, if it used this request's key. */
     public boolean hasSamePaymentAndAmount(NewRefund other) {
         return paymentId.equals(other.paymentId)
                 && amount.equals(other.amount)

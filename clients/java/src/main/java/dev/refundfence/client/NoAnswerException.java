@@ -9,10 +9,10 @@ public final class NoAnswerException extends RuntimeException {
 
     private final String reason;
 
-    /** {@code what} says what happened instead of an answer, such as "HTTP 502". */
-    public NoAnswerException(String what, @Nullable Throwable cause) {
-        super(what + "; the call may have taken effect, so repeat it with the same key", cause);
-        this.reason = what;
+    /** {@code reason} says what happened instead of an answer, such as "HTTP 502". */
+    public NoAnswerException(String reason, @Nullable Throwable cause) {
+        super(reason + "; the call may have taken effect, so repeat it with the same key", cause);
+        this.reason = reason;
     }
 
     /** The message without its advice to repeat the call. */

@@ -8,14 +8,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A snapshot of a refund. Immutable.
  *
- * @param request what was requested, with the reason, metadata and {@code bulk} of the first request. Its {@code payment}
- *     is always null. Its {@code paymentId} is the id under which the service has stored the payment, which may differ
- *     from the id of a payment that the request carried
- * @param moved what the customer got if the refund has succeeded, and otherwise null. It differs from the requested
- *     amount if the provider paid another amount and operators accepted that
+ * @param request what was requested, with the reason, metadata and {@code bulk} of the first request. Its {@code payment} is always null.
+ *     Its {@code paymentId} is the id under which the service has stored the payment, which may differ from the id of a payment that the
+ *     request carried
+ * @param moved the amount that the customer received if the refund has succeeded, and otherwise null. It differs from the requested amount
+ *     if the provider paid another amount and operators accepted that
  * @param providerRefundId the provider's id of the refund; null while none is known
- * @param failureCode why the refund has failed or was cancelled, such as {@code exceeds_refundable}; null if there is
- *     no code
+ * @param failureCode why the refund has failed or was cancelled, such as {@code exceeds_refundable}; null if there is no code
  * @param waitReason why the refund is still open, for display only; null if it is closed or no reason is known
  */
 public record Refund(
@@ -26,7 +25,7 @@ public record Refund(
         @Nullable String failureCode,
         @Nullable String waitReason) {
 
-    /** Where a refund stands. A closed state can still be followed by another closed one (docs/how-to/events.md). */
+    /** A refund's state. An outcome can still change later, as from {@code SUCCEEDED} to {@code RETURNED} (docs/how-to/events.md). */
     public enum State {
         /** The refund waits for its next call to the provider. */
         READY,
@@ -36,15 +35,15 @@ public record Refund(
         MANUAL_REVIEW,
         /** The provider has paid it. */
         SUCCEEDED,
-        /** No money moved. If it is still owed, that is a new decision with a new key. */
+        /** No money was paid. If the customer is still owed it, request a new refund with a new key. */
         FAILED,
-        /** The provider paid it, and the money came back. */
+        /** The provider paid the refund, but the money did not stay with the customer, for example because their bank returned it. */
         RETURNED,
-        /** It was withdrawn before it was sent. */
+        /** The refund was cancelled before it was sent to the provider. */
         CANCELLED,
-        /** The provider did not pay it, but the customer has the money, for example by a bank transfer. Do not ask again. */
+        /** The provider did not pay it, but the customer has the money, for example by a bank transfer. Do not request it again. */
         PAID_ANOTHER_WAY,
-        /** A state that is newer than this client. It counts as open. */
+        /** A state that was added after this client's version. {@link #isClosed} is false for it. */
         UNKNOWN;
 
         /** Parses the API's name of a state, such as {@code manual_review}; {@link #UNKNOWN} for any other name. */
@@ -64,15 +63,15 @@ public record Refund(
         }
     }
 
-    /** The refund's key. */
+    /** The idempotency key under which the refund was requested. */
     public String key() {
         return request.key();
     }
 
     /**
-     * Reads the service's document of a refund, which is the body of {@code GET /v1/refunds/{key}}. Unknown fields are ignored.
+     * Parses the response body of {@code GET /v1/refunds/{key}}. Unknown fields are ignored.
      *
-     * @throws IllegalArgumentException if it is no such document
+     * @throws IllegalArgumentException if the JSON does not describe a refund
      */
     public static Refund fromJson(String json) {
         JsonFields fields = JsonFields.parse(json);

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeoutException;
 /**
  * Requests the refunds of one caller (docs/how-to/java-client.md).
  *
- * <p><b>The key</b> names one decision to refund. Create it when the refund is decided, commit it with that decision, and only then
- * call this client. A retry after a crash then requests the same refund, where a new key would request another.
+ * <p><b>The key</b> is the idempotency key of one decision to refund. Create it when the refund is decided, commit it with that decision,
+ * and only then call this client. A retry after a crash then requests the same refund, where a new key would request another.
  *
  * <p><b>Every method may be repeated.</b> Each throws {@link NoAnswerException} if it cannot learn the result, and
  * {@link CredentialsRefusedException} if the caller's name or secret is wrong. After either, call it again with the same arguments. A
@@ -19,9 +19,9 @@ import java.util.concurrent.TimeoutException;
 public interface RefundClient {
 
     /**
-     * Registers a captured payment, so that it can be refunded. A repeat with a higher amount registers a further capture, and one with
-     * further earlier refunds adds those. A repeat never lowers the amount and never removes a refund. It also throws
-     * {@link NoAnswerException} if the provider must be asked and does not answer.
+     * Registers a captured payment, so that it can be refunded. A repeat with a higher amount registers a further capture, and a repeat
+     * that lists more refunds made by other systems adds those. A repeat never lowers the amount and never removes a refund. Throws
+     * {@link NoAnswerException} also if the service needs data from the payment provider, which does not answer.
      */
     Registration register(NewPayment payment);
 
@@ -31,14 +31,14 @@ public interface RefundClient {
     /** The refund as the service's database has it now; empty if this caller has none with that key. */
     Optional<Refund> status(String key);
 
-    /** Cancels a refund. That succeeds only before its first send has begun. */
+    /** Cancels a refund, which is possible only until the service begins to send it to the payment provider. */
     Cancellation cancel(String key);
 
     /**
-     * Waits until the refund is closed. It can still change afterwards, for example when the bank returns the money.
+     * Waits until the refund has an outcome. The outcome can still change afterwards, for example when the bank returns the money.
      *
      * @param atMost how long to wait; a request that is under way by then is finished first
-     * @throws TimeoutException if it is still open. It goes on, so do not ask for the same money under another key
+     * @throws TimeoutException if there is no outcome yet. The refund may still be paid, so do not request the same money under another key
      * @throws NoSuchElementException if this caller has no refund with that key
      */
     default Refund await(String key, Duration atMost) throws TimeoutException, InterruptedException {

@@ -6,13 +6,12 @@ public sealed interface Registration {
     /** The payment is now registered. */
     record Registered() implements Registration {}
 
-    /** The payment was registered before. A higher amount and further earlier refunds have been added to it. */
+    /** The payment was registered before. A higher captured amount, or newly listed refunds of other systems, have been recorded. */
     record AlreadyRegistered() implements Registration {}
 
     /**
-     * Nothing was stored. Request no refund of this payment until the registration is corrected: after
-     * {@code payment_conflict} the id may name another payment, and after {@code history_invalid} the service does not
-     * know the payment's earlier refunds.
+     * Nothing was stored. Request no refund of this payment until the registration is corrected: after {@code payment_conflict} the id may
+     * name another payment, and after {@code history_invalid} the service does not know what other systems have already refunded.
      *
      * @param code a stable error code, such as {@code provider_unknown} (docs/reference/errors.md)
      * @param message says in English what is wrong and how to fix it

@@ -25,7 +25,10 @@ public final class TraceParent {
         return HAS_OPEN_TELEMETRY ? OpenTelemetry.current() : null;
     }
 
-    /** Runs {@code work} on this thread, in the trace that {@link #current} has returned. A null or malformed value is ignored. */
+    /**
+     * Runs {@code work} on this thread, inside the trace {@code traceParent}, a value from {@link #current}. A null or malformed value is
+     * ignored.
+     */
     public static void runIn(@Nullable String traceParent, Runnable work) {
         (HAS_OPEN_TELEMETRY && traceParent != null ? OpenTelemetry.wrap(traceParent, work) : work).run();
     }

@@ -20,8 +20,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionOperations;
 
 /**
- * Works on one claimed row of the outbox: sends its registration or refund request to Refund Fence, reads the refund's
- * state, and passes a new outcome to the listeners. No database lock is held during a call. Thread-safe.
+ * Processes one row of the outbox table: sends its payment registration or refund request to Refund Fence (the refund service), reads the
+ * refund's state, and passes a new outcome to the application's {@link RefundListener}s. No database lock is held during a call.
+ * Thread-safe.
  */
 final class Delivery {
 
@@ -31,21 +32,21 @@ final class Delivery {
     private final RefundClient client;
     private final TransactionOperations listenerTransactions;
     private final Consumer<Refund> listeners;
-    private final Duration watchFor;
+    private final Duration pollClosedRefundsFor;
     private volatile @Nullable String credentialsError;
 
-    /** {@code watchFor} is the age up to which a closed refund is still polled for a change of its outcome. */
+    /** {@code pollClosedRefundsFor} is the age up to which a closed refund is still polled for a change of its outcome. */
     Delivery(
             Outbox outbox,
             RefundClient client,
             TransactionOperations listenerTransactions,
             Consumer<Refund> listeners,
-            Duration watchFor) {
+            Duration pollClosedRefundsFor) {
         this.outbox = outbox;
         this.client = client;
         this.listenerTransactions = listenerTransactions;
         this.listeners = listeners;
-        this.watchFor = watchFor;
+        this.pollClosedRefundsFor = pollClosedRefundsFor;
     }
 
     /** The error message if Refund Fence refused our signature in the latest call; otherwise null. */
@@ -60,7 +61,7 @@ final class Delivery {
      */
     boolean checkCredentials() {
         try {
-            var unused = status("refund-fence-credentials-check");
+            var unused = readStatus("refund-fence-credentials-check");
             return true;
         } catch (CredentialsRefusedException refused) {
             credentialsError = refused.getMessage();
@@ -74,7 +75,7 @@ final class Delivery {
     void advance(Claim claim) {
         try {
             if (claim.kind().equals(Outbox.PAYMENT)) {
-                register(claim);
+                sendRegistration(claim);
             } else {
                 advanceRefund(claim, OutboxJson.refund(claim.body()));
             }
@@ -94,7 +95,7 @@ final class Delivery {
         }
     }
 
-    private void register(Claim claim) {
+    private void sendRegistration(Claim claim) {
         Registration answer = client.register(OutboxJson.payment(claim.body()));
         credentialsError = null;
         if (answer instanceof Registration.Refused refused) {
@@ -105,33 +106,35 @@ final class Delivery {
     }
 
     private void advanceRefund(Claim claim, NewRefund request) {
-        Optional<Refund> stored = claim.delivered() ? status(request.key()) : Optional.empty();
+        Optional<Refund> stored = claim.delivered() ? readStatus(request.key()) : Optional.empty();
         if (stored.isPresent()) {
-            notifyListeners(claim, stored.get());
+            markDeliveredAndNotify(claim, stored.get());
         } else if (!claim.delivered()) {
-            request(claim, request);
+            sendRefundRequest(claim, request);
         } else if (claim.lastNotifiedOutcome() == null) {
             // Refund Fence has lost the refund in a database failover. It may have been cancelled before that, which
-            // the outbox would not know, so a person decides whether to request it again.
+            // the outbox would not know, so the row only records the problem, and a person decides whether to request
+            // it again.
             retry(
                     claim,
                     "the refund service no longer knows it; unless it was cancelled, set its column delivered to false");
         } else {
-            // The refund is lost too, but the listeners have had its outcome. It is not requested again, because after
-            // a FAILED they may have paid the customer under a new key.
+            // Refund Fence has lost the refund after the listeners received its outcome. It is not requested again,
+            // because after a FAILED they may have paid the customer under a new key.
             retry(
                     claim,
                     "the refund service no longer knows it, although it had reported " + claim.lastNotifiedOutcome());
         }
     }
 
-    // The listeners get only what status() returns, never the result of request(). Through Temporal only the status is
-    // signed, and a forged "failed" could make the application pay the customer again.
-    private void request(Claim claim, NewRefund request) {
+    // The listeners get only what client.status() returns, never the result of client.request(). If the client uses
+    // Temporal, only status replies are signed, and a forged "failed" could make the application pay the customer
+    // again.
+    private void sendRefundRequest(Claim claim, NewRefund request) {
         Acceptance answer = client.request(request);
-        Optional<Refund> stored = status(request.key());
+        Optional<Refund> stored = readStatus(request.key());
         if (stored.isPresent() && isSameRefund(request, answer, stored.get())) {
-            notifyListeners(claim, stored.get());
+            markDeliveredAndNotify(claim, stored.get());
         } else if (answer instanceof Acceptance.Conflict conflict) {
             retryAsRefused(claim, "operation_key_conflict: " + conflict.message());
         } else if (answer instanceof Acceptance.Refused refused) {
@@ -168,14 +171,14 @@ final class Delivery {
                         && stored.request().amount().equals(request.amount()));
     }
 
-    private Optional<Refund> status(String key) {
+    private Optional<Refund> readStatus(String key) {
         Optional<Refund> refund = client.status(key);
         credentialsError = null;
         return refund;
     }
 
-    private void notifyListeners(Claim claim, Refund refund) {
-        String outcome = outcome(refund);
+    private void markDeliveredAndNotify(Claim claim, Refund refund) {
+        String outcome = outcomeText(refund);
         Duration next = delayUntilNextRead(claim, outcome != null);
         if (outcome == null || outcome.equals(claim.lastNotifiedOutcome())) {
             outbox.inOwnTransaction(() -> outbox.markDelivered(claim, claim.lastNotifiedOutcome(), next));
@@ -190,26 +193,26 @@ final class Delivery {
     }
 
     /** The refund's outcome as text, such as "SUCCEEDED 30.00 EUR"; null while the refund is open. */
-    private static @Nullable String outcome(Refund refund) {
+    private static @Nullable String outcomeText(Refund refund) {
         if (!refund.state().isClosed()) {
             return null;
         }
         return refund.state() + (refund.moved() == null ? "" : " " + refund.moved());
     }
 
-    /** The older a refund, the less often it is read. Null once it is no longer watched. */
+    /** The polling interval, which grows with the refund's age. Null once a closed refund is too old to be polled. */
     private @Nullable Duration delayUntilNextRead(Claim claim, boolean closed) {
         if (!closed) {
             return clamp(Duration.ofMillis(250), claim.age().dividedBy(4), Duration.ofMinutes(5));
         }
-        return claim.age().compareTo(watchFor) >= 0
+        return claim.age().compareTo(pollClosedRefundsFor) >= 0
                 ? null
                 : clamp(Duration.ofSeconds(30), claim.age(), Duration.ofDays(1));
     }
 
     /**
-     * Retries after a call without an answer. A refund that already has an outcome gets no problem in its row, because
-     * the health check would then count it as a refund that still waits.
+     * Schedules a retry after a call without an answer. If the refund already has an outcome, the error text is not stored, because the
+     * health check reports every row with an error as undelivered.
      */
     private void handleNoAnswer(Claim claim, String problem) {
         if (claim.lastNotifiedOutcome() == null) {

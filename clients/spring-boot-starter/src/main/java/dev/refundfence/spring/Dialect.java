@@ -2,14 +2,15 @@ package dev.refundfence.spring;
 
 /** The SQL that differs between the databases that can hold the outbox. */
 enum Dialect {
-    // The server is identified by more than its host name, which can repeat, such as mysql-0 in two Kubernetes
-    // namespaces. MySQL adds its server_uuid. MariaDB has none and skips that versioned comment, so the last 12 digits
-    // of UUID(), which are the server's hardware address, are added too.
+    // The last query must tell database servers apart, and a host name can repeat, such as mysql-0 in two Kubernetes
+    // namespaces. So it also selects the server's hardware address (the last 12 digits of UUID()) and server_uuid.
+    // MariaDB has no server_uuid, and skips the versioned comment around it.
     MYSQL(
             "outbox-mysql.sql",
             "ON DUPLICATE KEY UPDATE name = name",
             "SELECT CONCAT_WS('', DATABASE()), CONCAT_WS(' ', @@hostname, @@port, RIGHT(UUID(), 12) /*!80000 , @@server_uuid */)"),
-    // The schema is the one in which the search path finds the table, so tenants may share a table in "public".
+    // The query selects the schema that holds refund_outbox, not the connection's current schema, so that tenants with
+    // schemas of their own can share one table in "public".
     POSTGRESQL("outbox-postgresql.sql", "ON CONFLICT DO NOTHING", """
             SELECT concat(current_database(), '.',
                     (SELECT relnamespace::regnamespace FROM pg_class WHERE oid = to_regclass('refund_outbox'))),
@@ -26,7 +27,7 @@ enum Dialect {
     /** The clause that makes an INSERT ignore a duplicate key. In PostgreSQL that error would abort the transaction. */
     final String ignoreDuplicate;
 
-    /** Selects the schema and the server of a {@link TableLocation}. */
+    /** Selects the outbox table's schema and an id of the database server, to check that two connections reach the same table. */
     final String locationQuery;
 
     Dialect(String createTableScript, String ignoreDuplicate, String locationQuery) {

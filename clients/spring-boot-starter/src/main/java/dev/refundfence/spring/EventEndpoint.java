@@ -15,8 +15,8 @@ import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 
 /**
- * Receives Refund Fence's event webhooks. An event only makes the relay read its refund again, so repeated or reordered
- * events do no harm. Thread-safe.
+ * Receives Refund Fence's event webhooks. An event only makes the outbox poll that refund's status at once, so repeated or reordered events
+ * do no harm. Thread-safe.
  */
 final class EventEndpoint {
 
@@ -25,14 +25,14 @@ final class EventEndpoint {
     private static final Logger LOG = LoggerFactory.getLogger(EventEndpoint.class);
     private static final int MAX_BODY_BYTES = 64 * 1024;
 
-    private final Webhook signature;
+    private final Webhook verifier;
     private final OutboxRelay relay;
 
     EventEndpoint(String secret, OutboxRelay relay) {
         try {
-            this.signature = new Webhook(secret);
+            this.verifier = new Webhook(secret);
         } catch (EmptyWebhookSecretException | IllegalArgumentException malformed) {
-            // Without the cause, which may quote the secret.
+            // The cause is left out, because its message may quote the secret.
             throw new IllegalStateException("refund-fence.events-secret must be whsec_ followed by base64");
         }
         this.relay = relay;
@@ -45,7 +45,7 @@ final class EventEndpoint {
         List.of("webhook-id", "webhook-timestamp", "webhook-signature")
                 .forEach(name -> headers.put(name, request.headers().header(name)));
         try {
-            signature.verify(body, headers);
+            verifier.verify(body, headers);
         } catch (WebhookVerificationException forged) {
             LOG.warn("An event is refused: check refund-fence.events-secret and the clock ({})", forged.getMessage());
             return ServerResponse.status(HttpStatus.UNAUTHORIZED).build();

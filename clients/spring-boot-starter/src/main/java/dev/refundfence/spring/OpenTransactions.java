@@ -29,7 +29,7 @@ final class OpenTransactions implements TransactionExecutionListener {
 
     private final DataSource database;
     private final TransactionTemplate joinIfAny;
-    private final Set<ConnectionHolder> open = ConcurrentHashMap.newKeySet();
+    private final Set<ConnectionHolder> connectionsInTransaction = ConcurrentHashMap.newKeySet();
     private final Map<TransactionExecution, ConnectionHolder> boundBeforeBegin = new ConcurrentHashMap<>();
 
     OpenTransactions(DataSource database) {
@@ -48,7 +48,7 @@ final class OpenTransactions implements TransactionExecutionListener {
     /** Whether this thread's connection is in a read-write transaction that has not yet committed or rolled back. */
     boolean isOpenOnThisThread() {
         ConnectionHolder connection = boundConnection();
-        return connection != null && (open.contains(connection) || isOpenUnobserved(connection));
+        return connection != null && (connectionsInTransaction.contains(connection) || isInUnobservedTransaction(connection));
     }
 
     /**
@@ -56,7 +56,7 @@ final class OpenTransactions implements TransactionExecutionListener {
      * DataSourceTransactionManager(dataSource)} in a service. Its transaction counts as open only if no transaction
      * manager is on the call stack, because this might otherwise be an {@code afterCommit} callback.
      */
-    private boolean isOpenUnobserved(ConnectionHolder connection) {
+    private boolean isInUnobservedTransaction(ConnectionHolder connection) {
         // In a transaction of another database, JdbcTemplate binds a connection too, which nobody commits. Such a
         // connection is marked as synchronized, but has no transaction. JPA's manager never sets that mark.
         boolean boundByManager = !connection.isSynchronizedWithTransaction()
@@ -82,14 +82,14 @@ final class OpenTransactions implements TransactionExecutionListener {
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
         ConnectionHolder earlier = boundBeforeBegin.remove(transaction);
         ConnectionHolder connection = boundConnection();
-        // Only a transaction that has bound a new connection is ours. A savepoint, or a transaction of another
-        // database, binds none.
+        // The transaction is on our DataSource only if it has bound a new connection to the thread. A savepoint, or a
+        // transaction of another database, binds none.
         if (failure == null
                 && connection != null
                 && !connection.equals(earlier)
                 && !transaction.isReadOnly()
                 && TransactionSynchronizationManager.isSynchronizationActive()) {
-            open.add(connection);
+            connectionsInTransaction.add(connection);
             TransactionSynchronizationManager.registerSynchronization(new RemoveWhenTransactionEnds(connection));
         }
     }
@@ -119,12 +119,12 @@ final class OpenTransactions implements TransactionExecutionListener {
 
         @Override
         public void afterCommit() {
-            open.remove(connection);
+            connectionsInTransaction.remove(connection);
         }
 
         @Override
         public void afterCompletion(int status) {
-            open.remove(connection);
+            connectionsInTransaction.remove(connection);
         }
     }
 }

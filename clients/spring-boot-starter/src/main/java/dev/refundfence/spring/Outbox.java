@@ -20,8 +20,9 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * All SQL on the table {@code refund_outbox} in the application's database. Times come from the application's clock,
- * and decide only when work is done. Thread-safe.
+ * All SQL on the table {@code refund_outbox} in the application's database. A row is a payment registration or a refund request, which
+ * background threads (the relay) send to Refund Fence. It is delivered once Refund Fence has stored it. Times come from the application's
+ * clock, and decide only when work is done. Thread-safe.
  */
 final class Outbox {
 
@@ -34,7 +35,7 @@ final class Outbox {
     // A refund is not sent while its payment has an undelivered registration. That registration may raise the captured
     // amount, or declare that an older system has already paid this very refund. A refused registration blocks the
     // refund too, because the payment's id may then name another payment.
-    private static final String NEXT_DUE = """
+    private static final String SELECT_NEXT_DUE_ROW = """
             SELECT kind, name, payment_id, body, traceparent, delivered, last_notified_outcome, attempt, waiting_since, created_at FROM refund_outbox o
             WHERE due_at <= ? AND (kind = 'payment' OR delivered OR NOT EXISTS (SELECT 1 FROM refund_outbox p
                 WHERE p.kind = 'payment' AND p.payment_id = o.payment_id AND NOT p.delivered))
@@ -46,7 +47,7 @@ final class Outbox {
     private final Clock clock;
     private final OpenTransactions transactions;
     private final Dialect dialect;
-    private volatile @Nullable TableLocation relayTable;
+    private volatile @Nullable TableLocation relayTableLocation;
 
     /**
      * A row that a relay thread has claimed, and may work on until the lease ends.
@@ -54,7 +55,7 @@ final class Outbox {
      * @param name a refund's key, or a hash of a payment's body
      * @param traceParent the trace in which the row was added; null if there was none
      * @param attempt the fencing token: an update applies only while the row still has this value
-     * @param waited how long the row has been undelivered or has had a problem; zero if neither
+     * @param waited how long the row has been undelivered or failing; zero if it is neither
      */
     record Claim(
             String kind,
@@ -77,7 +78,7 @@ final class Outbox {
     /** One registration of a payment. {@code refused} is true if Refund Fence has refused it. */
     record PaymentRow(String name, String body, boolean refused) {}
 
-    /** Counts the rows that are undelivered or have a problem. {@code problems} describes the oldest five problems. */
+    /** Counts the rows that are undelivered or whose last attempt failed. {@code problems} has the five oldest rows' error texts. */
     record Backlog(long rows, Duration longestWait, List<String> problems) {}
 
     Outbox(DataSource database, OpenTransactions transactions, Clock clock) {
@@ -107,18 +108,18 @@ final class Outbox {
             }
             ownTransactions.executeWithoutResult(status -> new ResourceDatabasePopulator(script).execute(database));
         }
-        // Runs on a new thread, which like the relay's threads has no tenant. With a DataSource that routes by tenant,
-        // the current thread may still have one from the application's migrations.
+        // A multi-tenant DataSource picks the database by a thread-local, which the application's migrations may have
+        // left set on this thread. A new thread has none set, and so reaches the same table as the relay's threads.
         CompletableFuture.runAsync(this::locateRelayTable, task -> new Thread(task).start())
                 .join();
     }
 
-    /** Records which table the relay works on. Call it on a thread that has no tenant. */
+    /** Records which table the relay works on. With a multi-tenant DataSource, call it on a thread that has selected no tenant. */
     void locateRelayTable() {
-        relayTable = inOwnTransaction(this::locate);
+        relayTableLocation = inOwnTransaction(this::currentTableLocation);
     }
 
-    private TableLocation locate() {
+    private TableLocation currentTableLocation() {
         return Objects.requireNonNull(
                 jdbc.execute((ConnectionCallback<TableLocation>) connection -> TableLocation.of(connection, dialect)));
     }
@@ -132,10 +133,10 @@ final class Outbox {
                             + " After a commit, use @Transactional(propagation = REQUIRES_NEW)."
                             + " A JpaTransactionManager must know that DataSource");
         }
-        TableLocation here = locate();
-        if (!here.isSameTableAs(Objects.requireNonNull(relayTable))) {
+        TableLocation here = currentTableLocation();
+        if (!here.isSameTableAs(Objects.requireNonNull(relayTableLocation))) {
             throw new IllegalTransactionStateException("this transaction writes to " + here
-                    + ", but refunds are sent only from refund_outbox in " + relayTable
+                    + ", but refunds are sent only from refund_outbox in " + relayTableLocation
                     + ". For a tenant with a database or schema of its own, use a RefundClient in place of Refunds");
         }
     }
@@ -147,8 +148,8 @@ final class Outbox {
     String add(String kind, String name, String paymentId, String body) {
         requireTransaction();
         String read = "SELECT body FROM refund_outbox WHERE kind = ? AND name = ?";
-        // A repeat must take no lock, or it could deadlock: a listener's transaction may hold this row while it waits
-        // for a row that the current transaction holds.
+        // Adding an identical row again must take no lock, or it could deadlock: a RefundListener's transaction may
+        // hold this row while it waits for a row that the current transaction holds.
         List<String> stored = jdbc.queryForList(read, String.class, kind, name);
         if (stored.contains(body)) {
             return body;
@@ -206,7 +207,7 @@ final class Outbox {
         long now = clock.millis();
         List<Claim> due = inOwnTransaction(() -> {
             List<Claim> rows = jdbc.query(
-                    NEXT_DUE,
+                    SELECT_NEXT_DUE_ROW,
                     (row, number) -> new Claim(
                             row.getString("kind"),
                             row.getString("name"),
@@ -232,11 +233,11 @@ final class Outbox {
     }
 
     /**
-     * Records in the current transaction that Refund Fence has stored the row's request, and which outcome the
-     * listeners got last.
+     * Records in the current transaction that Refund Fence has stored the row's request, and which outcome the {@link RefundListener}s
+     * received last.
      *
      * @param dueIn when to read the refund again; null if nothing is left to do
-     * @return false if the claim was superseded, so that nothing was written
+     * @return false, with nothing written, if the row was claimed again or changed since this claim
      */
     boolean markDelivered(Claim claim, @Nullable String lastNotifiedOutcome, @Nullable Duration dueIn) {
         long now = clock.millis();
@@ -253,8 +254,8 @@ final class Outbox {
     }
 
     /**
-     * Records why the attempt failed and when to try again, unless the claim was superseded. {@code refused} means that
-     * the request itself is wrong, so that {@link #add} may replace it.
+     * Records why the attempt failed and when to try again, unless the row was claimed again or changed since this claim. {@code refused}
+     * means that the request itself is wrong, so that {@link #add} may replace it.
      */
     void retry(Claim claim, String problem, boolean refused, Duration dueIn) {
         long now = clock.millis();
@@ -280,7 +281,7 @@ final class Outbox {
                 paymentId));
     }
 
-    /** Makes the refund due now. A current claim is superseded, because it may have read the refund's old state. */
+    /** Has the refund polled now. A thread that is working on the row loses its claim, because it may have read the old state. */
     void makeDue(String key) {
         inOwnTransaction(() -> jdbc.update(
                 "UPDATE refund_outbox SET attempt = attempt + 1, due_at = ? WHERE kind = 'refund' AND name = ?",
@@ -288,18 +289,18 @@ final class Outbox {
                 key));
     }
 
-    /** Makes every row that has work left due at time zero, and supersedes their claims. */
+    /** Sets {@code due_at} of every unfinished row to 0, so that {@code claim(0, ...)} takes each once. Current claims become void. */
     void makeAllDue() {
         inOwnTransaction(() ->
                 jdbc.update("UPDATE refund_outbox SET attempt = attempt + 1, due_at = 0 WHERE due_at IS NOT NULL"));
     }
 
     /**
-     * Deletes the rows of payments and succeeded refunds that have been finished for {@code retention}. Refund Fence
-     * still knows their keys.
+     * Deletes the rows of payments and succeeded refunds that have been finished for {@code retention}. Refund Fence still knows their
+     * keys.
      *
-     * <p>The rows of other refunds stay. Example: a refund of 30.00 has failed, and a listener has paid it under a new
-     * key. Without the row, a replay of the old request would call that listener again, and 60.00 would be paid.
+     * <p>The rows of other refunds stay. Example: a refund of 30.00 has failed, and a {@link RefundListener} has paid it under a new key.
+     * Without the row, a replay of the old request would call that listener again, and 60.00 would be paid.
      */
     void prune(Duration retention) {
         inOwnTransaction(() -> jdbc.update(

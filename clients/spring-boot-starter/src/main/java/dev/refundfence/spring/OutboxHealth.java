@@ -5,13 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What the health endpoint shows. Only a refused signature is {@code DOWN}. Any other problem is {@code UNDELIVERED},
- * which Spring Boot leaves out of the overall status, because the application must stay in service while Refund Fence
+ * The outbox's entry in the health endpoint. It is {@code DOWN} only if Refund Fence refuses our credentials. Any other problem is
+ * {@code UNDELIVERED}, which Spring Boot leaves out of the overall status, because the application must stay in service while Refund Fence
  * is unreachable.
  */
 record OutboxHealth(String status, Map<String, Object> details) {
 
-    /** A longer wait is reported even without a problem, because a row gets none while no relay is running. */
+    /** A row that waits longer is reported even if it has no error, because no error is recorded while no thread sends the rows. */
     private static final Duration LONGEST_NORMAL_WAIT = Duration.ofMinutes(5);
 
     static OutboxHealth of(Outbox outbox, Delivery delivery) {

@@ -23,11 +23,11 @@ final class OutboxJson {
     private OutboxJson() {}
 
     static String json(NewPayment payment) {
-        return write(body(payment));
+        return write(paymentFields(payment));
     }
 
     static String json(NewRefund refund) {
-        Map<String, @Nullable Object> body = body(refund.paymentId(), refund.amount());
+        Map<String, @Nullable Object> body = paymentIdAndAmountFields(refund.paymentId(), refund.amount());
         body.put("key", refund.key());
         body.put("reason", refund.reason());
         body.put("metadata", new TreeMap<>(refund.metadata()));
@@ -39,14 +39,14 @@ final class OutboxJson {
     static NewPayment payment(String json) {
         Map<String, Object> body = read(json);
         return new NewPayment(
-                text(body, "payment_id"),
-                text(body, "provider"),
+                requiredText(body, "payment_id"),
+                requiredText(body, "provider"),
                 (String) body.get("provider_account"),
-                text(body, "provider_payment_id"),
-                body.containsKey("minor") ? amount(body) : null,
+                requiredText(body, "provider_payment_id"),
+                body.containsKey("minor") ? parseAmount(body) : null,
                 body.get("earlier_refunds") instanceof List<?> entries
                         ? entries.stream()
-                                .map(entry -> earlierRefund((Map<?, ?>) entry))
+                                .map(entry -> parseEarlierRefund((Map<?, ?>) entry))
                                 .toList()
                         : List.of());
     }
@@ -58,24 +58,24 @@ final class OutboxJson {
             labels.forEach((label, value) -> metadata.put((String) label, (String) value));
         }
         return new NewRefund(
-                text(body, "key"),
-                text(body, "payment_id"),
-                amount(body),
+                requiredText(body, "key"),
+                requiredText(body, "payment_id"),
+                parseAmount(body),
                 (String) body.get("reason"),
                 metadata,
                 Boolean.TRUE.equals(body.get("bulk")),
                 body.get("payment") instanceof String payment ? payment(payment) : null);
     }
 
-    private static EarlierRefund earlierRefund(Map<?, ?> entry) {
+    private static EarlierRefund parseEarlierRefund(Map<?, ?> entry) {
         return new EarlierRefund(
-                Long.parseLong(text(entry, "minor")),
+                Long.parseLong(requiredText(entry, "minor")),
                 entry.get("refunded_at") instanceof String at ? Instant.parse(at) : null,
                 (String) entry.get("provider_refund_id"),
                 (String) entry.get("key"));
     }
 
-    private static Map<String, @Nullable Object> entry(EarlierRefund refund) {
+    private static Map<String, @Nullable Object> earlierRefundFields(EarlierRefund refund) {
         Map<String, @Nullable Object> entry = new TreeMap<>();
         entry.put("minor", refund.amountMinor());
         entry.put("refunded_at", Objects.toString(refund.refundedAt(), null));
@@ -84,29 +84,29 @@ final class OutboxJson {
         return entry;
     }
 
-    private static Map<String, @Nullable Object> body(NewPayment payment) {
-        Map<String, @Nullable Object> body = body(payment.paymentId(), payment.captured());
+    private static Map<String, @Nullable Object> paymentFields(NewPayment payment) {
+        Map<String, @Nullable Object> body = paymentIdAndAmountFields(payment.paymentId(), payment.captured());
         body.put("provider", payment.provider());
         body.put("provider_account", payment.providerAccount());
         body.put("provider_payment_id", payment.providerPaymentId());
         body.put(
                 "earlier_refunds",
-                payment.earlierRefunds().stream().map(OutboxJson::entry).toList());
+                payment.earlierRefunds().stream().map(OutboxJson::earlierRefundFields).toList());
         return body;
     }
 
-    private static Map<String, @Nullable Object> body(String paymentId, @Nullable Money amount) {
+    private static Map<String, @Nullable Object> paymentIdAndAmountFields(String paymentId, @Nullable Money amount) {
         return new TreeMap<>(
                 amount == null
                         ? Map.of("payment_id", paymentId)
                         : Map.of("payment_id", paymentId, "minor", amount.minor(), "currency", amount.currency()));
     }
 
-    private static Money amount(Map<String, Object> body) {
-        return new Money(Long.parseLong(text(body, "minor")), text(body, "currency"));
+    private static Money parseAmount(Map<String, Object> body) {
+        return new Money(Long.parseLong(requiredText(body, "minor")), requiredText(body, "currency"));
     }
 
-    private static String text(Map<?, ?> body, String field) {
+    private static String requiredText(Map<?, ?> body, String field) {
         return Objects.requireNonNull(body.get(field), field).toString();
     }
 

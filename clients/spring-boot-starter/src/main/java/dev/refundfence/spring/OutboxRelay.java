@@ -20,9 +20,9 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 public final class OutboxRelay implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutboxRelay.class);
-    private static final long IDLE_MILLIS = 1_000;
-    private static final long HOUSEKEEPING_SECONDS = 30;
-    private static final long STOP_SECONDS = 5;
+    private static final long IDLE_POLL_MILLIS = 1_000;
+    private static final long HOUSEKEEPING_INTERVAL_SECONDS = 30;
+    private static final long STOP_TIMEOUT_SECONDS = 5;
 
     private final Outbox outbox;
     private final Delivery delivery;
@@ -39,18 +39,21 @@ public final class OutboxRelay implements SmartLifecycle {
     }
 
     /**
-     * For tests: on this thread, and outside any transaction, takes every row one step further, whether it is due or not. It returns
-     * when the listeners have run. Set {@code refund-fence.outbox.threads=0} so that nothing else works on the rows.
+     * For tests: on this thread, and outside any transaction, sends or polls every unfinished row once, whether it is due or not. It
+     * returns when the listeners have run. Set {@code refund-fence.outbox.threads=0} so that nothing else works on the rows.
      */
     public void drain() {
         outbox.makeAllDue();
         boolean more = true;
         while (more) {
-            more = advanceOne(0);
+            more = processNextDueRow(0);
         }
     }
 
-    /** Reads that refund again now, because it may have changed. An unknown key does nothing. Call it outside any transaction. */
+    /**
+     * Has the relay poll the status of the refund with this key now, because it may have changed. An unknown key does nothing. Call it
+     * outside any transaction.
+     */
     public void recheck(String key) {
         outbox.makeDue(key);
         wake();
@@ -62,21 +65,21 @@ public final class OutboxRelay implements SmartLifecycle {
         }
     }
 
-    private boolean advanceOne(long dueBy) {
+    private boolean processNextDueRow(long dueBy) {
         Outbox.Claim claim = outbox.claim(dueBy, settings.lease());
         if (claim != null) {
-            // Only the delivery joins the trace of the request that added the row. The polling afterwards can last
-            // days.
+            // Sending a row joins the OpenTelemetry trace in which the row was added. Later polling does not, as it can
+            // last days.
             TraceParent.runIn(claim.delivered() ? null : claim.traceParent(), () -> delivery.advance(claim));
         }
         return claim != null;
     }
 
-    private void work(ExecutorService pool) {
+    private void processRowsUntilStopped(ExecutorService pool) {
         try {
             while (!pool.isShutdown()) {
-                if (!runLoggingFailures(() -> advanceOne(clock.millis()))) {
-                    var unused = wakeUps.tryAcquire(IDLE_MILLIS, TimeUnit.MILLISECONDS);
+                if (!runLoggingFailures(() -> processNextDueRow(clock.millis()))) {
+                    var unused = wakeUps.tryAcquire(IDLE_POLL_MILLIS, TimeUnit.MILLISECONDS);
                 }
             }
         } catch (InterruptedException stopped) {
@@ -89,14 +92,14 @@ public final class OutboxRelay implements SmartLifecycle {
         try {
             while (!pool.isShutdown()) {
                 runLoggingFailures(() -> {
-                    // Repeated, because a failover or a rotation of credentials can change the database's server or
-                    // login.
+                    // The table's location is read anew each time, because a failover or a rotation of credentials can
+                    // change the database's server or login.
                     outbox.locateRelayTable();
                     outbox.prune(settings.retention());
                     return true;
                 });
                 credentialsAccepted = credentialsAccepted || runLoggingFailures(delivery::checkCredentials);
-                TimeUnit.SECONDS.sleep(HOUSEKEEPING_SECONDS);
+                TimeUnit.SECONDS.sleep(HOUSEKEEPING_INTERVAL_SECONDS);
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -118,7 +121,7 @@ public final class OutboxRelay implements SmartLifecycle {
         var factory = new CustomizableThreadFactory("refund-outbox-");
         ExecutorService pool = Executors.newCachedThreadPool(factory);
         for (int i = 0; i < settings.threads(); i++) {
-            pool.execute(() -> work(pool));
+            pool.execute(() -> processRowsUntilStopped(pool));
         }
         if (settings.threads() > 0) {
             pool.execute(() -> runHousekeeping(pool));
@@ -134,8 +137,8 @@ public final class OutboxRelay implements SmartLifecycle {
         if (pool != null) {
             pool.shutdownNow();
             try {
-                if (!pool.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
-                    LOG.warn("A refund listener still runs after {} s", STOP_SECONDS);
+                if (!pool.awaitTermination(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                    LOG.warn("A refund listener still runs after {} s", STOP_TIMEOUT_SECONDS);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

@@ -51,9 +51,9 @@ public final class RefundFenceAutoConfiguration {
         }
         try {
             return new HttpRefundClient(
-                    URI.create(required(settings.url(), "url")),
-                    required(settings.caller(), "caller"),
-                    required(settings.secret(), "secret"),
+                    URI.create(requireSetting(settings.url(), "url")),
+                    requireSetting(settings.caller(), "caller"),
+                    requireSetting(settings.secret(), "secret"),
                     settings.timeout(),
                     HttpClient.newHttpClient());
         } catch (IllegalArgumentException wrong) {
@@ -61,7 +61,7 @@ public final class RefundFenceAutoConfiguration {
         }
     }
 
-    private static <T> T required(@Nullable T value, String name) {
+    private static <T> T requireSetting(@Nullable T value, String name) {
         if (value == null) {
             throw new IllegalStateException("set refund-fence." + name + ", or provide a RefundClient bean");
         }
@@ -121,8 +121,8 @@ public final class RefundFenceAutoConfiguration {
         // Not a bean, because it would collide with the application's own connection to Temporal.
         private @Nullable WorkflowServiceStubs connection;
 
-        // The condition is on the method, so that a placeholder in the target need not resolve if the application has
-        // its own RefundClient.
+        // The property condition is on the method and not on the class, so that it is not evaluated if the application
+        // has its own RefundClient. An unresolved placeholder in that property then does no harm.
         @Bean
         @ConditionalOnProperty("refund-fence.temporal.target")
         RefundClient refundFenceTemporalClient(RefundFenceProperties settings) {
@@ -133,8 +133,8 @@ public final class RefundFenceAutoConfiguration {
                     .setNamespace(settings.temporal().namespace());
             return new TemporalRefundClient(
                     WorkflowClient.newInstance(connection, options.build()),
-                    required(settings.caller(), "caller"),
-                    required(settings.secret(), "secret"),
+                    requireSetting(settings.caller(), "caller"),
+                    requireSetting(settings.secret(), "secret"),
                     settings.timeout());
         }
 

@@ -11,18 +11,17 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Requests refunds inside the application's own transaction (docs/how-to/spring-boot.md). Each call only writes a row
- * to an outbox table, so it works while Refund Fence is down. The request is sent after the commit, even after a crash,
- * and never after a rollback. {@link RefundListener}s receive the outcome.
+ * Requests refunds inside the application's own transaction (docs/how-to/spring-boot.md). Each call only writes a row to an outbox table,
+ * so it works while Refund Fence is down. Background threads (the relay) send the request after the commit, even after a crash, and never
+ * after a rollback. {@link RefundListener}s receive the outcome.
  *
- * <p>Each method throws {@link IllegalTransactionStateException} before it writes, unless an open read-write
- * transaction holds a connection to the table that the relay reads. So it throws after the commit, in a transaction of
- * another database, and for a tenant with a table of its own. It throws {@link IllegalArgumentException} for a
- * malformed request.
+ * <p>Each method throws {@link IllegalTransactionStateException} before it writes, unless an open read-write transaction holds a connection
+ * to the table that the relay reads. So it throws after the commit, in a transaction of another database, and for a tenant with a table of
+ * its own. It throws {@link IllegalArgumentException} for a malformed request.
  *
- * <p>A repeat with the same values does nothing. A refund's key takes other values only if Refund Fence has refused the
- * request as wrong. Once a row is deleted ({@code refund-fence.outbox.retention}), only Refund Fence recognises a
- * repeat, and it still pays nothing twice. Thread-safe.
+ * <p>A repeat with the same values does nothing. A refund's key may be reused with other values only if Refund Fence has refused the first
+ * request as invalid. Once a row is deleted ({@code refund-fence.outbox.retention}), only Refund Fence recognises a repeat, and it still
+ * pays nothing twice. Thread-safe.
  */
 public final class Refunds {
 
@@ -35,8 +34,9 @@ public final class Refunds {
     }
 
     /**
-     * Registers a captured payment, a further capture of it, or further earlier refunds. No refund of the payment is sent until the service
-     * has every registration that is committed. A registration that the service has refused is replaced by this one.
+     * Registers a captured payment, a further capture of it, or more refunds of it that other systems have made ("earlier refunds"). No
+     * refund of the payment is sent until Refund Fence has received all its committed registrations. A registration that the service has
+     * refused is replaced by this one.
      *
      * @throws KeyReusedException if this id was registered for another payment at the provider, or in another currency
      */
@@ -50,14 +50,14 @@ public final class Refunds {
             if (!row.refused() && !isSame) {
                 throw new KeyReusedException("payment " + payment.paymentId() + " is already registered as " + other);
             }
-            if (row.refused() && (isSame || allRefused) && corrects(payment, other)) {
+            if (row.refused() && (isSame || allRefused) && mayReplaceRefused(payment, other)) {
                 outbox.deleteIfRefused(row);
             }
         }
         // The row's name is a hash of its body, so each different registration of a payment gets its own row and none
         // overwrites another. Refund Fence accepts them in any order.
         String body = OutboxJson.json(payment);
-        add(
+        addRowAndWakeRelay(
                 Outbox.PAYMENT,
                 UUID.nameUUIDFromBytes(body.getBytes(StandardCharsets.UTF_8)).toString(),
                 payment.paymentId(),
@@ -65,11 +65,11 @@ public final class Refunds {
     }
 
     /**
-     * Whether the new registration replaces the refused one. One without earlier refunds never replaces one that has
-     * some. Example: an earlier refund of 30.00 under the key return-1 is declared with a wrong date. If the next
-     * routine registration replaced that row, a replay of return-1 would pay the 30.00 again.
+     * Whether the new registration replaces the refused one. One that lists no refunds of other systems never replaces one that does.
+     * Example: a registration says that an old system has paid 30.00 under the key return-1, and is refused for a wrong date. If a
+     * registration without that refund replaced it, a request with the key return-1 would pay the 30.00 again.
      */
-    private static boolean corrects(NewPayment payment, NewPayment refused) {
+    private static boolean mayReplaceRefused(NewPayment payment, NewPayment refused) {
         return !payment.equals(refused)
                 && (!payment.earlierRefunds().isEmpty()
                         || refused.earlierRefunds().isEmpty());
@@ -87,7 +87,7 @@ public final class Refunds {
      */
     public void request(NewRefund refund) {
         NewRefund stored =
-                OutboxJson.refund(add(Outbox.REFUND, refund.key(), refund.paymentId(), OutboxJson.json(refund)));
+                OutboxJson.refund(addRowAndWakeRelay(Outbox.REFUND, refund.key(), refund.paymentId(), OutboxJson.json(refund)));
         if (!stored.hasSamePaymentAndAmount(refund)) {
             throw new KeyReusedException(
                     "this is " + refund + ", but its key already names " + stored + ", which may be paid");
@@ -102,7 +102,7 @@ public final class Refunds {
         }
     }
 
-    private String add(String kind, String name, String paymentId, String body) {
+    private String addRowAndWakeRelay(String kind, String name, String paymentId, String body) {
         String stored = outbox.add(kind, name, paymentId, body);
         // Wakes the relay after the commit. Without this it would find the row at its next poll, within a second.
         if (TransactionSynchronizationManager.isSynchronizationActive()) {

@@ -28,8 +28,8 @@ record TableLocation(String schema, String server, String login) {
     }
 
     /**
-     * The schema must be equal, and either the server or the login. A second pool may reach the same server with
-     * another login, and after a failover the same login reaches another server.
+     * True if the schemas are equal and so are the servers or the logins. One of those two is enough: a second pool may reach the same
+     * server with another login, and after a failover the same login reaches another server.
      */
     boolean isSameTableAs(TableLocation other) {
         return schema.equals(other.schema) && (server.equals(other.server) || login.equals(other.login));

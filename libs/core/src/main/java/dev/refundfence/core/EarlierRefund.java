@@ -4,14 +4,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund that another system has made, and that a caller declares with its payment (docs/how-to/change-over.md). Only the amount must be known.
- * The service validates the fields when the payment is registered. Immutable.
+ * A refund that another system has made, and that a caller declares with its payment (docs/how-to/change-over.md). Only the amount must be
+ * known. The service validates the fields when the payment is registered. Immutable.
  *
  * @param amountMinor in minor units of the payment's currency; more than zero
  * @param refundedAt when it was made, to within three days of the provider's date; null if unknown
  * @param providerRefundId the provider's id of it; null if unknown
- * @param operationKey the key under which it was requested. A request under this key then gets this refund as its answer, and pays
- *     nothing. Null if unknown
+ * @param operationKey the idempotency key under which the other system was asked for it. A later request to Refund Fence with this key
+ *     returns this refund and pays nothing. Null if unknown
  */
 public record EarlierRefund(
         long amountMinor,

@@ -24,8 +24,8 @@ public record Money(long minor, String currency) {
             .collect(Collectors.toUnmodifiableSet());
 
     // The JDK also lists withdrawn currencies, metals, funds and test codes, so only countries' currencies are taken.
-    // Venezuela has two valid codes, and the JDK names only one.
-    private static final Set<String> IN_USE = Stream.concat(
+    // VES is added by hand, because Venezuela has two valid codes and the JDK names only one.
+    private static final Set<String> CURRENCIES_IN_USE = Stream.concat(
                     Stream.of("VES"),
                     Stream.of(Locale.getISOCountries())
                             .map(country -> Currency.getInstance(Locale.forLanguageTag("und-" + country)))
@@ -47,7 +47,7 @@ public record Money(long minor, String currency) {
 
     /** Whether a country uses this currency today. That changes over time, so do not use it in workflow code or on stored data. */
     public static boolean isInUse(String code) {
-        return IN_USE.contains(code);
+        return CURRENCIES_IN_USE.contains(code);
     }
 
     /** The number of decimals that ISO 4217 gives this currency; 0 if it gives none. */
@@ -73,7 +73,7 @@ public record Money(long minor, String currency) {
         return new Money(major.movePointRight(decimals).longValueExact(), currency);
     }
 
-    /** For display: {@code 15.00 TWD}, with ISO 4217's number of decimals. A provider's contract may use another number. */
+    /** For display: {@code 15.00 TWD}, with ISO 4217's number of decimals. A payment provider may use another number. */
     @Override
     public String toString() {
         return BigDecimal.valueOf(minor, decimals(currency)).toPlainString() + " " + currency;

@@ -3,11 +3,11 @@ package dev.refundfence.core;
 import java.util.regex.Pattern;
 
 /**
- * The caller's idempotency key for one refund, created when the refund is decided and stored before the first request. It must
- * not contain an attempt, a time or a session: two different keys are two refunds.
+ * The caller's idempotency key for one refund, created when the refund is decided and stored before the first request. It must not contain
+ * anything that changes on a retry, such as an attempt number or a timestamp, because each new key pays another refund.
  *
- * @param value 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ -}, and not {@code .} or {@code ..} alone; compared byte for
- *     byte ({@code A} and {@code a} are two keys)
+ * @param value 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ -}, and not {@code .} or {@code ..} alone; compared byte for byte
+ *     ({@code A} and {@code a} are two keys)
  */
 public record OperationKey(String value) {
 
@@ -18,7 +18,7 @@ public record OperationKey(String value) {
     public static final String CHARACTERS = "[A-Za-z0-9._:@-]{1,128}";
 
     // "." and ".." are path segments, so such a refund could not be read over HTTP.
-    private static final Pattern FORM = Pattern.compile("(?!\\.{1,2}$)" + CHARACTERS);
+    private static final Pattern VALID_FORMAT = Pattern.compile("(?!\\.{1,2}$)" + CHARACTERS);
 
     /** Throws {@link IllegalArgumentException} for a malformed key. */
     public OperationKey {
@@ -28,9 +28,9 @@ public record OperationKey(String value) {
         }
     }
 
-    /** Whether {@code value} has the form of a key. Payment ids and the ledger's names have the same form. */
+    /** Whether {@code value} has the form of a key. Also used to validate payment ids, which have the same form. */
     public static boolean isValid(String value) {
-        return FORM.matcher(value).matches();
+        return VALID_FORMAT.matcher(value).matches();
     }
 
     @Override

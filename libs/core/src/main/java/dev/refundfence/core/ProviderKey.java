@@ -5,12 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
- * The idempotency key and merchant reference that a provider receives. It is computed at acceptance and stored, so
- * that changing the algorithm cannot affect a refund in progress. Every send of a refund carries the same key, unless the provider would
- * only repeat its refusal under that key: see {@link #next}.
+ * The idempotency key and merchant reference that a provider receives. It is computed when the refund is accepted, and stored, so that
+ * changing the algorithm cannot affect a refund in progress. Every send of a refund carries the same key, unless the provider has refused
+ * it and would replay that refusal for the same key. Then {@link #next} gives a new key.
  *
- * @param value lower-case base32 of SHA-256 over the caller's name, NUL and operation key, cut to the contract's length; or a UUID made of
- *     the same
+ * @param value lower-case base32 of SHA-256 over the caller's name, NUL and operation key, cut to the length that the provider accepts; or
+ *     a UUID made from that hash
  */
 public record ProviderKey(String value) {
 
@@ -54,8 +54,8 @@ public record ProviderKey(String value) {
     }
 
     /**
-     * The key that replaces this one, in the same form. It depends on this key alone, so a database that has lost the replacement comes to
-     * the same key again, and the provider recognises it.
+     * The key that replaces this one, in the same form. It is a hash of this key, not random, so if a database failover loses the new key,
+     * the same one is derived again and the provider still detects a repeated refund.
      */
     public ProviderKey next() {
         byte[] digest = Sha256.digest(value.getBytes(StandardCharsets.UTF_8));
@@ -83,18 +83,18 @@ public record ProviderKey(String value) {
 
     private static String base32(byte[] bytes) {
         StringBuilder text = new StringBuilder(MAX_LENGTH);
-        int held = 0;
+        int bitBuffer = 0;
         int bits = 0;
         for (byte next : bytes) {
-            held = ((held << Byte.SIZE) | Byte.toUnsignedInt(next)) & 0xFFFF;
+            bitBuffer = ((bitBuffer << Byte.SIZE) | Byte.toUnsignedInt(next)) & 0xFFFF;
             bits += Byte.SIZE;
             while (bits >= BITS_PER_CHARACTER) {
                 bits -= BITS_PER_CHARACTER;
-                text.append(ALPHABET.charAt((held >>> bits) & 31));
+                text.append(ALPHABET.charAt((bitBuffer >>> bits) & 31));
             }
         }
         if (bits > 0) {
-            text.append(ALPHABET.charAt((held << (BITS_PER_CHARACTER - bits)) & 31));
+            text.append(ALPHABET.charAt((bitBuffer << (BITS_PER_CHARACTER - bits)) & 31));
         }
         return text.toString();
     }

@@ -12,13 +12,13 @@ public final class CallerSecrets {
     /**
      * Returns the valid secrets of one caller.
      *
-     * @param callers the prefix of the settings that lists the callers
+     * @param settingsPrefix the prefix of the settings that lists the callers
      * @param caller the caller's name under that prefix
-     * @param texts one, or two during a rotation
+     * @param texts the configured secrets: one, or two during a rotation
      * @param errors receives one line for each validation error, naming the setting and the fix but never a secret
      */
-    public static List<SigningSecret> read(String callers, String caller, List<String> texts, List<String> errors) {
-        String key = callers + "." + caller;
+    public static List<SigningSecret> read(String settingsPrefix, String caller, List<String> texts, List<String> errors) {
+        String key = settingsPrefix + "." + caller;
         if (!Caller.isValid(caller)) {
             errors.add(key + ": a caller is named by 1 to 64 characters of a-z 0-9 -");
         }

@@ -9,14 +9,14 @@ import org.greenbytes.http.sfv.ByteSequenceItem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a request that a signature covers: everything that determines its effect, and nothing that a proxy may change. The host
- * is not covered, so two environments must not share secrets.
+ * The parts of a request that a signature covers: everything that determines its effect, and nothing that a proxy may change. The host is
+ * not covered, so two environments must not share secrets.
  *
  * @param method in capitals
  * @param path as in the request line, still percent-encoded
  * @param query as in the request line, without the question mark; null if there is none
- * @param contentDigest the header; null if the request has none, which is allowed only without a body
- * @param idempotencyKey the header; null if the request has none
+ * @param contentDigest the {@code Content-Digest} header; null if the request has none, which is allowed only without a body
+ * @param idempotencyKey the {@code Idempotency-Key} header; null if the request has none
  */
 public record Signable(
         String method,
@@ -51,12 +51,12 @@ public record Signable(
                 : contentDigest.equals(contentDigest(sha256));
     }
 
-    /** The header {@code Content-Digest} (RFC 9530), in the only form that the profile accepts: SHA-256. */
+    /** The header {@code Content-Digest} (RFC 9530), in the only form that we accept: SHA-256. */
     private static String contentDigest(byte[] sha256) {
         return "sha-256=" + ByteSequenceItem.valueOf(sha256).serialize();
     }
 
-    /** The covered components by name, in the order of the profile. A header that the request has is always covered. */
+    /** The signed parts by their RFC 9421 names, in signing order. Each of the two optional headers is signed if it is present. */
     Map<String, String> components() {
         Map<String, String> components = new LinkedHashMap<>();
         components.put("@method", method);

@@ -35,22 +35,22 @@ public final class SignatureVerifier {
             List.of(SigningSecret.of(SignatureProfile.newNonce() + SignatureProfile.newNonce()));
 
     private final Map<String, List<SigningSecret>> secrets;
-    private final Duration window;
+    private final Duration maxClockSkew;
 
     /**
      * Creates a verifier for these callers.
      *
      * @param secrets by the caller's name, one or two each
-     * @param window how far a signature's {@code created} may be from now, in both directions
+     * @param maxClockSkew how far a signature's {@code created} may be from now, in both directions
      * @throws IllegalArgumentException if a caller has no secret or more than two
      */
-    public SignatureVerifier(Map<String, List<SigningSecret>> secrets, Duration window) {
+    public SignatureVerifier(Map<String, List<SigningSecret>> secrets, Duration maxClockSkew) {
         this.secrets = secrets.entrySet().stream()
-                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, e -> checked(e.getKey(), e.getValue())));
-        this.window = window;
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, e -> requireOneOrTwoSecrets(e.getKey(), e.getValue())));
+        this.maxClockSkew = maxClockSkew;
     }
 
-    private static List<SigningSecret> checked(String caller, List<SigningSecret> given) {
+    private static List<SigningSecret> requireOneOrTwoSecrets(String caller, List<SigningSecret> given) {
         if (given.isEmpty() || given.size() > MAX_SECRETS) {
             throw new IllegalArgumentException("the caller " + caller + " must have one secret, or two while it changes"
                     + " from one to the other; it has " + given.size());
@@ -79,21 +79,21 @@ public final class SignatureVerifier {
                     body == null || request.hasBody(Sha256.digest(body)),
                     "Content-Digest must be sha-256=:<base64>: of the raw body, and nothing else");
             require(
-                    isSigned(request, parsed),
+                    matchesCallersSecret(request, parsed),
                     "the signature has the right form, but does not match: check keyid and the secret, whose UTF-8 bytes are"
                             + " the key, and that method, path and query arrive as they were signed");
         } catch (BrokenRuleException broken) {
             return new Refused(Reason.SIGNATURE_INVALID, broken.getMessage() + " (docs/reference/signed-requests.md)");
         }
         Duration age = Duration.between(parsed.created(), now).abs();
-        return age.compareTo(window) > 0
+        return age.compareTo(maxClockSkew) > 0
                 ? new Refused(
                         Reason.SIGNATURE_EXPIRED,
                         "the signature's created is too far from the time here; sign again, and check the clock")
                 : new Verified(parsed.keyId(), parsed.nonce());
     }
 
-    private boolean isSigned(Signable request, ParsedSignature parsed) {
+    private boolean matchesCallersSecret(Signable request, ParsedSignature parsed) {
         String base = request.base(parsed.parameters());
         byte[] given = new byte[parsed.signature().remaining()];
         parsed.signature().duplicate().get(given);
@@ -106,16 +106,16 @@ public final class SignatureVerifier {
     }
 
     /**
-     * A signature that matches the profile but is not yet verified.
+     * A signature that is in the accepted format ({@link SignatureProfile}) but is not yet verified.
      *
      * @param parameters the covered names and parameters, as they appear in the signature base
      */
     private record ParsedSignature(
             Instant created, String nonce, String keyId, String parameters, ByteBuffer signature) {
 
-        /** Parses both headers, which must match the profile for this request. */
+        /** Parses both headers, which must be in the accepted format and list exactly this request's components. */
         static ParsedSignature read(Signable request, String input, String signature) throws BrokenRuleException {
-            if (!(onlyMember("Signature-Input", input) instanceof InnerList covered) || !covers(covered, request)) {
+            if (!(onlyMember("Signature-Input", input) instanceof InnerList covered) || !coversExactlyRequestComponents(covered, request)) {
                 throw new BrokenRuleException(request.components().keySet().stream()
                         .collect(Collectors.joining(
                                 "\" \"",
@@ -168,7 +168,7 @@ public final class SignatureVerifier {
 
         // The signature must cover exactly the request's components, in order. One that left out the idempotency key or
         // the body's digest would be valid for another request too.
-        private static boolean covers(InnerList covered, Signable request) {
+        private static boolean coversExactlyRequestComponents(InnerList covered, Signable request) {
             return covered.get().stream().allMatch(item -> item instanceof StringItem && hasNoParameters(item))
                     && covered.get().stream()
                             .<Object>map(Item::get)

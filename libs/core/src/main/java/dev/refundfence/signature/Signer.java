@@ -35,7 +35,7 @@ public final class Signer {
      * @param nonce of 16 to 64 characters, never used before
      */
     Map<String, String> sign(Signable request, Instant created, String nonce) {
-        InnerList covered = covered(request).withParams(parameters(created, nonce));
+        InnerList covered = componentNames(request).withParams(parameters(created, nonce));
         byte[] signature = secret.sign(request.base(covered.serialize()));
         Map<String, String> headers = new LinkedHashMap<>();
         if (request.contentDigest() != null) {
@@ -51,7 +51,7 @@ public final class Signer {
         return headers;
     }
 
-    private static InnerList covered(Signable request) {
+    private static InnerList componentNames(Signable request) {
         List<Item<?>> names = request.components().keySet().stream()
                 .<Item<?>>map(StringItem::valueOf)
                 .toList();

@@ -19,7 +19,7 @@ public final class WebhookSecret {
      * @throws IllegalArgumentException if it is invalid; the message does not contain it
      */
     public static byte[] decode(String text) {
-        byte[] bytes = decoded(text);
+        byte[] bytes = decodeOrEmpty(text);
         if (bytes.length < MIN_BYTES || bytes.length > MAX_BYTES) {
             throw new IllegalArgumentException("must be " + PREFIX + " and the base64 of " + MIN_BYTES + " to "
                     + MAX_BYTES + " random bytes; make one with: echo " + PREFIX + "$(openssl rand -base64 32)");
@@ -27,7 +27,7 @@ public final class WebhookSecret {
         return bytes;
     }
 
-    private static byte[] decoded(String text) {
+    private static byte[] decodeOrEmpty(String text) {
         try {
             return Base64.getDecoder().decode(text.startsWith(PREFIX) ? text.substring(PREFIX.length()) : "");
         } catch (IllegalArgumentException noBase64) {

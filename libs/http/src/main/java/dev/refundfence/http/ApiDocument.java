@@ -35,15 +35,14 @@ public final class ApiDocument implements OperationCustomizer, OpenApiCustomizer
 
     private final String title;
     private final List<ProblemCode> codes;
-    private final Consumer<OpenAPI> lastStep;
-    // The record types that the API's requests and responses use, by the name of their schema.
-    private final Map<String, Class<?>> records = new ConcurrentHashMap<>();
+    private final Consumer<OpenAPI> finalCustomizer;
+    private final Map<String, Class<?>> recordTypesBySchemaName = new ConcurrentHashMap<>();
 
     /**
-     * {@code codes}: the service's error codes besides {@link RequestProblem}. {@code lastStep} may edit the result.
+     * {@code codes}: the service's error codes besides {@link RequestProblem}. {@code finalCustomizer} may edit the result.
      */
-    public ApiDocument(String title, List<? extends ProblemCode> codes, Consumer<OpenAPI> lastStep) {
-        this.lastStep = lastStep;
+    public ApiDocument(String title, List<? extends ProblemCode> codes, Consumer<OpenAPI> finalCustomizer) {
+        this.finalCustomizer = finalCustomizer;
         this.title = title;
         this.codes = Stream.<ProblemCode>concat(Stream.of(RequestProblem.values()), codes.stream())
                 .toList();
@@ -52,7 +51,7 @@ public final class ApiDocument implements OperationCustomizer, OpenApiCustomizer
     @Override
     public Operation customize(Operation operation, HandlerMethod controller) {
         Stream.concat(Stream.of(controller.getReturnType()), Stream.of(controller.getMethodParameters()))
-                .forEach(parameter -> collect(ResolvableType.forMethodParameter(parameter)));
+                .forEach(parameter -> collectRecordTypes(ResolvableType.forMethodParameter(parameter)));
         Stream.ofNullable(operation.getParameters()).flatMap(List::stream).forEach(parameter -> {
             if (parameter.getIn().equals("query")) {
                 parameter.setName(StrictJson.snakeCase(parameter.getName()));
@@ -88,7 +87,7 @@ public final class ApiDocument implements OperationCustomizer, OpenApiCustomizer
     public void customise(OpenAPI document) {
         document.info(
                 new Info().title(title).version("0.1.0-SNAPSHOT").description("Amounts are integers of minor units."));
-        records.forEach((name, type) -> {
+        recordTypesBySchemaName.forEach((name, type) -> {
             Schema<?> schema = document.getComponents().getSchemas().get(name);
             if (schema != null) {
                 writeInSnakeCase(schema);
@@ -102,10 +101,10 @@ public final class ApiDocument implements OperationCustomizer, OpenApiCustomizer
         List.of("type", "title", "detail").forEach(text -> problem.addProperty(text, new StringSchema()));
         problem.setRequired(List.copyOf(problem.getProperties().keySet()));
         document.schema("Problem", problem);
-        lastStep.accept(document);
+        finalCustomizer.accept(document);
     }
 
-    /** Says that every request of the document is signed. */
+    /** Adds a security requirement to the document: every request needs an RFC 9421 signature. */
     public static void requireSignature(OpenAPI document) {
         document.schemaRequirement(
                         "signature",
@@ -118,8 +117,8 @@ public final class ApiDocument implements OperationCustomizer, OpenApiCustomizer
                 .addSecurityItem(new SecurityRequirement().addList("signature"));
     }
 
-    private void collect(ResolvableType type) {
-        Stream.of(type.getGenerics()).forEach(this::collect);
+    private void collectRecordTypes(ResolvableType type) {
+        Stream.of(type.getGenerics()).forEach(this::collectRecordTypes);
         if (!type.toClass().isRecord()) {
             return;
         }
@@ -127,10 +126,10 @@ public final class ApiDocument implements OperationCustomizer, OpenApiCustomizer
         String name = Stream.concat(Stream.of(type), Stream.of(type.getGenerics()))
                 .map(part -> part.toClass().getSimpleName())
                 .collect(Collectors.joining());
-        Class<?> known = records.putIfAbsent(name, type.toClass());
+        Class<?> known = recordTypesBySchemaName.putIfAbsent(name, type.toClass());
         if (known == null) {
             Stream.of(type.toClass().getRecordComponents())
-                    .forEach(field -> collect(ResolvableType.forType(field.getGenericType())));
+                    .forEach(field -> collectRecordTypes(ResolvableType.forType(field.getGenericType())));
         } else if (known != type.toClass()) {
             throw new IllegalStateException("two records of the API have the name " + name + "; rename one");
         }

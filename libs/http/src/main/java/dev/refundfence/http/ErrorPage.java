@@ -21,12 +21,12 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Renders errors that arise outside the controllers as problems, like all other errors. */
+/** Renders errors that arise outside the controllers as {@code application/problem+json}, like all other errors. */
 @RestController
 public class ErrorPage implements ErrorController {
 
     @Bean
-    static TomcatContextCustomizer containerProblems() {
+    static TomcatContextCustomizer installProblemReportValve() {
         return context ->
                 ((StandardHost) context.getParent()).setErrorReportValveClass(ContainerProblems.class.getName());
     }

@@ -48,7 +48,7 @@ public final class HeaderLimitFilter implements Filter {
             refuse(response, "the path must begin with " + subPath);
             return;
         }
-        chain.doFilter(inEnglish(request), response);
+        chain.doFilter(withEnglishLocale(request), response);
     }
 
     private static void refuse(ServletResponse response, String why) throws IOException {
@@ -58,8 +58,9 @@ public final class HeaderLimitFilter implements Filter {
         response.getOutputStream().write(JsonMapper.shared().writeValueAsBytes(problem));
     }
 
-    // Spring asks for the locale of every request, and Tomcat throws if Accept-Language names more than ten.
-    private static HttpServletRequest inEnglish(HttpServletRequest request) {
+    // Ignores Accept-Language, because Tomcat throws if it lists more than ten languages, and Spring reads every
+    // request's locale.
+    private static HttpServletRequest withEnglishLocale(HttpServletRequest request) {
         return new HttpServletRequestWrapper(request) {
             @Override
             public Locale getLocale() {

@@ -16,10 +16,10 @@ public final class NoncePruning {
     private final SeenNonces nonces;
     private final Duration retention;
 
-    /** {@code window} is how far a signature's time may differ from ours. */
-    public NoncePruning(SeenNonces nonces, Duration window) {
+    /** {@code maxClockSkew} is how far a signature's time may differ from ours. */
+    public NoncePruning(SeenNonces nonces, Duration maxClockSkew) {
         this.nonces = nonces;
-        this.retention = Nonces.retention(window);
+        this.retention = Nonces.retention(maxClockSkew);
     }
 
     @Scheduled(initialDelay = 60_000, fixedDelay = 60_000)

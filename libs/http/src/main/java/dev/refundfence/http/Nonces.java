@@ -2,7 +2,7 @@ package dev.refundfence.http;
 
 import java.time.Duration;
 
-/** Records the nonces of accepted requests, across all instances. */
+/** Records the nonces of signed requests, so that every instance of the service can refuse a replay. */
 @FunctionalInterface
 public interface Nonces {
 
@@ -18,8 +18,8 @@ public interface Nonces {
     }
 
     /**
-     * How long a nonce must be kept. A signature dated {@code window} ahead stays valid for two windows. The extra minute covers the
-     * difference between the verifier's clock and the database's.
+     * How long a nonce must be kept. {@code window} is the allowed clock skew, so a signature dated that far ahead stays valid for twice as
+     * long. The extra minute covers the difference between the verifier's clock and the database's.
      */
     static Duration retention(Duration window) {
         return window.multipliedBy(2).plusMinutes(1);

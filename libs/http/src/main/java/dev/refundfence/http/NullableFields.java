@@ -15,25 +15,25 @@ final class NullableFields extends NopAnnotationIntrospector {
 
     private static final long serialVersionUID = 1L;
 
-    private static final JsonSetter.Value REFUSED = JsonSetter.Value.forValueNulls(Nulls.FAIL);
+    private static final JsonSetter.Value FAIL_ON_NULL = JsonSetter.Value.forValueNulls(Nulls.FAIL);
 
     @Override
     public @Nullable Boolean hasRequiredMarker(MapperConfig<?> config, AnnotatedMember member) {
-        RecordComponent component = component(member);
+        RecordComponent component = recordComponentOf(member);
         return component == null ? null : !isNullable(component);
     }
 
     @Override
     public JsonSetter.Value findSetterInfo(MapperConfig<?> config, Annotated field) {
-        RecordComponent component = component(field);
-        return component == null || isNullable(component) ? JsonSetter.Value.empty() : REFUSED;
+        RecordComponent component = recordComponentOf(field);
+        return component == null || isNullable(component) ? JsonSetter.Value.empty() : FAIL_ON_NULL;
     }
 
     static boolean isNullable(RecordComponent component) {
         return component.getAnnotatedType().isAnnotationPresent(Nullable.class);
     }
 
-    private static @Nullable RecordComponent component(Annotated field) {
+    private static @Nullable RecordComponent recordComponentOf(Annotated field) {
         return field instanceof AnnotatedParameter parameter
                         && parameter.getDeclaringClass().isRecord()
                 ? parameter.getDeclaringClass().getRecordComponents()[parameter.getIndex()]

@@ -2,7 +2,10 @@ package dev.refundfence.http;
 
 import dev.refundfence.core.Worded;
 
-/** A stable problem code. {@link RequestProblem} has the common ones; each service adds its own enum. */
+/**
+ * A stable error code of the HTTP API, sent in a {@link Problem} body (RFC 9457). {@link RequestProblem} has the common ones; each service
+ * adds its own enum.
+ */
 public interface ProblemCode extends Worded {
 
     /** The HTTP status of the response. */

@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 
-/** Ends a request with a problem. Thrown before anything is stored, or after a rollback. */
+/** Ends an HTTP request with an error response, a {@link Problem}. Thrown before anything is stored, or after a rollback. */
 public final class ProblemException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -18,8 +18,8 @@ import org.springframework.web.servlet.NoHandlerFoundException;
 import org.springframework.web.servlet.resource.NoResourceFoundException;
 
 /**
- * Maps every exception to a problem with a stable code. Unexpected exceptions are logged and their details are not returned. Each
- * service extends this with handlers for its own exceptions.
+ * Maps every exception to an error response (a {@link Problem}, RFC 9457) with a stable code. Unexpected exceptions are logged and their
+ * details are not returned. Each service extends this with handlers for its own exceptions.
  */
 public abstract class ProblemResponses {
 
@@ -61,7 +61,8 @@ public abstract class ProblemResponses {
                 new HttpHeaders());
     }
 
-    // A request can span several transactions, so earlier ones may have committed: the caller must keep its key.
+    // A request can span several transactions, and earlier ones may have committed. So the message tells the caller to
+    // repeat the same request, not to make a new one.
     @ExceptionHandler(StatementRefusedException.class)
     ResponseEntity<Problem> databaseRefused() {
         return respond(

@@ -11,9 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates a request with three checks, in this order: a valid and current signature, the caller's limits, and an
- * unused {@link RequestNonce}. A request with a bearer key has only the limits to pass. Idempotency keys are handled
- * later, only for requests that pass.
+ * Authenticates a request with three checks, in this order: a valid and current signature, the caller's request limits, and an unused
+ * {@link RequestNonce}. A request with a valid API key (a bearer key) needs no signature or nonce. Idempotency keys are handled later, only
+ * for requests that pass.
  */
 public record RequestAuthenticator(
         SignatureVerifier verifier, Nonces nonces, CallerRequestLimits limits, Clock clock, BearerKeyResolver keys) {
@@ -31,7 +31,10 @@ public record RequestAuthenticator(
     /** The authenticated caller. {@code nonce} is not recorded yet, and is null if the request has a bearer key. */
     record Sender(String caller, @Nullable RequestNonce nonce) {}
 
-    /** Throws a {@link ProblemException} if it refuses. {@code body} is the raw body, empty if there is none, and null for a {@link CsvBody}. */
+    /**
+     * Returns who sent the request, or throws a {@link ProblemException}. {@code body} is the raw body, empty if there is none, and null
+     * for a {@link CsvBody}.
+     */
     Sender authenticate(HttpServletRequest request, byte @Nullable [] body) {
         String path = request.getRequestURI();
         if (path.length() > Nonces.LONGEST_PATH) {

@@ -21,13 +21,12 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
  * Authenticates every request under one path before its controller runs. A controller takes the caller's name as
- * {@code @RequestAttribute(CALLER)}, the key as {@code @RequestHeader(KEY)}, and the body as Swagger's
- * {@link RequestBody}: Spring's own annotation would parse it leniently, and could not read the bytes again. A body of
- * the type {@link CsvBody} is left for the controller to read.
+ * {@code @RequestAttribute(CALLER)}, the idempotency key as {@code @RequestHeader(IDEMPOTENCY_KEY)}, and the body as Swagger's
+ * {@link RequestBody}: Spring's own annotation would parse it leniently, and could not read the bytes again. A body of the type
+ * {@link CsvBody} is left for the controller to read.
  *
- * <p>The order of checks is visible to callers: path and method, size, media type, signature, the caller's limits,
- * replay, query, key, body. Cheap and permanent failures come first. A refusal is a {@link ProblemException}.
- * Thread-safe.
+ * <p>The order of checks is visible to callers: path and method, size, media type, signature, the caller's limits, replay, query,
+ * idempotency key, body. Cheap and permanent failures come first. A refusal is a {@link ProblemException}. Thread-safe.
  */
 public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, HandlerMethodArgumentResolver {
 
@@ -37,24 +36,27 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
     /** The header with the caller's key for one operation, which is the same in every retry. */
     public static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
-    /** The request attribute with the {@link RequestNonce}, for a controller that records it itself. Absent for a bearer key. */
+    /**
+     * The request attribute with the {@link RequestNonce}, for a controller that records it itself. Absent if the request has an API key
+     * instead of a signature.
+     */
     public static final String NONCE = "refundfence.nonce";
 
-    private static final String BODY = "refundfence.body";
+    private static final String BODY_ATTRIBUTE = "refundfence.body";
 
-    private final String pattern;
+    private final String pathPattern;
     private final RequestAuthenticator authenticator;
 
-    /** {@code pattern}: such as {@code /v1/**}. */
-    public SignedPaths(String pattern, RequestAuthenticator authenticator) {
-        this.pattern = pattern;
+    /** {@code pathPattern}: such as {@code /v1/**}. */
+    public SignedPaths(String pathPattern, RequestAuthenticator authenticator) {
+        this.pathPattern = pathPattern;
         this.authenticator = authenticator;
     }
 
     @Override
     public void addInterceptors(InterceptorRegistry registry) {
         // Run after the other interceptors, one of which may choose the connection pool that stores the nonce.
-        registry.addInterceptor(this).addPathPatterns(pattern).order(1);
+        registry.addInterceptor(this).addPathPatterns(pathPattern).order(1);
     }
 
     @Override
@@ -88,22 +90,22 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
         try {
             StrictQuery.check(request);
             if (parameters.stream().anyMatch(parameter -> parameter.hasParameterAnnotation(RequestHeader.class))) {
-                checkKey(Collections.list(request.getHeaders(IDEMPOTENCY_KEY)));
+                requireValidIdempotencyKey(Collections.list(request.getHeaders(IDEMPOTENCY_KEY)));
             }
             if (body == null) {
                 request.setAttribute(
-                        BODY, new CsvBody(request, nonce == null ? null : RequestAuthenticator.signable(request)));
+                        BODY_ATTRIBUTE, new CsvBody(request, nonce == null ? null : RequestAuthenticator.signable(request)));
             } else if (bodyType != null) {
-                request.setAttribute(BODY, StrictJson.read(body, bodyType));
+                request.setAttribute(BODY_ATTRIBUTE, StrictJson.read(body, bodyType));
             }
         } catch (ProblemException invalid) {
-            take(nonce);
+            recordNonceOrRefuse(nonce);
             throw invalid;
         }
         if (parameters.stream().anyMatch(parameter -> parameter.getParameterType() == RequestNonce.class)) {
             request.setAttribute(NONCE, nonce);
         } else {
-            take(nonce);
+            recordNonceOrRefuse(nonce);
         }
         return true;
     }
@@ -120,16 +122,16 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
             NativeWebRequest request,
             @Nullable WebDataBinderFactory binders) {
         return Objects.requireNonNull(
-                request.getAttribute(BODY, NativeWebRequest.SCOPE_REQUEST), "the path is not signed");
+                request.getAttribute(BODY_ATTRIBUTE, NativeWebRequest.SCOPE_REQUEST), "the path is not signed");
     }
 
-    private static void take(@Nullable RequestNonce nonce) {
+    private static void recordNonceOrRefuse(@Nullable RequestNonce nonce) {
         if (nonce != null) {
             nonce.recordOrRefuse();
         }
     }
 
-    private static void checkKey(List<String> given) {
+    private static void requireValidIdempotencyKey(List<String> given) {
         if (given.isEmpty()) {
             throw new ProblemException(
                     RequestProblem.IDEMPOTENCY_KEY_MISSING,

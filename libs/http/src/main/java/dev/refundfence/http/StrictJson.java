@@ -57,7 +57,7 @@ public final class StrictJson {
      * @throws ProblemException that names the field and what it must be
      */
     public static <T> T read(byte[] body, Class<T> type) {
-        String text = text(body);
+        String text = decodeUtf8(body);
         T value;
         try {
             value = JSON.readValue(text, type);
@@ -75,7 +75,7 @@ public final class StrictJson {
         return new ProblemException(RequestProblem.BODY_INVALID, detail);
     }
 
-    /** Returns the text of a field; throws a {@link ProblemException} unless it has the form of a key. */
+    /** Returns the text of a field; throws a {@link ProblemException} unless it has the format of an {@link OperationKey}. */
     public static String requireKeyFormat(String field, String text) {
         if (!OperationKey.isValid(text)) {
             throw invalid("the field " + field + " must be " + OperationKey.RULE);
@@ -90,7 +90,7 @@ public final class StrictJson {
 
     // Only UTF-8 is accepted. The parser would guess UTF-16 and UTF-32 from the first bytes and repair invalid
     // sequences.
-    private static String text(byte[] body) {
+    private static String decodeUtf8(byte[] body) {
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()
@@ -104,14 +104,14 @@ public final class StrictJson {
     private static String describe(JacksonException error) {
         return switch (error) {
             case UnrecognizedPropertyException unknown ->
-                "the field " + path(unknown) + " is not known; known are "
+                "the field " + fieldPath(unknown) + " is not known; known are "
                         + unknown.getKnownPropertyIds().stream()
                                 .map(String::valueOf)
                                 .sorted()
                                 .collect(Collectors.joining(", "));
             case MismatchedInputException wrong
             when !wrong.getPath().isEmpty() ->
-                "the field " + path(wrong) + " is missing or must be " + expectedForm(wrong.getTargetType());
+                "the field " + fieldPath(wrong) + " is missing or must be " + expectedForm(wrong.getTargetType());
             case MismatchedInputException wrong
             when wrong.getOriginalMessage().startsWith("Trailing") ->
                 "the body must be one JSON object and nothing after it";
@@ -123,7 +123,7 @@ public final class StrictJson {
         };
     }
 
-    private static String path(DatabindException error) {
+    private static String fieldPath(DatabindException error) {
         return error.getPath().stream()
                 .map(step -> step.getPropertyName() == null ? "[" + step.getIndex() + "]" : step.getPropertyName())
                 .collect(Collectors.joining("."));

@@ -33,7 +33,7 @@ public final class StrictQuery implements HandlerInterceptor {
             return;
         }
         List<String> known = Stream.of(method.getMethod().getParameters())
-                .flatMap(StrictQuery::names)
+                .flatMap(StrictQuery::queryParameterNames)
                 .sorted()
                 .toList();
         request.getParameterMap().forEach((name, values) -> {
@@ -49,7 +49,7 @@ public final class StrictQuery implements HandlerInterceptor {
         });
     }
 
-    private static Stream<String> names(Parameter parameter) {
+    private static Stream<String> queryParameterNames(Parameter parameter) {
         RequestParam single = AnnotatedElementUtils.findMergedAnnotation(parameter, RequestParam.class);
         if (single != null) {
             return Stream.of(single.name().isEmpty() ? parameter.getName() : single.name());

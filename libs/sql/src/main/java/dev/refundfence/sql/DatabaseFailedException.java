@@ -11,7 +11,7 @@ public class DatabaseFailedException extends RuntimeException {
         super(message, cause);
     }
 
-    /** Whether all connections of the pool were in use. The pool's time-out has a cause only if it failed to connect. */
+    /** Whether all connections of the pool were in use. A pool that could not connect throws the same time-out, but with a cause. */
     public boolean isOverload() {
         return getCause() instanceof SQLTransientConnectionException timeout && timeout.getCause() == null;
     }

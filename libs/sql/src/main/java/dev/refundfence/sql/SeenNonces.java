@@ -13,7 +13,7 @@ public final class SeenNonces {
             "DELETE FROM request_nonces WHERE seen_at < UTC_TIMESTAMP(6) - INTERVAL ? SECOND ORDER BY seen_at LIMIT ?";
 
     // Limits how many row locks one pruning transaction holds.
-    private static final int PAGE = 1_000;
+    private static final int MAX_ROWS_PER_DELETE = 1_000;
 
     private final TransactionRunner transactions;
 
@@ -37,7 +37,10 @@ public final class SeenNonces {
         }
     }
 
-    /** Records the nonce in the caller's transaction, which ends with a {@link DuplicateKeyException} if it was used. Returns 1. */
+    /**
+     * Records the nonce in the transaction of {@code sql}, which fails with a {@link DuplicateKeyException} if the nonce was used before.
+     * Returns 1.
+     */
     public static int insert(DSLContext sql, String caller, String path, String nonce) {
         // Plain JDBC: this runs for every request, and jOOQ would parse the text each time.
         return sql.connectionResult(connection -> {
@@ -55,9 +58,9 @@ public final class SeenNonces {
         int total = 0;
         int deleted;
         do {
-            deleted = transactions.writeHousekeeping(sql -> sql.execute(DELETE_OLDEST, age.toSeconds(), PAGE));
+            deleted = transactions.writeHousekeeping(sql -> sql.execute(DELETE_OLDEST, age.toSeconds(), MAX_ROWS_PER_DELETE));
             total += deleted;
-        } while (deleted == PAGE);
+        } while (deleted == MAX_ROWS_PER_DELETE);
         return total;
     }
 }

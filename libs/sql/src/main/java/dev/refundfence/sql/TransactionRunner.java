@@ -33,7 +33,7 @@ public abstract class TransactionRunner {
 
     // The classes of SQLSTATE that a retry cannot fix: unsupported feature, wrong number of rows or columns, bad data,
     // constraint, syntax or privilege.
-    private static final Set<String> PERMANENT_STATES = Set.of("0A", "21", "22", "23", "42");
+    private static final Set<String> PERMANENT_SQLSTATE_CLASSES = Set.of("0A", "21", "22", "23", "42");
 
     // Permanent errors with only the general SQLSTATE: mixed collations, a column without a value, a wrong value, a
     // violated CHECK.
@@ -44,9 +44,9 @@ public abstract class TransactionRunner {
 
     private static final Logger LOG = LoggerFactory.getLogger(TransactionRunner.class);
 
-    // After a failure the pool may have closed the connection. Fetching warnings from it throws a
-    // NullPointerException in the driver, which would hide the real error.
-    private static final Settings SETTINGS = new Settings()
+    // Warnings are not fetched, because after a failure the pool may have closed the connection. Fetching warnings from
+    // it throws a NullPointerException in the driver, which would hide the real error.
+    private static final Settings JOOQ_SETTINGS = new Settings()
             .withFetchWarnings(false)
             .withExecuteLogging(false)
             // into(Some.class) fills a record's component paymentId from the column payment_id, and ignores other
@@ -81,11 +81,11 @@ public abstract class TransactionRunner {
                 return result.value();
             } catch (DataAccessException e) {
                 if (tries >= maxTries(errorCode(e))) {
-                    throw failure(e);
+                    throw translateException(e);
                 }
                 LOG.info("transaction rolled back by the server (error {}), try {}", errorCode(e), tries);
             } catch (SQLException e) {
-                throw failure(e);
+                throw translateException(e);
             } finally {
                 toRun.forEach(Runnable::run);
             }
@@ -97,7 +97,10 @@ public abstract class TransactionRunner {
         return run(sql -> TransactionResult.commit(work.apply(sql)));
     }
 
-    /** Like {@link #write}, for a commit whose loss in a failover is harmless. A subclass may then skip its detection of lost commits. */
+    /**
+     * Like {@link #write}, for data that a database failover may lose without harm, such as nonces. A subclass may override it to skip the
+     * extra write by which it detects lost commits.
+     */
     public <T> T writeHousekeeping(Function<DSLContext, T> work) {
         return write(work);
     }
@@ -131,7 +134,7 @@ public abstract class TransactionRunner {
             throws SQLException {
         Connection connection = connect();
         try {
-            // Checked first, because the driver sends the statement even if nothing changes.
+            // setAutoCommit costs a round trip even if nothing changes, so it is called only if needed.
             if (connection.getAutoCommit()) {
                 connection.setAutoCommit(false);
             }
@@ -151,7 +154,7 @@ public abstract class TransactionRunner {
     private static <T> TransactionResult<T> applyOrRollBack(
             Connection connection, Function<DSLContext, TransactionResult<T>> work, Callbacks callbacks) {
         try {
-            DSLContext sql = DSL.using(connection, SQLDialect.MYSQL, SETTINGS);
+            DSLContext sql = DSL.using(connection, SQLDialect.MYSQL, JOOQ_SETTINGS);
             sql.data(Callbacks.class, callbacks);
             return work.apply(sql);
         } catch (RuntimeException | Error e) {
@@ -184,7 +187,7 @@ public abstract class TransactionRunner {
         }
     }
 
-    private static DatabaseFailedException failure(Exception e) {
+    private static DatabaseFailedException translateException(Exception e) {
         Exception source = Objects.requireNonNullElse(sqlException(e), e);
         String message = String.valueOf(source.getMessage());
         if (errorCode(e) == DUPLICATE_KEY) {
@@ -202,7 +205,7 @@ public abstract class TransactionRunner {
     private static boolean isPermanent(SQLException e) {
         String state = Objects.requireNonNullElse(e.getSQLState(), "");
         return PERMANENT_ERRORS.contains(e.getErrorCode())
-                || (PERMANENT_STATES.stream().anyMatch(state::startsWith) && !QUOTA_ERRORS.contains(e.getErrorCode()));
+                || (PERMANENT_SQLSTATE_CLASSES.stream().anyMatch(state::startsWith) && !QUOTA_ERRORS.contains(e.getErrorCode()));
     }
 
     private static @Nullable SQLException sqlException(Throwable failure) {

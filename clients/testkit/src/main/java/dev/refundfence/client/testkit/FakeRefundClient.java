@@ -25,12 +25,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory Refund Fence for tests. It has the real rules for repeats, conflicts, balances and stored refusals, and
- * passes the same suite as the real clients. It has no approvals or daily limits, accepts any provider, and does not
- * verify a payment's earlier refunds.
+ * An in-memory Refund Fence for tests. It treats repeated requests, reused keys and refundable amounts as the real service does, and passes
+ * the same test suite as the real clients. It has no approvals or daily limits, accepts any provider, and does not verify the refunds that
+ * a registration lists as made by other systems ("earlier refunds").
  *
- * <p>An accepted refund succeeds at once, unless the test has chosen another outcome for its key or has paused sends. A
- * method that does not fit the refund's state throws {@link IllegalStateException}. Thread-safe.
+ * <p>An accepted refund succeeds at once, unless the test has chosen another outcome for its key or has paused sending to the fake
+ * provider. A method that does not fit the refund's state throws {@link IllegalStateException}. Thread-safe.
  */
 public final class FakeRefundClient implements RefundClient {
 
@@ -38,18 +38,18 @@ public final class FakeRefundClient implements RefundClient {
 
     private static final Outcome SUCCESS = new Outcome(State.SUCCEEDED, null);
 
-    /** A registered payment. {@code earlierMinor} is the sum of its earlier refunds, in minor units. */
-    private record Payment(NewPayment registered, Money captured, long earlierMinor) {}
+    /** A registered payment. {@code refundedElsewhereMinor} is the sum of its earlier refunds, in minor units. */
+    private record Payment(NewPayment registered, Money captured, long refundedElsewhereMinor) {}
 
     private final Map<String, Payment> payments = new HashMap<>();
     private final Map<String, Money> capturedAtProvider = new HashMap<>();
-    private final Set<String> earlierKeys = new HashSet<>();
-    private final Set<String> disputed = new HashSet<>();
+    private final Set<String> keysPaidByOtherSystems = new HashSet<>();
+    private final Set<String> disputedPaymentIds = new HashSet<>();
     private final Map<String, Refund> refunds = new LinkedHashMap<>();
     private final Map<String, Acceptance> storedRefusals = new HashMap<>();
     private final Map<String, Outcome> plannedOutcomes = new HashMap<>();
     private boolean sendsPaused;
-    private boolean down;
+    private boolean serviceDown;
     private boolean providerDown;
     private boolean refusesCredentials;
     private boolean losesNextReply;
@@ -64,17 +64,22 @@ public final class FakeRefundClient implements RefundClient {
         providerDown = isDown;
     }
 
-    /** The provider declines this refund with that code: when it is sent, or now if it is in review. */
+    /**
+     * Makes the refund with this key fail with {@code code}: when it is sent to the fake provider, or at once if it is in manual review.
+     */
     public synchronized void fail(String key, String code) {
         planOutcome(key, new Outcome(State.FAILED, code));
     }
 
-    /** This refund goes to review when it is sent, and stays there until {@link #succeed} or {@link #fail}. */
+    /**
+     * Makes the refund with this key go to manual review when it is sent to the fake provider. It stays there until {@link #succeed} or
+     * {@link #fail}.
+     */
     public synchronized void review(String key) {
         planOutcome(key, new Outcome(State.MANUAL_REVIEW, null));
     }
 
-    /** This refund succeeds: when it is sent, or now if it is in review. */
+    /** Makes the refund with this key succeed: when it is sent to the fake provider, or at once if it is in manual review. */
     public synchronized void succeed(String key) {
         planOutcome(key, SUCCESS);
     }
@@ -93,7 +98,7 @@ public final class FakeRefundClient implements RefundClient {
 
     /** The customer disputes this payment, so that it accepts no further refund. */
     public synchronized void dispute(String paymentId) {
-        disputed.add(paymentId);
+        disputedPaymentIds.add(paymentId);
     }
 
     /** While sends are paused, accepted refunds stay {@code READY} and can be cancelled. */
@@ -109,7 +114,7 @@ public final class FakeRefundClient implements RefundClient {
 
     /** While the service is down, every call throws {@link NoAnswerException} and has no effect. */
     public synchronized void setServiceDown(boolean isDown) {
-        down = isDown;
+        serviceDown = isDown;
     }
 
     /** While this is set, every call throws {@link CredentialsRefusedException} and has no effect. */
@@ -123,14 +128,14 @@ public final class FakeRefundClient implements RefundClient {
      */
     public synchronized List<NewRefund> paid() {
         return refunds.values().stream()
-                .filter(refund -> refund.state() == State.SUCCEEDED && !earlierKeys.contains(refund.key()))
+                .filter(refund -> refund.state() == State.SUCCEEDED && !keysPaidByOtherSystems.contains(refund.key()))
                 .map(Refund::request)
                 .toList();
     }
 
     @Override
     public Registration register(NewPayment payment) {
-        Registration result = call(() -> store(payment.paymentId(), payment));
+        Registration result = callWithFaults(() -> storePayment(payment.paymentId(), payment));
         return result instanceof Registration.Refused refused
                 ? Registration.ofRefusal(refused.code(), refused.message())
                 : result;
@@ -138,20 +143,20 @@ public final class FakeRefundClient implements RefundClient {
 
     @Override
     public Acceptance request(NewRefund request) {
-        return call(
+        return callWithFaults(
                 () -> request.payment() == null ? acceptOnce(request) : registerAndAccept(request.payment(), request));
     }
 
     @Override
     public Optional<Refund> status(String key) {
         String valid = new OperationKey(key).value();
-        return call(() -> Optional.ofNullable(refunds.get(valid)));
+        return callWithFaults(() -> Optional.ofNullable(refunds.get(valid)));
     }
 
     @Override
     public Cancellation cancel(String key) {
         String valid = new OperationKey(key).value();
-        return call(() -> {
+        return callWithFaults(() -> {
             Refund refund = refunds.get(valid);
             if (refund == null) {
                 return Cancellation.NOT_FOUND;
@@ -164,8 +169,8 @@ public final class FakeRefundClient implements RefundClient {
         });
     }
 
-    private synchronized <T> T call(Supplier<T> work) {
-        if (down) {
+    private synchronized <T> T callWithFaults(Supplier<T> work) {
+        if (serviceDown) {
             throw new NoAnswerException("the fake service is down", null);
         }
         if (refusesCredentials) {
@@ -179,7 +184,7 @@ public final class FakeRefundClient implements RefundClient {
         return result;
     }
 
-    private Registration store(String id, NewPayment payment) {
+    private Registration storePayment(String id, NewPayment payment) {
         Payment stored = payments.get(id);
         if (stored == null
                 ? registeredIdOf(payment) != null
@@ -200,47 +205,48 @@ public final class FakeRefundClient implements RefundClient {
         Money captured = stored == null ? given : larger(stored.captured(), given);
         List<Refund> keyed = payment.earlierRefunds().stream()
                 .filter(earlier -> earlier.operationKey() != null)
-                .map(earlier -> succeeded(id, earlier, captured.currency()))
+                .map(earlier -> toSucceededRefund(id, earlier, captured.currency()))
                 .toList();
-        long earlierMinor = Math.max(
-                stored == null ? 0 : stored.earlierMinor(),
+        long refundedElsewhereMinor = Math.max(
+                stored == null ? 0 : stored.refundedElsewhereMinor(),
                 payment.earlierRefunds().stream()
                         .mapToLong(EarlierRefund::amountMinor)
                         .sum());
-        if (earlierMinor > captured.minor() || keyed.stream().anyMatch(this::contradictsItsKey)) {
+        if (refundedElsewhereMinor > captured.minor() || keyed.stream().anyMatch(this::keyBelongsToAnotherRefund)) {
             return new Registration.Refused(
                     "history_invalid", "earlier_refunds: they exceed what was captured, or a key names another refund");
         }
         var registered = new NewPayment(
                 id, payment.provider(), payment.providerAccount(), payment.providerPaymentId(), captured, List.of());
-        payments.put(id, new Payment(registered, captured, earlierMinor));
+        payments.put(id, new Payment(registered, captured, refundedElsewhereMinor));
         keyed.forEach(this::storeEarlierRefund);
         return stored == null ? new Registration.Registered() : new Registration.AlreadyRegistered();
     }
 
-    private static Refund succeeded(String paymentId, EarlierRefund earlier, String currency) {
+    private static Refund toSucceededRefund(String paymentId, EarlierRefund earlier, String currency) {
         var request = new NewRefund(
                 Objects.requireNonNull(earlier.operationKey()), paymentId, new Money(earlier.amountMinor(), currency));
         return new Refund(request, State.SUCCEEDED, request.amount(), earlier.providerRefundId(), null, null);
     }
 
-    private boolean contradictsItsKey(Refund earlier) {
+    private boolean keyBelongsToAnotherRefund(Refund earlier) {
         return !refunds.getOrDefault(earlier.key(), earlier).request().hasSamePaymentAndAmount(earlier.request());
     }
 
-    /** Stores an earlier refund under its key. If that key was also requested here and is unsent, it goes to review. */
+    /** Stores another system's refund under its key. An unsent refund with the same key goes to manual review, so it is not paid twice. */
     private void storeEarlierRefund(Refund earlier) {
         Refund asked = refunds.putIfAbsent(earlier.key(), earlier);
         if (asked == null) {
-            earlierKeys.add(earlier.key());
+            keysPaidByOtherSystems.add(earlier.key());
         } else if (asked.state() == State.READY) {
             setOutcome(asked, new Outcome(State.MANUAL_REVIEW, null));
         }
     }
 
     /**
-     * Registers the payment that the request carries, and accepts the refund. If the payment is already registered
-     * under another id, that id is used, provided that one of the two ids is the provider's own.
+     * Registers the payment that the request carries, and accepts the refund. If the same payment at the provider is already registered
+     * under a different {@code paymentId}, the registered id is used, but only if one of the two equals {@code providerPaymentId}.
+     * Otherwise the request is refused as {@code payment_conflict}.
      */
     private Acceptance registerAndAccept(NewPayment payment, NewRefund request) {
         String registeredId = registeredIdOf(payment);
@@ -248,7 +254,7 @@ public final class FakeRefundClient implements RefundClient {
                         && List.of(registeredId, payment.paymentId()).contains(payment.providerPaymentId())
                 ? registeredId
                 : payment.paymentId();
-        if (store(id, payment) instanceof Registration.Refused refused && !isStored(request, id)) {
+        if (storePayment(id, payment) instanceof Registration.Refused refused && !isStored(request, id)) {
             return Acceptance.ofRefusal(refused.code(), "payment: " + refused.message());
         }
         return acceptOnce(new NewRefund(
@@ -281,13 +287,13 @@ public final class FakeRefundClient implements RefundClient {
                     "currency_mismatch",
                     "currency: the payment is in " + payment.captured().currency());
         }
-        if (disputed.contains(request.paymentId())) {
+        if (disputedPaymentIds.contains(request.paymentId())) {
             return storeRefusal(request, "payment_disputed", "payment_id: the payment is disputed");
         }
         Money captured = larger(
                 payment.captured(),
                 capturedAtProvider.getOrDefault(payment.registered().providerPaymentId(), payment.captured()));
-        if (request.amount().minor() > captured.minor() - payment.earlierMinor() - usedMinor(request.paymentId())) {
+        if (request.amount().minor() > captured.minor() - payment.refundedElsewhereMinor() - refundedOrReservedMinor(request.paymentId())) {
             return storeRefusal(request, "exceeds_refundable", "amount_minor: more than is left of the payment");
         }
         Refund ready = new Refund(request, State.READY, null, null, null, null);
@@ -303,11 +309,11 @@ public final class FakeRefundClient implements RefundClient {
         return refusal;
     }
 
-    private long usedMinor(String paymentId) {
+    private long refundedOrReservedMinor(String paymentId) {
         Set<State> released = Set.of(State.FAILED, State.RETURNED, State.CANCELLED);
         return refunds.values().stream()
                 .filter(refund -> refund.request().paymentId().equals(paymentId) && !released.contains(refund.state()))
-                .filter(refund -> !earlierKeys.contains(refund.key()))
+                .filter(refund -> !keysPaidByOtherSystems.contains(refund.key()))
                 .mapToLong(refund -> refund.request().amount().minor())
                 .sum();
     }

@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * An event that a relay has taken for delivery.
+ * A stored webhook event that a sending thread ({@link Relay}) has claimed for delivery.
  *
  * @param id the webhook-id, the same in every try
  * @param type the event type, as receivers see it
  * @param happenedAt when the event occurred
  * @param data the payload, JSON
  * @param tries how many times a relay has taken it for delivery, including this time
- * @param age how long it has awaited delivery, by the clock of its source
+ * @param age how long it has awaited delivery, by the clock of the {@link EventSource}
  */
 public record DueEvent(String id, String type, Instant happenedAt, String data, int tries, Duration age) {
 

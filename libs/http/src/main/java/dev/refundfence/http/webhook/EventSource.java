@@ -3,11 +3,14 @@ package dev.refundfence.http.webhook;
 import java.time.Duration;
 import java.util.List;
 
-/** The stored events for one receiver. Several relays, in one process or many, may share them. Must be thread-safe. */
+/**
+ * The stored webhook events for one receiver. Several relays (sending threads), in one process or many, may share them. Must be
+ * thread-safe.
+ */
 public interface EventSource {
 
-    /** Takes due events and hides them from other relays for {@code hold}, after which they are due again. Empty if none is due. */
-    List<DueEvent> takeDue(int atMost, Duration hold);
+    /** Takes due events and hides them from other relays for {@code lease}, after which they are due again. Empty if none is due. */
+    List<DueEvent> takeDue(int atMost, Duration lease);
 
     /** Marks the event as delivered, even if another relay has taken it since. */
     void markDelivered(DueEvent event);

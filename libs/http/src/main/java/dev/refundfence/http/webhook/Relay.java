@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers the events of one receiver, a page at a time. Every instance runs one; the first to take an event sends it.
- * {@code receiver} is the name used in logs. Thread-safe.
+ * Delivers the webhook events of one receiver, a page at a time. Every instance of the service runs a relay for each receiver, and the
+ * first to take an event sends it. {@code receiver} is the name used in logs. Thread-safe.
  */
 public record Relay(String receiver, Webhook webhook, EventSource events, WebhookSender sender) {
 
@@ -88,18 +88,18 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
         /** How long an event is retried; covers a receiver that is down over a weekend. */
         static final Duration LIFE = Duration.ofDays(3);
 
-        private static final Duration FIRST = Duration.ofSeconds(5);
-        private static final Duration LONGEST = Duration.ofHours(1);
+        private static final Duration FIRST_DELAY = Duration.ofSeconds(5);
+        private static final Duration MAX_DELAY = Duration.ofHours(1);
 
         // 5 s doubled ten times is more than an hour; more doublings would only overflow.
-        private static final int DOUBLINGS = 10;
+        private static final int MAX_DOUBLINGS = 10;
 
         private Backoff() {}
 
         /** The delay before the next try: 5 s, doubling up to an hour. Empty if the event would then be older than {@link #LIFE}. */
         static Optional<Duration> after(int tries, Duration age) {
-            Duration doubled = FIRST.multipliedBy(1L << Math.min(tries - 1, DOUBLINGS));
-            Duration delay = doubled.compareTo(LONGEST) < 0 ? doubled : LONGEST;
+            Duration doubled = FIRST_DELAY.multipliedBy(1L << Math.min(tries - 1, MAX_DOUBLINGS));
+            Duration delay = doubled.compareTo(MAX_DELAY) < 0 ? doubled : MAX_DELAY;
             return age.plus(delay).compareTo(LIFE) <= 0 ? Optional.of(delay) : Optional.empty();
         }
     }

@@ -9,12 +9,12 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * Runs this instance's relays, one thread per receiver, so a slow receiver delays no other. They start last and stop first; stopping
- * waits for deliveries in progress.
+ * Runs this instance's webhook senders ({@link Relay}), one thread per receiver, so a slow receiver delays no other. They start last and
+ * stop first; stopping waits for deliveries in progress.
  */
 public final class Relays implements SmartLifecycle {
 
-    private static final long PAUSE_MILLIS = 1_000;
+    private static final long IDLE_POLL_MILLIS = 1_000;
 
     // How long events are kept: long enough for an operator to look for one that a receiver missed.
     private static final Duration RETENTION = Duration.ofDays(30);
@@ -38,13 +38,13 @@ public final class Relays implements SmartLifecycle {
     }
 
     private void runUntilStopped(Relay relay) {
-        long pause = PAUSE_MILLIS;
-        while (!stopsWithin(pause)) {
-            pause = relay.deliverPage() ? 0 : PAUSE_MILLIS;
+        long pause = IDLE_POLL_MILLIS;
+        while (!awaitStop(pause)) {
+            pause = relay.deliverPage() ? 0 : IDLE_POLL_MILLIS;
         }
     }
 
-    private boolean stopsWithin(long millis) {
+    private boolean awaitStop(long millis) {
         try {
             return stopping.await(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException stopped) {

@@ -38,7 +38,7 @@ public final class Webhook {
         throw badAddress(null);
     }
 
-    /** Takes the results of {@link #address} and of {@link dev.refundfence.signature.WebhookSecret}. */
+    /** {@code address} comes from {@link #address}, and {@code secret} is decoded by {@link dev.refundfence.signature.WebhookSecret}. */
     public static Webhook of(URI address, byte[] secret) {
         try {
             return new Webhook(address, new com.standardwebhooks.Webhook(secret));
