@@ -32,7 +32,7 @@ import java.util.function.LongSupplier;
  * response to a COMMIT relies on both.
  */
 enum Operation {
-    REGISTER("registered", "same"),
+    REGISTER("registered", "already_registered"),
     ACCEPT("accepted", "already_accepted"),
     CLAIM("claimed", "claimed"),
     TAKE_OVER("claimed", "claimed"),

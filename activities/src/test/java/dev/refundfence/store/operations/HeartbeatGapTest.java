@@ -127,7 +127,7 @@ class HeartbeatGapTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"works, INTACT", "is away, QUESTIONED", "takes no writes, QUESTIONED", "has recovered, INTACT"})
+    @CsvSource({"works, INTACT", "is away, RESTORE_SUSPECTED", "takes no writes, RESTORE_SUSPECTED", "has recovered, INTACT"})
     void short_stop_of_all_instances_raises_the_question_only_during_an_outage_of_temporal(
             String temporalAtTheStop, FailoverMonitor.State found) {
         temporal.isAway = temporalAtTheStop.equals("is away");
@@ -170,8 +170,8 @@ class HeartbeatGapTest {
     @ParameterizedTest
     @CsvSource({
         "50, PT1H, INTACT",
-        "70, PT1H, QUESTIONED",
-        "-70, PT1H, QUESTIONED",
+        "70, PT1H, RESTORE_SUSPECTED",
+        "-70, PT1H, RESTORE_SUSPECTED",
         "70, PT2H, INTACT",
         "70, PT0S, INTACT"
     })

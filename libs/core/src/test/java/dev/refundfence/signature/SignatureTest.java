@@ -98,17 +98,17 @@ class SignatureTest {
     @MethodSource("changes")
     void no_part_of_the_request_can_be_another_one(UnaryOperator<Signable> change) {
         assertThat(verifier.verify(change.apply(order), signed, BODY, NOW))
-                .hasFieldOrPropertyWithValue("why", Reason.SIGNATURE_INVALID);
+                .hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_INVALID);
     }
 
     @Test
     void every_single_byte_of_the_body_counts() {
         for (byte[] changed : oneByteChanged(BODY)) {
             assertThat(verifier.verify(order, signed, changed, NOW))
-                    .hasFieldOrPropertyWithValue("why", Reason.SIGNATURE_INVALID);
+                    .hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_INVALID);
         }
         assertThat(verifier.verify(order, signed, NO_BODY, NOW))
-                .hasFieldOrPropertyWithValue("why", Reason.SIGNATURE_INVALID);
+                .hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_INVALID);
     }
 
     @Test
@@ -140,21 +140,21 @@ class SignatureTest {
     void body_without_a_digest_is_refused() {
         Signable bare = new Signable("POST", "/ledger/v1/refunds", null, null, "refund-1");
         assertThat(verifier.verify(bare, headers(new Signer("shop", SECRET), bare), BODY, NOW))
-                .hasFieldOrPropertyWithValue("why", Reason.SIGNATURE_INVALID);
+                .hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_INVALID);
     }
 
     @Test
     void request_without_either_header_is_refused_as_missing() {
         assertThat(verifier.verify(order, new Headers(null, signed.signature()), BODY, NOW))
-                .hasFieldOrPropertyWithValue("why", Reason.SIGNATURE_MISSING);
+                .hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_MISSING);
         assertThat(verifier.verify(order, new Headers(signed.input(), null), BODY, NOW))
-                .hasFieldOrPropertyWithValue("why", Reason.SIGNATURE_MISSING);
+                .hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_MISSING);
     }
 
     @Test
     void wrong_secret_and_unknown_caller_get_the_same_answer() {
         assertThat(verifier.verify(order, headers(new Signer("shop", OTHER), order), BODY, NOW))
-                .hasFieldOrPropertyWithValue("why", Reason.SIGNATURE_INVALID);
+                .hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_INVALID);
         assertThat(verifier.verify(order, headers(new Signer("nobody", SECRET), order), BODY, NOW))
                 .isEqualTo(verifier.verify(order, headers(new Signer("shop", OTHER), order), BODY, NOW));
     }
@@ -199,7 +199,7 @@ class SignatureTest {
         String bytes = java.util.Base64.getEncoder().encodeToString(SECRET.sign(order.base(parameters)));
         Headers headers = new Headers(input, "sig1=:" + bytes + ":");
         assertThat(verifier.verify(order, headers, BODY, NOW))
-                .hasFieldOrPropertyWithValue("why", Reason.SIGNATURE_INVALID);
+                .hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_INVALID);
     }
 
     @ParameterizedTest
@@ -223,7 +223,7 @@ class SignatureTest {
     @Test
     void second_label_beside_the_first_is_refused() {
         Headers two = new Headers(signed.input() + ", sig2=()", signed.signature() + ", sig2=:AA==:");
-        assertThat(verifier.verify(order, two, BODY, NOW)).hasFieldOrPropertyWithValue("why", Reason.SIGNATURE_INVALID);
+        assertThat(verifier.verify(order, two, BODY, NOW)).hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_INVALID);
     }
 
     @ParameterizedTest

@@ -136,7 +136,7 @@ public abstract class ProviderFixture {
 
     /** The reply to a look-up if the provider has no such refund. */
     protected Reaction notFound(LookupWay way) {
-        throw new AssertionError("the contract promises a look-up by " + way + ": override nothing");
+        throw new AssertionError("the contract promises a look-up by " + way + ": override notFound");
     }
 
     /** The secret with which {@link #signed} signs; null if the provider sends no webhooks. */
