@@ -45,7 +45,7 @@ springdoc:
   api-docs.path: /operator/v1/api-docs
   auto-tag-classes: false
   default-produces-media-type: application/json
-  # ApiDocument describes the errors.
+  # ApiDocumentCustomizer describes the errors.
   override-with-generic-response: false
   # Else each new Accept-Language builds the document again and keeps it, until the heap is full.
   allowed-locales: en

@@ -63,7 +63,7 @@ springdoc:
   # Leaves out fault injection, which does not exist in production.
   paths-to-match: /ledger/v1/**
   default-produces-media-type: application/json
-  # ApiDocument describes the errors.
+  # ApiDocumentCustomizer describes the errors.
   override-with-generic-response: false
   # Otherwise each new Accept-Language builds the document again and keeps it, until the heap is full.
   allowed-locales: en

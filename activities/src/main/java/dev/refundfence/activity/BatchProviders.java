@@ -21,7 +21,7 @@ public record BatchProviders(Registrations registrations, Providers providers, P
     }
 
     @Override
-    public RegisterAnswer previewBalance(Payment unregistered) {
+    public RegisterAnswer previewRefundedAmount(Payment unregistered) {
         return registrations.previewBalance(unregistered);
     }
 

@@ -140,7 +140,7 @@ public final class OutflowCalls {
     }
 
     private Duration endWithoutFinding(Claim claim, ProviderOutcome outcome) {
-        lookUps.storeNotShown(claim, outcome);
+        lookUps.storeUnsuccessfulLookUp(claim, outcome);
         return pauseAfter(outcome);
     }
 

@@ -18,10 +18,10 @@ public record PaymentActivityImpl(RequestVerifier verifier, Registrations regist
 
     @Override
     public RegisterResult register(PaymentRequest request) {
-        return StepRunner.run("register", () -> store(request));
+        return StepRunner.run("register", () -> verifyAndRegister(request));
     }
 
-    RegisterResult store(PaymentRequest request) {
+    RegisterResult verifyAndRegister(PaymentRequest request) {
         return switch (PaymentRequestValidator.parse(request)) {
             case PaymentRequestValidator.Parsed parsed -> register(request, parsed.request());
             case PaymentRequestValidator.Refused refused -> RegisterResult.refused(refused.code(), refused.message());

@@ -28,11 +28,11 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
      * stored for a later check: the provider's refunded total exceeds the refunds that it lists, or its list lacks a refund that we know.
      */
     public PaymentRead readBeforePaying(PaymentQuery query) {
-        return storeAndFollowUp(fetch(query, List.of()));
+        return storeWithDiscrepancies(fetch(query, List.of()));
     }
 
     /** As {@link #readBeforePaying}, for an answer that {@link #fetch} has already fetched. */
-    PaymentRead storeAndFollowUp(Fetched fetched) {
+    PaymentRead storeWithDiscrepancies(Fetched fetched) {
         PaymentQuery query = fetched.query();
         PaymentResult result = store(fetched);
         PaymentRead read = result.read();

@@ -104,7 +104,7 @@ public final class ProviderCall {
     }
 
     /** How many call results are waiting for the database. They are lost if the process ends now. */
-    public int unstoredResults() {
+    public int unstoredResultCount() {
         return pendingStores.size();
     }
 
@@ -159,7 +159,7 @@ public final class ProviderCall {
 
     private ProviderResult lookUpByRefundedTotal(Fence fence) {
         var superseded = new ProviderResult(new Unknown("superseded"), null);
-        PaymentQuery query = calls.paymentToRead(fence);
+        PaymentQuery query = calls.lookUpQuery(fence);
         if (query == null) {
             return superseded;
         }
@@ -193,7 +193,7 @@ public final class ProviderCall {
                 providers.get(provider).contract(),
                 received.reports());
         if (calls.store(result) == FencedCalls.StoreOutcome.REFUND_LOST) {
-            calls.storeOrphan(send, result);
+            calls.storeReplyOfLostRefund(send, result);
         }
         pauseIfCredentialsRefused(provider, result.outcome());
         Duration lockOut = received.lockOut();

@@ -42,9 +42,9 @@ public final class Providers {
      * How long a worker's claim on a refund keeps other workers away: long enough to begin and finish this provider's longest call, and at
      * least {@code shortest}.
      */
-    public Duration lease(String name, Duration shortest) {
+    public Duration claimDuration(String name, Duration shortest) {
         return Collections.max(
-                List.of(shortest, get(name).contract().longestCall().plus(CallLimits.BEGIN_WITHIN)));
+                List.of(shortest, get(name).contract().longestCall().plus(CallLimits.MAX_DELAY_AFTER_CLAIM)));
     }
 
     /** The provider of that name. Throws {@link IllegalStateException} if it is not configured. */

@@ -26,28 +26,28 @@ import org.slf4j.MDC;
 
 /** Delegates each step of a refund to the class that implements it. Thread-safe. */
 public record RefundActivitiesImpl(
-        CallerSteps callerSteps,
+        SignedRequestHandler signedRequests,
         Claims claims,
         Admissions admissions,
-        PermitBalances balances,
+        PermitBalances permitBalances,
         ProviderCall call,
         FencedWrites writes)
         implements RefundActivities {
 
     @Override
     public AcceptAnswer accept(RefundRequest request) {
-        return StepRunner.run("accept", () -> callerSteps.accept(request));
+        return StepRunner.run("accept", () -> signedRequests.accept(request));
     }
 
     @Override
     public CancelAnswer cancel(RefundRequest keyOnlyRequest) {
-        return StepRunner.run("cancel", () -> callerSteps.cancel(keyOnlyRequest));
+        return StepRunner.run("cancel", () -> signedRequests.cancel(keyOnlyRequest));
     }
 
     @Override
     public void replaceRun() {
         ActivityExecutionContext context = Activity.getExecutionContext();
-        RefundStarts.replaceCancelled(
+        RefundStarts.replaceCancelledRun(
                 context.getWorkflowClient(),
                 context.getInfo().getWorkflowId(),
                 context.getInfo().getWorkflowRunId());
@@ -60,12 +60,12 @@ public record RefundActivitiesImpl(
 
     @Override
     public CallReport send(Fence fence, Permits permits) {
-        return StepRunner.run("send", () -> balances.spend(permits, () -> call(fence, NextAction.SEND)));
+        return StepRunner.run("send", () -> permitBalances.spend(permits, () -> call(fence, NextAction.SEND)));
     }
 
     @Override
     public CallReport reconcile(Fence fence, Permits permits) {
-        return StepRunner.run("reconcile", () -> balances.spend(permits, () -> call(fence, NextAction.RECONCILE)));
+        return StepRunner.run("reconcile", () -> permitBalances.spend(permits, () -> call(fence, NextAction.RECONCILE)));
     }
 
     @Override

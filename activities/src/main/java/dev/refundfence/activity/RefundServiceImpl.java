@@ -30,26 +30,26 @@ import org.jspecify.annotations.Nullable;
  * {@code refunds.allow-unsigned-requests}. Temporal repeats an operation that throws. Thread-safe.
  */
 @ServiceImpl(service = RefundService.class)
-public record RefundServiceImpl(CallerSteps callerSteps, PaymentActivityImpl payments, StatusActivityImpl statuses) {
+public record RefundServiceImpl(SignedRequestHandler signedRequests, PaymentActivityImpl payments, StatusActivityImpl statuses) {
 
     @OperationImpl
     public OperationHandler<PaymentRequest, RegisterResult> register() {
-        return sync(PaymentRequest::signature, payments::store);
+        return sync(PaymentRequest::signature, payments::verifyAndRegister);
     }
 
     @OperationImpl
     public OperationHandler<RefundRequest, AcceptResult> request() {
-        return sync(RefundRequest::signature, request -> ClientResults.toClient(callerSteps.acceptIfSigned(request)));
+        return sync(RefundRequest::signature, request -> ClientResults.toClient(signedRequests.acceptIfSigned(request)));
     }
 
     @OperationImpl
     public OperationHandler<StatusRequest, String> status() {
-        return sync(StatusRequest::signature, statuses::readSummary);
+        return sync(StatusRequest::signature, statuses::readSignedJson);
     }
 
     @OperationImpl
     public OperationHandler<RefundRequest, CancelResult> cancel() {
-        return sync(RefundRequest::signature, request -> ClientResults.toClient(callerSteps.cancel(request)));
+        return sync(RefundRequest::signature, request -> ClientResults.toClient(signedRequests.cancel(request)));
     }
 
     @OperationImpl

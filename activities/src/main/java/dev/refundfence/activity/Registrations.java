@@ -248,7 +248,7 @@ public final class Registrations {
         return withCurrentBalance(answer, payment);
     }
 
-    /** Whether {@link #lookUp} can ask this provider. Adyen, for example, has no request that shows a payment. */
+    /** Whether {@link #lookUpAndRegister} can ask this provider. Adyen, for example, has no request that shows a payment. */
     public boolean canLookUp(String provider) {
         ProviderGateway gateway = providers.find(provider);
         return gateway != null && gateway.contract().capabilities().readsPayment();
@@ -265,7 +265,7 @@ public final class Registrations {
      *
      * @param request without an amount or earlier refunds
      */
-    public RegisterAnswer lookUp(ValidPaymentRequest request, String operator) {
+    public RegisterAnswer lookUpAndRegister(ValidPaymentRequest request, String operator) {
         return RegisterAnswer.catchingRefusal(() -> {
             ValidPaymentRequest.ProviderRef at = request.providerRef();
             // If the provider captures only once, keep the registered amount. A higher amount at the provider then
@@ -295,7 +295,7 @@ public final class Registrations {
             if (answer instanceof RegisterAnswer.Refused) {
                 return answer;
             }
-            reader.storeAndFollowUp(fetched);
+            reader.storeWithDiscrepancies(fetched);
             return withCurrentBalance(answer, payment);
         });
     }
@@ -339,7 +339,7 @@ public final class Registrations {
     public RegisterAnswer correct(ValidPaymentRequest request) {
         return RegisterAnswer.catchingRefusal(() -> {
             Payment corrected = resolvePayment(request);
-            PaymentIntake.requireOwner(payments, corrected);
+            PaymentIntake.requireProviderIdNotTaken(payments, corrected);
             requireAmountCaptured(request, corrected);
             return intake.correct(corrected);
         });

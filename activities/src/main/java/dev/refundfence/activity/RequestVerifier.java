@@ -49,14 +49,14 @@ public final class RequestVerifier {
         if (signature == null) {
             return allowUnsigned ? null : new Refused(RefusalCode.SIGNATURE_MISSING, "signature: there is none" + fix);
         }
-        return signerOf(caller, signature, expected) != null
+        return matchingSigner(caller, signature, expected) != null
                 ? null
                 : new Refused(RefusalCode.SIGNATURE_INVALID, "signature: it does not match this request" + fix);
     }
 
     /** Tries each of the caller's secrets, and returns the signer whose signature matches; null if none does. */
     @Nullable
-    RequestSigner signerOf(Caller caller, String signature, Function<RequestSigner, String> expected) {
+    RequestSigner matchingSigner(Caller caller, String signature, Function<RequestSigner, String> expected) {
         byte[] given = signature.getBytes(StandardCharsets.UTF_8);
         return signers.getOrDefault(caller.value(), List.of()).stream()
                 .filter(signer -> MessageDigest.isEqual(expected.apply(signer).getBytes(StandardCharsets.UTF_8), given))

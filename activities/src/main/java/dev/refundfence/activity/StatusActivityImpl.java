@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Answers a caller that asks through Temporal where its refund stands. Thread-safe. */
-public record StatusActivityImpl(RequestVerifier verifier, RefundRenderer documents) implements StatusActivity {
+public record StatusActivityImpl(RequestVerifier verifier, RefundRenderer renderer) implements StatusActivity {
 
     /** Renders refunds as JSON. */
     public interface RefundRenderer {
@@ -31,22 +31,22 @@ public record StatusActivityImpl(RequestVerifier verifier, RefundRenderer docume
                 : StepRunner.run(
                         "status",
                         () -> verified.signer()
-                                .encrypt(documents.toJson(verified.key(), true), String.valueOf(request.signature())));
+                                .encrypt(renderer.toJson(verified.key(), true), String.valueOf(request.signature())));
     }
 
     @Override
     public @Nullable String summary(StatusRequest request) {
-        return StepRunner.run("summary", () -> Optional.ofNullable(readSummary(request)))
+        return StepRunner.run("summary", () -> Optional.ofNullable(readSignedJson(request)))
                 .orElse(null);
     }
 
     @Nullable
-    String readSummary(StatusRequest request) {
+    String readSignedJson(StatusRequest request) {
         VerifiedRequest verified = verify(request);
         return verified == null
                 ? null
                 : verified.signer()
-                        .signAnswer(documents.toJson(verified.key(), false), String.valueOf(request.signature()));
+                        .signAnswer(renderer.toJson(verified.key(), false), String.valueOf(request.signature()));
     }
 
     boolean isSigned(StatusRequest request) {
@@ -62,7 +62,7 @@ public record StatusActivityImpl(RequestVerifier verifier, RefundRenderer docume
         }
         RefundKey key = new RefundKey(new Caller(caller), new OperationKey(operationKey));
         RequestSigner signer =
-                verifier.signerOf(key.caller(), String.valueOf(request.signature()), any -> any.signStatus(request));
+                verifier.matchingSigner(key.caller(), String.valueOf(request.signature()), any -> any.signStatus(request));
         return signer == null ? null : new VerifiedRequest(key, signer);
     }
 }

@@ -18,7 +18,7 @@ final class AbsenceCheck {
 
     AbsenceCheck(RefundFacts facts, ProviderContract contract) {
         this.promise = contract.lookup();
-        this.visibleFrom = facts.visibleFrom(contract);
+        this.visibleFrom = facts.sendsVisibleFrom(contract);
         this.notFoundAt = facts.notFoundAfter(visibleFrom);
     }
 
@@ -30,9 +30,9 @@ final class AbsenceCheck {
     }
 
     /** The wait until the next look-up: until our request must be visible, and so that the missing look-ups fill the required time span. */
-    Duration untilNext(Instant now) {
+    Duration untilNextLookUp(Instant now) {
         Duration untilVisible = Duration.between(now, visibleFrom);
-        return Backoff.longer(Backoff.FIRST, Backoff.longer(untilVisible, gapBetweenLookUps()));
+        return Backoff.longer(Backoff.MIN_WAIT, Backoff.longer(untilVisible, gapBetweenLookUps()));
     }
 
     private Duration gapBetweenLookUps() {

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 public final class Backoff {
 
     // The first wait: about as long as a lost packet or a provider's restart takes.
-    static final Duration FIRST = Duration.ofSeconds(1);
+    static final Duration MIN_WAIT = Duration.ofSeconds(1);
 
     // The cap: a dozen calls an hour for each refund during an outage, and at most five minutes' delay after it.
-    static final Duration LONGEST = Duration.ofMinutes(5);
+    static final Duration MAX_WAIT = Duration.ofMinutes(5);
 
     /** The longest Retry-After that is obeyed, so that a provider cannot delay a refund indefinitely. */
     private static final Duration LONGEST_RETRY_AFTER = Duration.ofHours(1);
@@ -24,12 +24,12 @@ public final class Backoff {
     /** The wait after {@code tries} failed tries, counted from 1. */
     static Duration afterTries(int tries) {
         int doublings = Math.clamp(tries - 1L, 0, MAX_DOUBLINGS);
-        return shorter(FIRST.multipliedBy(1L << doublings), LONGEST);
+        return shorter(MIN_WAIT.multipliedBy(1L << doublings), MAX_WAIT);
     }
 
     /** A wait equal to the elapsed time, from a second to an hour: for retries that become ever less likely to help. */
     static Duration equalToElapsed(Duration elapsed) {
-        return longer(FIRST, shorter(elapsed, LONGEST_RETRY_AFTER));
+        return longer(MIN_WAIT, shorter(elapsed, LONGEST_RETRY_AFTER));
     }
 
     static Duration longer(Duration a, Duration b) {

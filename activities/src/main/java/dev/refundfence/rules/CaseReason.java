@@ -1,12 +1,12 @@
 package dev.refundfence.rules;
 
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 
 /**
  * Why a case is open. A case asks operators about the outflows of a payment: its refunds, chargebacks and transfers. A
  * refund in manual review has a {@code ReviewReason} instead.
  */
-public enum CaseReason implements Worded {
+public enum CaseReason implements LowerCaseEnum {
     /** We told the requesting service that the provider did not pay the refund, but a payout for it is now confirmed. */
     SUCCEEDED_AFTER_FAILED,
     /** The customer may have got the same money twice, such as by refund and by chargeback. */

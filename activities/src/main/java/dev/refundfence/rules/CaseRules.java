@@ -42,7 +42,7 @@ record CaseRules(PaymentBooks books) {
             cases.add(new Case(
                     CaseReason.PAYMENT_UNREAD, null, null, books.captured().minor(), ""));
         }
-        long excess = books.summed().refunded()
+        long excess = books.summedRefunds().refunded()
                 + books.sum(Outflow::isConfirmed)
                 - books.captured().minor();
         if (excess > 0) {
@@ -80,7 +80,7 @@ record CaseRules(PaymentBooks books) {
      */
     private String reversalsFingerprint() {
         return books.outflows().stream()
-                        .filter(outflow -> !outflow.counts() && outflow.kind() != Kind.UNEXPLAINED)
+                        .filter(outflow -> !outflow.lowersBalance() && outflow.kind() != Kind.UNEXPLAINED)
                         .map(outflow -> outflow.id() + " " + outflow.status().proven())
                         .toList()
                 + " "
@@ -145,7 +145,7 @@ record CaseRules(PaymentBooks books) {
         Outflow only = paid.getFirst();
         Booking booking = refund.booking();
         if (booking != null) {
-            boolean matchesBooking = books.isBooked(only)
+            boolean matchesBooking = books.isBookedPayout(only)
                     && (only.amount() == null || booking.moved().equals(only.amount()));
             if (!matchesBooking || mayBeMistyped(only)) {
                 return CaseReason.BOOKING_DIFFERS;
@@ -206,7 +206,7 @@ record CaseRules(PaymentBooks books) {
 
     /** The sum of the refunds that this outflow is said to have paid. */
     private long sumOfRefundsPaidBy(Outflow outflow) {
-        long declaredPaidMinor = books.answers().stream()
+        long declaredPaidMinor = books.sameDebtAnswers().stream()
                 .filter(answer -> answer.isSameDebt() && Objects.equals(answer.outflowId(), outflow.id()))
                 .map(answer -> books.refund(answer.refundId()))
                 .filter(Refund::paidAnotherWay)
@@ -214,13 +214,13 @@ record CaseRules(PaymentBooks books) {
                 .mapToLong(Refund::amountMinor)
                 .sum();
         Refund own = outflow.paysRefundId() == null ? null : books.find(outflow.paysRefundId());
-        if (own == null || !(outflow.kind() == Kind.TRANSFER ? own.isReportedAsPaid() : books.isBooked(outflow))) {
+        if (own == null || !(outflow.kind() == Kind.TRANSFER ? own.isReportedAsPaid() : books.isBookedPayout(outflow))) {
             return declaredPaidMinor;
         }
         // The outflow has also paid the refund that it belongs to. Add that refund's amount, unless operators said that
         // it is a duplicate of the refund which they declared paid by this outflow.
-        boolean isOwedSeparately = (outflow.kind() == Kind.REFUND && !own.wasSentAs(outflow, books.countedMinor(outflow)))
-                || books.answers().stream()
+        boolean isOwedSeparately = (outflow.kind() == Kind.REFUND && !own.matchesOwnSend(outflow, books.countedMinor(outflow)))
+                || books.sameDebtAnswers().stream()
                         .anyMatch(answer -> answer.isSameDebt()
                                 && Objects.equals(answer.outflowId(), outflow.id())
                                 && answer.refundId() != own.id()
@@ -230,7 +230,7 @@ record CaseRules(PaymentBooks books) {
 
     /** The refund's own confirmed outflows, and those that two operators have named as having already paid the customer for it. */
     private List<Outflow> confirmedOutflowsOf(Refund refund) {
-        Stream<Outflow> others = books.answers().stream()
+        Stream<Outflow> others = books.sameDebtAnswers().stream()
                 .filter(answer -> refund.isReportedAsPaid() && answer.isSameDebt() && answer.refundId() == refund.id())
                 .flatMap(answer ->
                         books.outflows().stream().filter(outflow -> Objects.equals(answer.outflowId(), outflow.id())));

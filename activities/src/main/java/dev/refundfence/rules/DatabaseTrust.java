@@ -35,13 +35,13 @@ public record DatabaseTrust(
     }
 
     /** Whether the database may lack commits, and no operator has accepted it as it is. */
-    public boolean mayBeBehind() {
+    public boolean mayLackCommits() {
         return check == LossCheck.RESTARTED || check == LossCheck.FAILED;
     }
 
     /** Whether the provider may have got a send of this refund that the database does not show. */
     public boolean mayHaveLostSend() {
-        return mayBeBehind() || doubt != null;
+        return mayLackCommits() || doubt != null;
     }
 
     /** Whether a refund without a recorded send may be reported as cancelled. */
@@ -53,7 +53,7 @@ public record DatabaseTrust(
      * Whether refunds and bank transfers must wait, because a lost webhook may have reported money that we cannot find out about otherwise.
      * That is so where payments cannot be fetched, and at providers without idempotency keys, which show refunds but no chargebacks.
      */
-    public boolean waitsForLostWebhooks(ProviderContract contract) {
+    public boolean isBlockedByWebhookGap(ProviderContract contract) {
         return hasWebhookGap && (!contract.capabilities().readsPayment() || contract.looksUpByDifference());
     }
 

@@ -25,7 +25,7 @@ public final class DifferenceRules {
 
     /** The refunded total that the provider should show: the sum of all confirmed refunds in our records. */
     public static long expectedTotal(PaymentBooks books) {
-        return books.summed().refunded() + books.sum(DifferenceRules::isConfirmedRefund);
+        return books.summedRefunds().refunded() + books.sum(DifferenceRules::isConfirmedRefund);
     }
 
     /**
@@ -68,7 +68,7 @@ public final class DifferenceRules {
      * Our send whose outcome is in question.
      *
      * @param baselineMinor the payment's refunded total just before the send
-     * @param accepted the provider's reply that the refund is pending; null if there is none
+     * @param pendingReply the provider's reply that the refund is pending; null if there is none
      * @param wasPending whether any look-up since the send has shown a pending refund
      * @param canNoLongerArrive whether the send can no longer arrive, and would show in the total by now
      * @param localId the id under which the refund is recorded if the provider gives none
@@ -76,7 +76,7 @@ public final class DifferenceRules {
     public record Send(
             long baselineMinor,
             long amountMinor,
-            ProviderOutcome.@Nullable Pending accepted,
+            ProviderOutcome.@Nullable Pending pendingReply,
             boolean wasPending,
             boolean canNoLongerArrive,
             String localId) {}
@@ -107,7 +107,7 @@ public final class DifferenceRules {
     /** Infers the send's outcome from the payment's total. No outcome, not even a not-found, leads to a resend. */
     public static ProviderOutcome inferOutcome(Send send, PaymentAfterSend read) {
         RefundedTotal total = read.total();
-        String providerRefundId = send.accepted() == null ? null : send.accepted().providerRefundId();
+        String providerRefundId = send.pendingReply() == null ? null : send.pendingReply().providerRefundId();
         if (providerRefundId != null) {
             Long listed = total.listed().get(providerRefundId);
             if (listed == null) {
@@ -126,12 +126,12 @@ public final class DifferenceRules {
             return new ProviderOutcome.Pending(null, "a refund of the payment is on its way");
         }
         if (rise == 0) {
-            return send.accepted() == null && !send.wasPending()
+            return send.pendingReply() == null && !send.wasPending()
                     ? new ProviderOutcome.NotFound("the payment's total")
                     : unclearOutcome(send);
         }
         // If the payment is now refunded in full, the customer cannot be owed more, whoever made the last refund.
-        boolean isOurs = send.accepted() != null || total.minor() == read.capturedMinor() || read.isOnlyRefunder();
+        boolean isOurs = send.pendingReply() != null || total.minor() == read.capturedMinor() || read.isOnlyRefunder();
         String id = read.bookingId(send.amountMinor(), send.localId());
         return isOurs && id != null ? new ProviderOutcome.Succeeded(id) : unclearOutcome(send);
     }

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 public record FailoverDoubt(@Nullable Instant from, Instant until, boolean needsOperatorDecision) {
 
     /** The time from which a look-up is sure to show a lost send. */
-    public Instant visibleFrom(ProviderContract contract) {
+    public Instant lostSendVisibleFrom(ProviderContract contract) {
         return until.plus(contract.sendVisibleWithin());
     }
 
     /** Whether sending is safe: no operator must decide first, and the provider still remembers the idempotency key of a lost send. */
-    boolean isCoveredByKey(ProviderContract contract, Instant now) {
+    boolean isSafeToSend(ProviderContract contract, Instant now) {
         return !needsOperatorDecision && from != null && now.isBefore(from.plus(contract.resendWindow()));
     }
 }

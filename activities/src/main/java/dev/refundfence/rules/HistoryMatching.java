@@ -30,7 +30,7 @@ public final class HistoryMatching {
      * A refund of the payment, from our records or from its provider's list.
      *
      * @param reference the provider's id of the refund, or a name of ours if it has none
-     * @param hasId whether the reference is the provider's id
+     * @param hasProviderId whether the reference is the provider's id
      * @param amount null if unknown
      * @param madeBy a time by which the provider had made it; null if unknown
      * @param operationKey the key of our refund that it belongs to; null if none
@@ -39,9 +39,9 @@ public final class HistoryMatching {
      */
     public record KnownRefund(
             String reference,
-            boolean hasId,
+            boolean hasProviderId,
             @Nullable Money amount,
-            boolean counts,
+            boolean lowersBalance,
             @Nullable Instant madeBy,
             @Nullable String operationKey,
             boolean shouldBeDeclared) {}
@@ -54,16 +54,16 @@ public final class HistoryMatching {
         List<BiPredicate<EarlierRefund, KnownRefund>> rulesSurestFirst = List.of(
                 (refund, other) -> other.reference().equals(refund.providerRefundId()),
                 (refund, other) -> mayBeTheSame(refund, other, currency)
-                        && (other.counts() || other.shouldBeDeclared())
+                        && (other.lowersBalance() || other.shouldBeDeclared())
                         && other.operationKey() != null
                         && other.operationKey().equals(refund.operationKey()),
                 (refund, other) -> mayBeTheSame(refund, other, currency)
-                        && other.counts()
+                        && other.lowersBalance()
                         && other.operationKey() == null
                         && datesMayMatch(refund, other),
                 (refund, other) -> mayBeTheSame(refund, other, currency)
                         && other.shouldBeDeclared()
-                        && other.counts()
+                        && other.lowersBalance()
                         && refund.operationKey() == null
                         && datesMayMatch(refund, other));
         // A declared refund with a date has fewer candidates than one without, so it is matched first.
@@ -89,7 +89,7 @@ public final class HistoryMatching {
 
     private static boolean mayBeTheSame(EarlierRefund refund, KnownRefund other, String currency) {
         return new Money(refund.amountMinor(), currency).equals(other.amount())
-                && (refund.providerRefundId() == null || !other.hasId());
+                && (refund.providerRefundId() == null || !other.hasProviderId());
     }
 
     private static boolean datesMayMatch(EarlierRefund refund, KnownRefund other) {

@@ -1,12 +1,12 @@
 package dev.refundfence.rules;
 
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 
 /**
  * Why a refund waits without a time limit before its send. Its amount stays reserved, and it goes on by itself when the
  * cause is gone.
  */
-public enum HoldReason implements Worded {
+public enum HoldReason implements LowerCaseEnum {
     /** The payment is disputed. */
     DISPUTED("the payment is disputed; it is sent if the dispute is won, and fails if it is lost"),
     /** An operator must approve the refund. */

@@ -1,7 +1,7 @@
 package dev.refundfence.rules;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.ReportedRefund;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *     on it, when the provider's list of refunds has lacked it, or when its success was inferred from a refunded total
  * @param createdNoLaterThan a time by which the provider had made it, rounded down to its precision; null if unknown
  * @param countedAt since when it lowers the balance by this amount; null if it never did
- * @param confirmedAt when it was last confirmed, or {@linkplain #hasArrivedSince arrived}; null if never
+ * @param confirmedAt when it was last confirmed, or {@linkplain #isNewlySucceeded arrived}; null if never
  */
 public record Outflow(
         long id,
@@ -55,7 +55,7 @@ public record Outflow(
     }
 
     /** How the money left. */
-    public enum Kind implements Worded {
+    public enum Kind implements LowerCaseEnum {
         /** A refund at the provider, ours or not. */
         REFUND,
         /** A chargeback. */
@@ -67,7 +67,7 @@ public record Outflow(
     }
 
     /** What is known about the money. */
-    public enum State implements Worded {
+    public enum State implements LowerCaseEnum {
         /** Unconfirmed: only a webhook, a file or one operator says so. It already lowers the balance. */
         REPORTED,
         /** The provider or two operators have confirmed that the money is gone or on its way. It lowers the balance. */
@@ -77,7 +77,7 @@ public record Outflow(
     }
 
     /** How we learnt of the outflow. */
-    public enum Source implements Worded {
+    public enum Source implements LowerCaseEnum {
         SEND,
         LOOKUP,
         /** Our refund request got no answer, and the provider's refunded total has risen by its amount. */
@@ -117,7 +117,7 @@ public record Outflow(
     }
 
     /** Whether it is only known as a rise of the refunded total, large enough to hide a refund of this amount. */
-    boolean mayContain(long minor) {
+    boolean mayIncludeRefundOf(long minor) {
         return source == Source.TOTAL && amount != null && amount.minor() > minor;
     }
 
@@ -134,7 +134,7 @@ public record Outflow(
     }
 
     /** Whether it lowers the payment's balance. */
-    public boolean counts() {
+    public boolean lowersBalance() {
         return state() != State.REVERSED;
     }
 
@@ -170,7 +170,7 @@ public record Outflow(
     /** Whether it has failed or was dismissed, but a webhook that no look-up has checked yet says otherwise. */
     public boolean isReversedButContradicted() {
         OutflowStatus.OpenHint hint = status.openHint();
-        return !counts() && hint != null && !hint.refutable() && status.hasContradictingHint();
+        return !lowersBalance() && hint != null && !hint.refutable() && status.hasContradictingHint();
     }
 
     /** Whether it is confirmed, but a report that no look-up has checked yet gives another status than "succeeded". */
@@ -180,7 +180,7 @@ public record Outflow(
     }
 
     /** Whether it is a lost dispute, and a settlement file shows a further chargeback that is not checked yet. */
-    boolean mayHaveGrown() {
+    boolean mayHaveFurtherChargeback() {
         OutflowStatus.OpenHint hint = status.openHint();
         return kind == Kind.DISPUTE
                 && isConfirmed()
@@ -192,7 +192,7 @@ public record Outflow(
      * Whether the provider confirms success now, but did not in {@code before}, an earlier version of this outflow. That version was
      * pending, or was a refund that the provider had not confirmed or had contradicted by a webhook.
      */
-    public boolean hasArrivedSince(Outflow before) {
+    public boolean isNewlySucceeded(Outflow before) {
         OutflowStatus.OpenHint hint = before.status.openHint();
         boolean wasContradicted = hint != null && !hint.refutable() && before.mayHaveComeBack() && !mayHaveComeBack();
         return status.proven() == ReportedRefund.Status.SUCCEEDED
@@ -200,8 +200,8 @@ public record Outflow(
     }
 
     /** Whether operators have dismissed it although the provider last showed it as paid or on its way. */
-    boolean isDismissedAgainstProof() {
-        return !counts()
+    boolean isDismissedButShownPaid() {
+        return !lowersBalance()
                 && !isCallerReportedLoss()
                 && status.proven() != null
                 && status.proven() != ReportedRefund.Status.FAILED;
@@ -211,7 +211,7 @@ public record Outflow(
     public boolean needsLookUp() {
         boolean isDismissedUnproven = status.overruled() && status.proven() == null && !isCallerReportedLoss();
         return status.needsLookUp()
-                || (kind != Kind.TRANSFER && watched && (counts() || isDismissedAgainstProof() || isDismissedUnproven));
+                || (kind != Kind.TRANSFER && watched && (lowersBalance() || isDismissedButShownPaid() || isDismissedUnproven));
     }
 
     /** A text that changes when the money or its unchecked reports change, to detect that an operator decided on outdated data. */

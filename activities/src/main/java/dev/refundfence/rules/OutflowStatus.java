@@ -251,7 +251,7 @@ public record OutflowStatus(
                 && proven == null
                 && openHint.refutable()
                 && openHint.reportedStatus() == Status.SUCCEEDED
-                && contract.lookup().findsAnyRefund()) {
+                && contract.lookup().findsRefundsMadeElsewhere()) {
             return this;
         }
         boolean cannotChangeBalance = state == State.CONFIRMED

@@ -82,7 +82,7 @@ public final class PaymentBooks {
          * Whether it was sent to a provider without idempotency keys, is still open, and may have been carried out. The payment's other
          * refunds must then wait, so that a rise of the provider's refunded total can be taken for this refund's outcome.
          */
-        public boolean hasTurn() {
+        public boolean isInFlightWithoutKey() {
             return wasSentWithoutKey && !noSendExecuted && !state.isClosed();
         }
 
@@ -92,11 +92,11 @@ public final class PaymentBooks {
         }
 
         /** Whether the outflow is exactly what we sent for this refund, and the refund never ended unpaid. */
-        boolean explains(Outflow outflow, long countedMinor) {
-            return !endedUnpaid && wasSentAs(outflow, countedMinor);
+        boolean isOrdinaryPayout(Outflow outflow, long countedMinor) {
+            return !endedUnpaid && matchesOwnSend(outflow, countedMinor);
         }
 
-        boolean wasSentAs(Outflow outflow, long countedMinor) {
+        boolean matchesOwnSend(Outflow outflow, long countedMinor) {
             return sent
                     && !noSendExecuted
                     && outflow.kind() == Kind.REFUND
@@ -113,7 +113,7 @@ public final class PaymentBooks {
          * Whether the request was refused or ended unpaid, so that somebody may request the same money under a new operation key. False for
          * an operator's request that was refused or cancelled.
          */
-        boolean mayBeAskedAgain() {
+        boolean mayBeReplacedByNewRequest() {
             return (endedUnpaid || refused) && !(byOperator && (refused || state == RefundState.CANCELLED));
         }
     }
@@ -201,8 +201,8 @@ public final class PaymentBooks {
     private final @Nullable Instant firstRefusedAt;
     private final Map<Long, Refund> refunds = new LinkedHashMap<>();
     private final List<Outflow> outflows;
-    private final List<SameDebtAnswer> answers;
-    private final SummedRefunds summed;
+    private final List<SameDebtAnswer> sameDebtAnswers;
+    private final SummedRefunds summedRefunds;
     private final Map<Long, List<Outflow>> unreversedOutflowsByRefundId = new HashMap<>();
 
     /**
@@ -219,14 +219,14 @@ public final class PaymentBooks {
             SummedRefunds summed,
             ReadState read) {
         this.readState = read;
-        this.summed = summed;
+        this.summedRefunds = summed;
         this.captured = captured;
         this.firstRefusedAt = firstRefusedAt;
         this.outflows = List.copyOf(outflows);
-        this.answers = List.copyOf(answers);
+        this.sameDebtAnswers = List.copyOf(answers);
         refunds.forEach(refund -> this.refunds.put(refund.id(), refund));
         for (Outflow outflow : outflows) {
-            if (outflow.counts() && outflow.paysRefundId() != null) {
+            if (outflow.lowersBalance() && outflow.paysRefundId() != null) {
                 unreversedOutflowsByRefundId
                         .computeIfAbsent(outflow.paysRefundId(), id -> new ArrayList<>())
                         .add(outflow);
@@ -238,7 +238,7 @@ public final class PaymentBooks {
     public PaymentBooks with(Refund refund) {
         Map<Long, Refund> changed = new LinkedHashMap<>(refunds);
         changed.put(refund.id(), refund);
-        return new PaymentBooks(captured, firstRefusedAt, changed.values(), outflows, answers, summed, readState);
+        return new PaymentBooks(captured, firstRefusedAt, changed.values(), outflows, sameDebtAnswers, summedRefunds, readState);
     }
 
     /** A copy in which this outflow is new or changed. */
@@ -247,14 +247,14 @@ public final class PaymentBooks {
                         outflows.stream().filter(other -> other.id() != outflow.id()), Stream.of(outflow))
                 .sorted(Comparator.comparingLong(Outflow::id))
                 .toList();
-        return new PaymentBooks(captured, firstRefusedAt, refunds(), changed, answers, summed, readState);
+        return new PaymentBooks(captured, firstRefusedAt, refunds(), changed, sameDebtAnswers, summedRefunds, readState);
     }
 
     /** A copy whose {@link SummedRefunds} are these stored totals of the payment, less the refunds that are loaded. */
     public PaymentBooks withStoredBalance(long reserved, long refunded) {
         Sums own = sums();
         var rest = new SummedRefunds(reserved - own.reserved(), refunded - own.refunded());
-        return new PaymentBooks(captured, firstRefusedAt, refunds(), outflows, answers, rest, readState);
+        return new PaymentBooks(captured, firstRefusedAt, refunds(), outflows, sameDebtAnswers, rest, readState);
     }
 
     public ReadState readState() {
@@ -265,8 +265,8 @@ public final class PaymentBooks {
         return captured;
     }
 
-    SummedRefunds summed() {
-        return summed;
+    SummedRefunds summedRefunds() {
+        return summedRefunds;
     }
 
     public List<Outflow> outflows() {
@@ -282,8 +282,8 @@ public final class PaymentBooks {
         return refunds.values();
     }
 
-    List<SameDebtAnswer> answers() {
-        return answers;
+    List<SameDebtAnswer> sameDebtAnswers() {
+        return sameDebtAnswers;
     }
 
     /** When this refund's money may first have been requested: by this refund, or by an earlier refused or unpaid request. */
@@ -291,14 +291,14 @@ public final class PaymentBooks {
         return Stream.concat(
                         Stream.ofNullable(firstRefusedAt),
                         refunds.values().stream()
-                                .filter(other -> other.mayBeAskedAgain() || other.refused())
+                                .filter(other -> other.mayBeReplacedByNewRequest() || other.refused())
                                 .map(Refund::acceptedAt))
                 .reduce(refund.requestedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
     /** Whether two operators have said that this refund is owed in addition to the money that {@code about} selects. */
     boolean isAlsoOwed(Refund refund, Predicate<SameDebtAnswer> about) {
-        return answers.stream()
+        return sameDebtAnswers.stream()
                 .anyMatch(answer -> !answer.isSameDebt() && answer.refundId() == refund.id() && about.test(answer));
     }
 
@@ -332,9 +332,9 @@ public final class PaymentBooks {
     private boolean isOrdinarySend(Outflow outflow) {
         Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null
-                && refund.explains(outflow, countedMinor(outflow))
-                && (refund.booking() == null || (isBooked(outflow) && !outflow.isPending()))
-                && !mayReplaceAnother(refund)
+                && refund.isOrdinaryPayout(outflow, countedMinor(outflow))
+                && (refund.booking() == null || (isBookedPayout(outflow) && !outflow.isPending()))
+                && !mayReplaceUnpaidRequest(refund)
                 && outflowsOf(refund).size() == 1;
     }
 
@@ -342,22 +342,22 @@ public final class PaymentBooks {
      * Whether an operator requested the refund while the payment has an unpaid request. The operator may have meant to replace that
      * request, which the caller may repeat too.
      */
-    boolean mayReplaceAnother(Refund refund) {
+    boolean mayReplaceUnpaidRequest(Refund refund) {
         return refund.byOperator()
                 && (firstRefusedAt != null
                         || refunds.values().stream()
-                                .anyMatch(other -> other.id() != refund.id() && other.mayBeAskedAgain()));
+                                .anyMatch(other -> other.id() != refund.id() && other.mayBeReplacedByNewRequest()));
     }
 
     /** Whether any request for the payment is unpaid, so that somebody may pay the customer in another way. */
     public boolean hasUnpaidRequest() {
-        return firstRefusedAt != null || refunds.values().stream().anyMatch(Refund::mayBeAskedAgain);
+        return firstRefusedAt != null || refunds.values().stream().anyMatch(Refund::mayBeReplacedByNewRequest);
     }
 
     /** Whether the refund may be the retry of an earlier request. */
     boolean followsUnpaidRequest(Refund refund) {
         return Outflow.isBefore(firstRefusedAt, refund.acceptedAt())
-                || refunds.values().stream().anyMatch(first -> first.id() < refund.id() && first.mayBeAskedAgain());
+                || refunds.values().stream().anyMatch(first -> first.id() < refund.id() && first.mayBeReplacedByNewRequest());
     }
 
     private boolean isByOperator(Outflow outflow) {
@@ -366,14 +366,14 @@ public final class PaymentBooks {
     }
 
     /** Whether one of our refunds already represents the outflow, so that it is not listed separately for callers. */
-    public boolean isAccountedFor(Outflow outflow) {
+    public boolean isRepresentedByRefund(Outflow outflow) {
         Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null
                 && outflow.kind() == Kind.REFUND
-                && (!outflow.counts() || !refund.state().isClosed() || isBooked(outflow));
+                && (!outflow.lowersBalance() || !refund.state().isClosed() || isBookedPayout(outflow));
     }
 
-    boolean isBooked(Outflow outflow) {
+    boolean isBookedPayout(Outflow outflow) {
         Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null
                 && refund.booking() != null
@@ -384,20 +384,20 @@ public final class PaymentBooks {
     public OutflowEntry entry(Outflow outflow) {
         Refund refund = refunds.get(outflow.paysRefundId());
         return new OutflowEntry(
-                outflow, outflow.counts() ? countedMinor(outflow) : 0, refund == null ? null : refund.operationKey());
+                outflow, outflow.lowersBalance() ? countedMinor(outflow) : 0, refund == null ? null : refund.operationKey());
     }
 
     /** The payment's balance. Each refund lowers it by the sum of its outflows, and by at least its own amount while it is open. */
     public Sums sums() {
         long reserved = openRefunds().mapToLong(Refund::amountMinor).sum();
-        long refunded = sum(outflow -> outflow.isConfirmed() && isBooked(outflow));
-        long taken = takenFromBalance(Outflow::counts);
+        long refunded = sum(outflow -> outflow.isConfirmed() && isBookedPayout(outflow));
+        long taken = takenFromBalance(Outflow::lowersBalance);
         return new Sums(
-                reserved + summed.reserved(),
-                refunded + summed.refunded(),
+                reserved + summedRefunds.reserved(),
+                refunded + summedRefunds.refunded(),
                 taken - reserved - refunded,
                 taken - takenFromBalance(Outflow::isConfirmed),
-                Math.max(0, taken + summed.reserved() + summed.refunded() - captured.minor()));
+                Math.max(0, taken + summedRefunds.reserved() + summedRefunds.refunded() - captured.minor()));
     }
 
     /**
@@ -409,22 +409,22 @@ public final class PaymentBooks {
                 && openRefunds().noneMatch(Refund::byOperator)
                 && refunds.values().stream().noneMatch(Refund::paidAnotherWay)
                 && outflows.stream()
-                        .noneMatch(outflow -> outflow.counts()
+                        .noneMatch(outflow -> outflow.lowersBalance()
                                 ? !isOrdinarySend(outflow) || isByOperator(outflow) || isUnprovenOrContradicted(outflow)
-                                : outflow.isDismissedAgainstProof() || outflow.isReversedButContradicted())
+                                : outflow.isDismissedButShownPaid() || outflow.isReversedButContradicted())
                 // A negative sum shows that the stored balance is wrong.
-                && summed.reserved() >= 0
+                && summedRefunds.reserved() >= 0
                 && sums().excess() == 0
                 && cases().isEmpty();
     }
 
     /** Whether no refund was requested here: the caller has at most declared refunds by another system. Needs all refunds loaded. */
-    public boolean hasOnlyHistory() {
+    public boolean hasOnlyDeclaredRefunds() {
         return firstRefusedAt == null && refunds.values().stream().allMatch(this::isDeclared);
     }
 
     /** Whether we have begun to send any refund of the payment. Needs all refunds loaded. */
-    public boolean hasSent() {
+    public boolean hasSentAnyRefund() {
         return refunds.values().stream().anyMatch(refund -> refund.sent() && !isDeclared(refund));
     }
 
@@ -434,10 +434,10 @@ public final class PaymentBooks {
     }
 
     /** The amount that is reserved by open refunds which were never sent. Needs all refunds loaded. */
-    public long unsentMinor() {
+    public long reservedUnsentMinor() {
         return openRefunds()
                 .filter(refund -> !refund.sent())
-                .mapToLong(refund -> remainingReservation(refund, Outflow::counts))
+                .mapToLong(refund -> remainingReservation(refund, Outflow::lowersBalance))
                 .sum();
     }
 
@@ -448,13 +448,13 @@ public final class PaymentBooks {
                 || outflows.stream().anyMatch(outflow -> outflow.paysRefundId() == null);
     }
 
-    /** Whether any refund {@linkplain Refund#hasTurn is in flight at a provider without idempotency keys}, so that others must wait. */
-    public boolean isTurnTaken() {
-        return openRefunds().anyMatch(Refund::hasTurn);
+    /** Whether any refund {@linkplain Refund#isInFlightWithoutKey is in flight at a provider without idempotency keys}, so that others must wait. */
+    public boolean hasRefundInFlightWithoutKey() {
+        return openRefunds().anyMatch(Refund::isInFlightWithoutKey);
     }
 
-    boolean isTurnTakenFrom(Refund refund) {
-        return openRefunds().anyMatch(other -> other.hasTurn() && other.id() != refund.id());
+    boolean isBlockedByRefundInFlight(Refund refund) {
+        return openRefunds().anyMatch(other -> other.isInFlightWithoutKey() && other.id() != refund.id());
     }
 
     /**
@@ -477,7 +477,7 @@ public final class PaymentBooks {
      */
     private boolean isUnprovenOrContradicted(Outflow outflow) {
         OutflowStatus status = outflow.status();
-        return (outflow.isConfirmed() || isBooked(outflow))
+        return (outflow.isConfirmed() || isBookedPayout(outflow))
                 && (status.hasContradictingHint() || status.proven() == null);
     }
 
@@ -504,8 +504,8 @@ public final class PaymentBooks {
      * The sum of the refunds that the provider has confirmed and that no report contradicts, for comparison with the provider's refunded
      * total. Unconfirmed refunds are left out, because a false one could hide an unknown real one of the same amount.
      */
-    public long refundedAtProvider() {
-        return summed.refunded()
+    public long confirmedRefundedMinor() {
+        return summedRefunds.refunded()
                 + sum(outflow -> outflow.kind() == Kind.REFUND
                         && outflow.isConfirmed()
                         && outflow.status().proven() != null
@@ -513,7 +513,7 @@ public final class PaymentBooks {
     }
 
     /** Whether the provider's refunds may be about to change: one was reported, or one of ours is open. */
-    public boolean expectsAChange() {
+    public boolean mayRefundedTotalChange() {
         return outflows.stream().anyMatch(outflow -> outflow.kind() == Kind.REFUND && outflow.state() == State.REPORTED)
                 || sums().reserved() > 0;
     }
@@ -522,23 +522,23 @@ public final class PaymentBooks {
     public long unexplainedMinor(long totalMinor) {
         long sends = openRefunds()
                 .filter(Refund::sent)
-                .mapToLong(refund -> remainingReservation(refund, Outflow::counts))
+                .mapToLong(refund -> remainingReservation(refund, Outflow::lowersBalance))
                 .sum();
         return Math.max(
                 0,
                 totalMinor
                         - sends
-                        - summed.refunded()
-                        - sum(outflow -> outflow.kind() == Kind.REFUND && outflow.counts()));
+                        - summedRefunds.refunded()
+                        - sum(outflow -> outflow.kind() == Kind.REFUND && outflow.lowersBalance()));
     }
 
     /** Whether a provider's refunded total has money that our records lack, and that operators have not decided on. False for null. */
-    public boolean hasUndecidedExcess(@Nullable Money total) {
-        return total != null && unexplainedMinor(total.minor()) > 0 && !isExcessDecided(total);
+    public boolean hasUndecidedUnexplainedAmount(@Nullable Money total) {
+        return total != null && unexplainedMinor(total.minor()) > 0 && !isUnexplainedAmountDecided(total);
     }
 
     /** Whether operators have confirmed or dismissed all that is unexplained in a provider's refunded total. False for null. */
-    public boolean isExcessDecided(@Nullable Money total) {
+    public boolean isUnexplainedAmountDecided(@Nullable Money total) {
         return total != null
                 && outflows.stream()
                         .anyMatch(outflow -> outflow.kind() == Kind.UNEXPLAINED
@@ -551,13 +551,13 @@ public final class PaymentBooks {
      * The outflows that the provider must confirm or refute before more money may leave. They include a failed refund that may have been
      * paid after all, a succeeded refund that may have come back, and a chargeback that may have grown.
      */
-    public List<Outflow> awaitedOutflows() {
+    public List<Outflow> outflowsAwaitingConfirmation() {
         return Stream.concat(
                         outflows.stream()
                                 .filter(outflow -> outflow.isReversedButContradicted()
-                                        || outflow.mayHaveGrown()
-                                        || (isBooked(outflow) && outflow.mayHaveComeBack())),
-                        nonPlainOutflows().filter(outflow -> !outflow.isConfirmed()))
+                                        || outflow.mayHaveFurtherChargeback()
+                                        || (isBookedPayout(outflow) && outflow.mayHaveComeBack())),
+                        irregularOutflows().filter(outflow -> !outflow.isConfirmed()))
                 .toList();
     }
 
@@ -593,12 +593,12 @@ public final class PaymentBooks {
     Stream<Outflow> outflowsForFingerprint() {
         return outflows.stream()
                 .filter(outflow ->
-                        outflow.counts() && (!isOrdinarySend(outflow) || isByOperator(outflow) || outflow.watched()));
+                        outflow.lowersBalance() && (!isOrdinarySend(outflow) || isByOperator(outflow) || outflow.watched()));
     }
 
     /** The outflows that lower the balance and are not just our own sends, such as dashboard refunds. */
-    public Stream<Outflow> nonPlainOutflows() {
-        return outflows.stream().filter(outflow -> outflow.counts() && !isOrdinarySend(outflow));
+    public Stream<Outflow> irregularOutflows() {
+        return outflows.stream().filter(outflow -> outflow.lowersBalance() && !isOrdinarySend(outflow));
     }
 
     private Stream<Refund> openRefunds() {

@@ -75,7 +75,7 @@ record Payouts(PaymentBooks books) {
     /** Whether we sent the payout for a refund, with the requested amount, and that refund never ended unpaid. */
     private boolean isOurSend(Payout payout) {
         Outflow outflow = payout.outflow();
-        return books.isBooked(outflow) && refundOf(payout).explains(outflow, books.countedMinor(outflow));
+        return books.isBookedPayout(outflow) && refundOf(payout).isOrdinaryPayout(outflow, books.countedMinor(outflow));
     }
 
     private Refund refundOf(Payout payout) {
@@ -139,7 +139,7 @@ record Payouts(PaymentBooks books) {
         Outflow outflow = payout.outflow();
         // Support may know that an earlier request failed, but not that our send has made up for it, and so pay again.
         boolean mayLookUnpaid =
-                send.refunds().size() > 1 || books.followsUnpaidRequest(sent) || books.mayReplaceAnother(sent);
+                send.refunds().size() > 1 || books.followsUnpaidRequest(sent) || books.mayReplaceUnpaidRequest(sent);
         boolean isDeliberate = outflow.kind() == Kind.REFUND
                 ? !mayLookUnpaid && hasOtherAmount(outflow, sent)
                 : outflow.kind() == Kind.TRANSFER && outflow.paysRefundId() != null;
@@ -149,6 +149,6 @@ record Payouts(PaymentBooks books) {
     private boolean hasOtherAmount(Outflow outflow, Refund sent) {
         return books.hasKnownAmount(outflow)
                 && books.countedMinor(outflow) != sent.amountMinor()
-                && !outflow.mayContain(sent.amountMinor());
+                && !outflow.mayIncludeRefundOf(sent.amountMinor());
     }
 }

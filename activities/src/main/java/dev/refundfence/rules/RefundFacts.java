@@ -42,7 +42,7 @@ public record RefundFacts(
     }
 
     /** Null unless a database failover may have lost the record of a send of this refund. */
-    public @Nullable FailoverDoubt doubt() {
+    public @Nullable FailoverDoubt failoverDoubt() {
         return trust.doubt();
     }
 
@@ -98,25 +98,25 @@ public record RefundFacts(
 
     private Optional<Instant> latestStartIncludingLost(Stream<Call> sends) {
         return Stream.concat(
-                        sends.map(Call::begunAt), Stream.ofNullable(doubt()).map(FailoverDoubt::until))
+                        sends.map(Call::begunAt), Stream.ofNullable(failoverDoubt()).map(FailoverDoubt::until))
                 .max(Comparator.naturalOrder());
     }
 
     /** The time from which a look-up shows every send that has arrived, and every send that the database has lost. */
-    public Instant visibleFrom(ProviderContract contract) {
+    public Instant sendsVisibleFrom(ProviderContract contract) {
         Instant recorded =
                 lastSendBegunAt().orElse(Instant.EPOCH).plus(contract.lookup().visibilityDelay());
-        FailoverDoubt doubt = doubt();
-        return doubt == null || recorded.isAfter(doubt.visibleFrom(contract)) ? recorded : doubt.visibleFrom(contract);
+        FailoverDoubt doubt = failoverDoubt();
+        return doubt == null || recorded.isAfter(doubt.lostSendVisibleFrom(contract)) ? recorded : doubt.lostSendVisibleFrom(contract);
     }
 
     /** Whether the current claim is a look-up, although no send can have reached the provider, not even one that the database has lost. */
     public boolean isLookUpOfUnsentRefund() {
-        return action == NextAction.RECONCILE && doubt() == null && openSends().isEmpty();
+        return action == NextAction.RECONCILE && failoverDoubt() == null && openSends().isEmpty();
     }
 
     /** Whether the current claim's look-up has found that the provider offers none for this payment. */
-    boolean hasNoLookUp() {
+    boolean isLookUpUnsupported() {
         return !calls.isEmpty() && calls.getLast().stopReason() == StopReason.NO_LOOK_UP;
     }
 
@@ -124,7 +124,7 @@ public record RefundFacts(
      * Whether a send got no answer, and no look-up has begun since the latest time at which it can have arrived.
      * {@code arrivesBy} computes that time from the send's start.
      */
-    public boolean lacksLookUp(UnaryOperator<Instant> arrivesBy) {
+    public boolean needsLookUpAfterLastSend(UnaryOperator<Instant> arrivesBy) {
         return lastUnansweredSendAt()
                 .map(arrivesBy)
                 .filter(arrived -> calls.stream()
@@ -135,7 +135,7 @@ public record RefundFacts(
     }
 
     /** Whether a look-up that began at this time or later has got an answer. */
-    public boolean isAnsweredSince(Instant time) {
+    public boolean hasAnsweredLookUpSince(Instant time) {
         return calls.stream()
                 .filter(call ->
                         call.kind() == NextAction.RECONCILE && !call.begunAt().isBefore(time))
@@ -212,7 +212,7 @@ public record RefundFacts(
      * declined send, which may be weeks old, they start at the first send that was not declined, if there is one.
      * Claims from before a database failover do not count.
      */
-    public Optional<Instant> underWaySince() {
+    public Optional<Instant> timeLimitsStart() {
         return undeclinedSends().stream()
                 .filter(send -> hasDeclinedSend())
                 .findFirst()
@@ -229,9 +229,9 @@ public record RefundFacts(
      * of the latest series of unanswered look-ups. For example, a refund has waited three days for a dispute to end
      * when commits are lost. One look-up that times out then starts a whole day of retries.
      */
-    Optional<Instant> unknownSince() {
-        return doubt() == null || !openSends().isEmpty()
-                ? underWaySince()
+    Optional<Instant> outcomeUnknownSince() {
+        return failoverDoubt() == null || !openSends().isEmpty()
+                ? timeLimitsStart()
                 : latestCallsWhile(call -> call.kind() == NextAction.RECONCILE
                                 && call.isInconclusive()
                                 && !Call.NOT_FOUND.equals(call.outcome()))
@@ -242,7 +242,7 @@ public record RefundFacts(
     }
 
     private boolean isAfterLostCommits(Instant time) {
-        FailoverDoubt doubt = doubt();
+        FailoverDoubt doubt = failoverDoubt();
         return doubt == null || !time.isBefore(doubt.until());
     }
 

@@ -67,8 +67,8 @@ public final class RefundPolicy {
      * After a database failover: whether look-ups have ruled out a send that the database lost, and the refund is too new for a cancel or
      * an operator's decision to be lost.
      */
-    public static boolean endsDoubt(RefundFacts facts, ProviderContract contract) {
-        FailoverDoubt doubt = facts.doubt();
+    public static boolean areLostCommitsRuledOut(RefundFacts facts, ProviderContract contract) {
+        FailoverDoubt doubt = facts.failoverDoubt();
         return doubt != null && !doubt.needsOperatorDecision() && new AbsenceCheck(facts, contract).isConfirmed();
     }
 
@@ -76,7 +76,7 @@ public final class RefundPolicy {
     public static boolean hasExhaustedLookUps(RefundFacts facts, ProviderContract contract) {
         return !contract.lookup().findsWithoutId()
                 || new AbsenceCheck(facts, contract).isConfirmed()
-                || facts.isFailureReportedAfter(facts.visibleFrom(contract));
+                || facts.isFailureReportedAfter(facts.sendsVisibleFrom(contract));
     }
 
     private Decision decideOn(ProviderOutcome outcome) {
@@ -107,17 +107,17 @@ public final class RefundPolicy {
         Explanation why = new Explanation(text, pending.providerRefundId());
         // A pending refund has its own time limit. None applies while it waits for a top-up of the merchant's balance,
         // because operators are already shown those refunds.
-        if (!pending.awaitsFunds() && hasExpired(contract.timeLimits().pendingFor(), facts.underWaySince())) {
+        if (!pending.awaitsFunds() && hasExpired(contract.timeLimits().pendingFor(), facts.timeLimitsStart())) {
             return new ManualReview(ReviewReason.PENDING_TOO_LONG, why);
         }
-        Duration age = Duration.between(facts.underWaySince().orElse(now), now);
+        Duration age = Duration.between(facts.timeLimitsStart().orElse(now), now);
         return new Reschedule(NextAction.RECONCILE, contract.timeLimits().pendingPollDelay(age), why);
     }
 
     private Decision onFailed(Failed failed) {
         // If only one send may have reached the provider, that one failed. If several may have, a provider that
         // executes failed refunds again may still pay when another arrives, so wait until none can arrive any more.
-        boolean hasOtherSend = facts.openSends().size() > 1 || facts.doubt() != null;
+        boolean hasOtherSend = facts.openSends().size() > 1 || facts.failoverDoubt() != null;
         if (!hasOtherSend || contract.key().resend().keepsFailedRefundsFailed() || isFailureNewerThanAllSends()) {
             return onFinalFailure(failed);
         }
@@ -185,7 +185,7 @@ public final class RefundPolicy {
         if (declined.replayed()
                 && facts.openSends().size() > 1
                 && facts.action() == NextAction.SEND
-                && !hasExpired(contract.timeLimits().pendingFor(), facts.underWaySince())) {
+                && !hasExpired(contract.timeLimits().pendingFor(), facts.timeLimitsStart())) {
             return new Reschedule(
                     NextAction.SEND,
                     Backoff.afterTries(facts.openSends().size() - 1),
@@ -199,8 +199,8 @@ public final class RefundPolicy {
      * or a review in that case; null if the outcome can be trusted.
      */
     private @Nullable Decision decideAfterLostCommits(String text) {
-        FailoverDoubt doubt = facts.doubt();
-        if (doubt == null || endsDoubt(facts, contract)) {
+        FailoverDoubt doubt = facts.failoverDoubt();
+        if (doubt == null || areLostCommitsRuledOut(facts, contract)) {
             return null;
         }
         if (hasExhaustedLookUps(facts, contract)) {
@@ -212,11 +212,11 @@ public final class RefundPolicy {
         // every look-up fails.
         Optional<Instant> lookUpsFailingSince = facts.latestInconclusiveLookUps().stream()
                 .map(RefundFacts.Call::claimedAt)
-                .filter(doubt.visibleFrom(contract)::isBefore)
+                .filter(doubt.lostSendVisibleFrom(contract)::isBefore)
                 .findFirst();
         return hasExpired(contract.timeLimits().unknownFor(), lookUpsFailingSince)
                 ? review(ReviewReason.OUTCOME_UNKNOWN, why)
-                : reconcile(Backoff.longer(absence.untilNext(now), lookUpBackoff()), why);
+                : reconcile(Backoff.longer(absence.untilNextLookUp(now), lookUpBackoff()), why);
     }
 
     /**
@@ -240,7 +240,7 @@ public final class RefundPolicy {
         }
         Duration wait = switch (facts.action()) {
             case SEND -> contract.lookup().visibilityDelay();
-            case RECONCILE -> Backoff.longer(absence.untilNext(now), lookUpBackoff());
+            case RECONCILE -> Backoff.longer(absence.untilNextLookUp(now), lookUpBackoff());
         };
         return reconcile(wait, text);
     }
@@ -284,7 +284,7 @@ public final class RefundPolicy {
             case TOTAL_DIFFERS -> backoff(tries);
             default -> Backoff.atLeastRetryAfter(Backoff.afterTries(tries), notSent);
         };
-        return new Reschedule(actionToRetry(), Backoff.longer(Backoff.FIRST, pause), why);
+        return new Reschedule(actionToRetry(), Backoff.longer(Backoff.MIN_WAIT, pause), why);
     }
 
     /**
@@ -355,7 +355,7 @@ public final class RefundPolicy {
         if (isUnknownForTooLong()) {
             return review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
-        if (facts.hasNoLookUp() && facts.doubt() == null && !facts.openSends().isEmpty()) {
+        if (facts.isLookUpUnsupported() && facts.failoverDoubt() == null && !facts.openSends().isEmpty()) {
             // No later look-up can answer either. Only a resend can, while the provider remembers the key.
             return isResendAllowedNow() && resend(text) instanceof Reschedule again
                     ? again
@@ -386,7 +386,7 @@ public final class RefundPolicy {
         }
         if (!absence.isConfirmed()) {
             // The refund may not be visible yet, and a resend now could pay twice.
-            return reconcile(absence.untilNext(now), text + "; too early or too few look-ups to mean anything");
+            return reconcile(absence.untilNextLookUp(now), text + "; too early or too few look-ups to mean anything");
         }
         // Enough look-ups have found nothing, but a resend is safe only while the provider still remembers the key.
         return isResendAllowedNow() ? resend(text) : review(ReviewReason.NO_RESEND_GUARANTEE, text);
@@ -402,17 +402,17 @@ public final class RefundPolicy {
         boolean hasTried = facts.action() == NextAction.RECONCILE
                 && wait != null
                 && !facts.calls().getLast().claimedAt().isBefore(now.plus(wait));
-        return wait == null || hasTried || facts.hasNoLookUp()
+        return wait == null || hasTried || facts.isLookUpUnsupported()
                 ? review
                 : reconcile(
-                        Backoff.longer(Backoff.FIRST, wait),
+                        Backoff.longer(Backoff.MIN_WAIT, wait),
                         review.why().text() + "; a send got no answer, so it is looked up once more");
     }
 
     /** The time until an unanswered send can no longer arrive; null if no look-up after that is needed or possible. */
     private @Nullable Duration untilLastLookUp() {
         boolean isNeeded =
-                facts.doubt() == null && contract.lookup().findsWithoutId() && facts.lacksLookUp(this::latestArrival);
+                facts.failoverDoubt() == null && contract.lookup().findsWithoutId() && facts.needsLookUpAfterLastSend(this::latestArrival);
         return isNeeded
                 ? Duration.between(now, latestArrival(facts.lastUnansweredSendAt().orElseThrow()))
                 : null;
@@ -437,14 +437,14 @@ public final class RefundPolicy {
         // Each resend restarts the look-ups, so this cycle needs its own end: the first resend after the time limit for
         // unknown outcomes is the last.
         boolean wasLastResend = facts.lastSendBegunAt()
-                .filter(begun -> hasExpired(contract.timeLimits().unknownFor(), facts.underWaySince(), begun))
+                .filter(begun -> hasExpired(contract.timeLimits().unknownFor(), facts.timeLimitsStart(), begun))
                 .isPresent();
         if (wasLastResend) {
             return review(ReviewReason.OUTCOME_UNKNOWN, text + "; resent until the time limit");
         }
         // The first resend replaces a lost request. Later ones wait longer, because the provider may replay the same
         // reply.
-        Duration wait = facts.undeclinedSends().size() == 1 ? Backoff.FIRST : Backoff.equalToElapsed(sinceFirstSend());
+        Duration wait = facts.undeclinedSends().size() == 1 ? Backoff.MIN_WAIT : Backoff.equalToElapsed(sinceFirstSend());
         // If the key would be too old by the time of the resend, go to review now.
         return sinceFirstSend().plus(wait).compareTo(contract.resendWindow()) < 0
                 ? new Reschedule(NextAction.SEND, wait, Explanation.because(text + "; the same key may be sent again"))
@@ -484,7 +484,7 @@ public final class RefundPolicy {
     }
 
     private boolean isUnknownForTooLong() {
-        return hasExpired(contract.timeLimits().unknownFor(), facts.unknownSince());
+        return hasExpired(contract.timeLimits().unknownFor(), facts.outcomeUnknownSince());
     }
 
     private boolean hasExpired(Duration limit, Optional<Instant> since) {

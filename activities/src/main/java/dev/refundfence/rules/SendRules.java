@@ -69,7 +69,7 @@ import org.jspecify.annotations.Nullable;
 public final class SendRules {
 
     /** Once a refund has waited this long, support may have paid the customer by hand, so we first fetch the payment from its provider. */
-    public static final Duration LONG_WAIT = Duration.ofMinutes(10);
+    public static final Duration READ_PAYMENT_AFTER = Duration.ofMinutes(10);
 
     // Measured HTTP requests: a payment's second refund takes five at Stripe. At our reference provider (the ledger), a
     // send after a long wait takes three, because the payment is fetched first.
@@ -257,7 +257,7 @@ public final class SendRules {
     public static @Nullable HoldReason findHold(
             PaymentBooks books, long refundId, RefundFacts history, boolean lacksApproval, boolean disputed) {
         PaymentBooks.Refund refund = books.refund(refundId);
-        if (history.doubt() != null) {
+        if (history.failoverDoubt() != null) {
             return null;
         }
         if ((lacksApproval || disputed)
@@ -265,7 +265,7 @@ public final class SendRules {
                 && !books.suspects(refund).hasLostDispute()) {
             return lacksApproval ? HoldReason.APPROVAL : HoldReason.DISPUTED;
         }
-        return books.isTurnTakenFrom(refund) ? HoldReason.TURN : null;
+        return books.isBlockedByRefundInFlight(refund) ? HoldReason.TURN : null;
     }
 
     /**
@@ -278,7 +278,7 @@ public final class SendRules {
         if (contract.capabilities().readsPayment()) {
             return hasEarlierRefunds ? REQUESTS_AFTER_EARLIER_REFUNDS : contract.requestsPerSend();
         }
-        return contract.showsOutflows() && waited.compareTo(LONG_WAIT) > 0 ? REQUESTS_AFTER_A_LONG_WAIT : 1;
+        return contract.showsOutflows() && waited.compareTo(READ_PAYMENT_AFTER) > 0 ? REQUESTS_AFTER_A_LONG_WAIT : 1;
     }
 
     // The table's conditions, in its order. One that returns text applies if that is not null, and the text is the
@@ -301,13 +301,13 @@ public final class SendRules {
                         .account()
                         .timeUntilBatchEnds(facts.now(), contract().longestCall())
                         .isPositive()
-                ? "the provider's daily batch runs " + contract().account().noSends()
+                ? "the provider's daily batch runs " + contract().account().dailyBatch()
                 : null;
     }
 
     // A refund whose send the database may have lost does not wait here, because it must be looked up first.
     private boolean isOtherRefundInFlight() {
-        return books.isTurnTakenFrom(refund) && !trust.mayHaveLostSend();
+        return books.isBlockedByRefundInFlight(refund) && !trust.mayHaveLostSend();
     }
 
     private @Nullable String pauseNote() {
@@ -322,8 +322,8 @@ public final class SendRules {
     // 30.00 by its old system, and later adds that refund's key. If the key is lost, a request under it would pay
     // again.
     private boolean isBlockedByWebhookGap() {
-        return trust.waitsForLostWebhooks(contract())
-                || (trust.hasWebhookGap() && books.suspects(refund).mayRepeatHistoryWithoutKey());
+        return trust.isBlockedByWebhookGap(contract())
+                || (trust.hasWebhookGap() && books.suspects(refund).mayRepeatDeclaredRefund());
     }
 
     private boolean canLookUpLostSend() {
@@ -334,7 +334,7 @@ public final class SendRules {
     // fail the refund, and the lost send be carried out afterwards.
     private boolean mayLostSendArrive() {
         FailoverDoubt doubt = trust.doubt();
-        return doubt != null && facts.now().isBefore(doubt.visibleFrom(contract()));
+        return doubt != null && facts.now().isBefore(doubt.lostSendVisibleFrom(contract()));
     }
 
     private @Nullable String lostCommitsNote() {
@@ -354,7 +354,7 @@ public final class SendRules {
         if (doubt == null) {
             return null;
         }
-        if (!doubt.isCoveredByKey(contract(), facts.now())) {
+        if (!doubt.isSafeToSend(contract(), facts.now())) {
             return "a cancel, a decision or a send may be lost";
         }
         // Without a look-up, only the reply to a resend could tell whether the lost send has paid.
@@ -396,7 +396,7 @@ public final class SendRules {
     }
 
     private boolean hasUnapprovedTransfer() {
-        return books.awaitedOutflows().stream()
+        return books.outflowsAwaitingConfirmation().stream()
                 .anyMatch(other ->
                         other.kind() == Outflow.Kind.TRANSFER && Objects.equals(other.paysRefundId(), refund.id()));
     }
@@ -404,7 +404,7 @@ public final class SendRules {
     // An unconfirmed report that money has left the payment may be false, or about one of our own refunds. So the send
     // waits for the provider to confirm it, instead of going to review.
     private @Nullable String unconfirmedOutflowNote() {
-        List<Outflow> awaited = books.awaitedOutflows();
+        List<Outflow> awaited = books.outflowsAwaitingConfirmation();
         return awaited.isEmpty()
                 ? null
                 : awaited.getLast().describe() + " was reported for this payment, and is not confirmed yet";
@@ -544,7 +544,7 @@ public final class SendRules {
                 || books.hasUnpaidOrOutsideMoney()
                 || facts.refund().neededOperator()
                 || facts.payment().refundWithoutPayment() != SendFacts.RefundWithoutPayment.NONE
-                || facts.now().isAfter(refund.requestedAt().plus(LONG_WAIT));
+                || facts.now().isAfter(refund.requestedAt().plus(READ_PAYMENT_AFTER));
     }
 
     private boolean isOverruled(StopReason reason) {

@@ -25,13 +25,13 @@ public record Suspects(PaymentBooks books, Refund refund) {
         return outflowsBlockingTransfer().stream()
                 // Ignore this refund's own outflow that operators have dismissed. As long as it may have been paid, a
                 // resend keeps the same idempotency key, so the provider would not pay again.
-                .filter(outflow -> outflow.counts() || !Objects.equals(outflow.paysRefundId(), refund.id()))
+                .filter(outflow -> outflow.lowersBalance() || !Objects.equals(outflow.paysRefundId(), refund.id()))
                 .filter(outflow -> !isSendOfSameBatch(outflow))
                 .filter(outflow -> mayRetryUnpaidRefund
                         || outflow.kind() == Outflow.Kind.DISPUTE
-                        || (books.isBooked(outflow) && outflow.isPending())
+                        || (books.isBookedPayout(outflow) && outflow.isPending())
                         || books.countedMinor(outflow) == refund.amountMinor()
-                        || outflow.mayContain(refund.amountMinor())
+                        || outflow.mayIncludeRefundOf(refund.amountMinor())
                         || books.outflowsOf(refund).stream()
                                 .anyMatch(own -> books.countedMinor(own) == books.countedMinor(outflow))
                         || !outflow.predates(firstAsked))
@@ -43,17 +43,17 @@ public record Suspects(PaymentBooks books, Refund refund) {
         return other != null
                 && other.id() != refund.id()
                 && refund.isOfSameBatchAs(other)
-                && outflow.counts()
-                && other.explains(outflow, books.countedMinor(outflow))
+                && outflow.lowersBalance()
+                && other.isOrdinaryPayout(outflow, books.countedMinor(outflow))
                 && books.outflowsOf(other).size() == 1;
     }
 
     /** The outflows that may already have paid what this refund asks for, so that an operator must look before a bank transfer. */
     public List<Outflow> outflowsBlockingTransfer() {
-        Stream<Outflow> dismissed = books.outflows().stream().filter(Outflow::isDismissedAgainstProof);
+        Stream<Outflow> dismissed = books.outflows().stream().filter(Outflow::isDismissedButShownPaid);
         return Stream.concat(
                         dismissed,
-                        books.nonPlainOutflows().filter(outflow -> outflow.isConfirmed() && !outflow.isHistory()))
+                        books.irregularOutflows().filter(outflow -> outflow.isConfirmed() && !outflow.isHistory()))
                 .filter(outflow -> !isAlsoOwed(outflow))
                 .toList();
     }
@@ -61,7 +61,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
     /**
      * Whether the caller has declared a refund of this amount by another system without its operation key, so that it may be this refund.
      */
-    boolean mayRepeatHistoryWithoutKey() {
+    boolean mayRepeatDeclaredRefund() {
         return books.outflows().stream()
                 .anyMatch(outflow -> outflow.isHistory()
                         && outflow.paysRefundId() == null
@@ -80,7 +80,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
     /** The outflows that operators have dismissed, although the provider last showed them as paid or pending. */
     public List<Outflow> dismissedOutflows() {
         return outflowsBlockingTransfer().stream()
-                .filter(Outflow::isDismissedAgainstProof)
+                .filter(Outflow::isDismissedButShownPaid)
                 .toList();
     }
 
@@ -112,9 +112,9 @@ public record Suspects(PaymentBooks books, Refund refund) {
         return books.refunds().stream()
                 .filter(other -> !other.state().isClosed())
                 .filter(other -> other.id() != refund.id()
-                        && books.mayReplaceAnother(other)
+                        && books.mayReplaceUnpaidRequest(other)
                         && books.outflowsOf(other).isEmpty())
-                .filter(other -> other.id() < refund.id() || !books.mayReplaceAnother(refund))
+                .filter(other -> other.id() < refund.id() || !books.mayReplaceUnpaidRequest(refund))
                 .filter(other -> !refund.isOfSameBatchAs(other))
                 .filter(other -> !isAlsoOwed(other))
                 .toList();
@@ -173,13 +173,13 @@ public record Suspects(PaymentBooks books, Refund refund) {
         boolean isUnseenByApprover = refund.batch() != null && shown != null && shown < other.id();
         if (other.id() < refund.id() && !isUnseenByApprover) {
             return mayBePaid
-                    && !books.mayReplaceAnother(other)
+                    && !books.mayReplaceUnpaidRequest(other)
                     && (refund.newestIdShownToApprover() == null || books.followsUnpaidRequest(other));
         }
         // This is an operator's refund. Another that its approver was not shown stops it even while unsent, because
         // both sends could begin at once. The exception is an unsent refund that waits for this one: another
         // operator's, or one that this refund stops. Otherwise each would wait for the other.
-        boolean otherGivesWay = other.byOperator() || books.mayReplaceAnother(refund) || refund.sent();
+        boolean otherGivesWay = other.byOperator() || books.mayReplaceUnpaidRequest(refund) || refund.sent();
         return shown != null && shown < other.id() && (mayBePaid || !otherGivesWay);
     }
 

@@ -34,12 +34,12 @@ public record TokenBucket(double perSecond, double permits) {
     }
 
     /** Whether one more provider call may start, however many HTTP requests it takes. */
-    public boolean hasRoom() {
+    public boolean allowsAnotherCall() {
         return permits >= 0;
     }
 
     /** Whether the debt is at its cap, so that the stored debt may be larger than this bucket's. */
-    public boolean isAtLongestDebt() {
+    public boolean isAtDebtCap() {
         return permits <= -debtCap(perSecond);
     }
 

@@ -1,9 +1,9 @@
 package dev.refundfence.rules;
 
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 
 /** Why a refund changed its state: the second column of {@link RefundTransitions}, and {@code refund_transitions.cause}. */
-public enum TransitionCause implements Worded {
+public enum TransitionCause implements LowerCaseEnum {
     /** We accepted the request, stored the refund and reserved its amount. */
     ACCEPTED,
     /** The request was refused at acceptance, and is stored as a failed refund. */

@@ -142,7 +142,7 @@ final class BatchFixture implements AutoCloseable {
 
     long checked(Actor by, List<BatchLine.Request> requests) {
         long id = upload(by, requests);
-        repeat(() -> runner().check());
+        repeat(() -> runner().checkUploadedBatches());
         assertThat(batch(id).state()).isEqualTo(Batch.State.CHECKED);
         return id;
     }
@@ -164,19 +164,19 @@ final class BatchFixture implements AutoCloseable {
 
     /** Lets the runner do all that it can, while nothing is sent. */
     void runWithoutSends() {
-        repeat(() -> runner().run());
+        repeat(() -> runner().advanceStartedBatches());
     }
 
     /** Lets the runner and the dispatcher do all that they can. */
     void runAndSend() {
-        repeat(() -> runner().run() || sendRound() > 0);
+        repeat(() -> runner().advanceStartedBatches() || sendRound() > 0);
     }
 
     /** One round of the dispatcher. Returns how many refunds it has admitted. */
     int sendRound() {
         List<Admissions.Work> admitted = admissions.admitDueWork();
         for (Admissions.Work work : admitted) {
-            if (work instanceof Admissions.Refund refund) {
+            if (work instanceof Admissions.AdmittedRefund refund) {
                 finish(store.claims.claim(refund.request().key(), UUID.randomUUID(), admissions));
             }
         }

@@ -62,12 +62,12 @@ class BatchRunTest {
     @Test
     void two_runners_that_begin_the_same_chunk_store_it_once() {
         long id = shop.upload(ANN, tickets(12));
-        try (var late = afterReadingTheCursor(shop.runner()::check)) {
-            assertThat(shop.runner().check()).isTrue();
+        try (var late = afterReadingTheCursor(shop.runner()::checkUploadedBatches)) {
+            assertThat(shop.runner().checkUploadedBatches()).isTrue();
             assertThat(late.goOn()).isFalse();
         }
         shop.start(id, BOB);
-        try (var late = afterReadingTheCursor(shop.runner()::run)) {
+        try (var late = afterReadingTheCursor(shop.runner()::advanceStartedBatches)) {
             shop.runWithoutSends();
             late.goOn();
         }
@@ -77,7 +77,7 @@ class BatchRunTest {
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 12));
         assertThat(shop.batch(id).state()).isEqualTo(Batch.State.FINISHED);
         assertThat(shop.store.rows.events(0)).containsExactly("batch.finished");
-        assertThat(shop.reports.series(id, 5).getLast().paid()).isEqualTo(12);
+        assertThat(shop.reports.chartPoints(id, 5).getLast().paid()).isEqualTo(12);
     }
 
     /** A runner's first transaction lists the batches with their cursors. */
@@ -91,7 +91,7 @@ class BatchRunTest {
         for (int survived = 0; shop.batch(id).state() != Batch.State.FINISHED; survived++) {
             assertThat(survived).isLessThan(100);
             BatchRunner runner = shop.runner();
-            Paused.dyingAfter(survived % 7, () -> runner.check() || runner.run());
+            Paused.dyingAfter(survived % 7, () -> runner.checkUploadedBatches() || runner.advanceStartedBatches());
             if (shop.batch(id).state() == Batch.State.CHECKED) {
                 shop.start(id, BOB);
             }
@@ -124,7 +124,7 @@ class BatchRunTest {
     @Test
     void after_a_cancel_each_line_is_paid_or_cancelled_wherever_its_send_stood() {
         long id = shop.approved(tickets(12));
-        shop.runner().run();
+        shop.runner().advanceStartedBatches();
         ClaimAnswer leaving = shop.store.claim(shop.job("k-1"));
         ClaimAnswer claimed = shop.store.claim(shop.job("k-2"));
         try (var send = Paused.at(PausePoint.BEFORE_REQUEST, () -> {
@@ -173,7 +173,7 @@ class BatchRunTest {
     @Test
     void a_cancel_that_overtakes_a_chunk_keeps_it_from_being_accepted() {
         long id = shop.approved(tickets(2));
-        try (var late = afterReadingTheCursor(shop.runner()::run)) {
+        try (var late = afterReadingTheCursor(shop.runner()::advanceStartedBatches)) {
             shop.batches.cancel(id, ANN, null);
             late.goOn();
         }
@@ -240,7 +240,7 @@ class BatchRunTest {
         shop.dailyLimits = Map.of("EUR", 3_000L);
         long id = shop.approved(tickets(3));
         // One step, because a later one could fall on the next day.
-        shop.runner().run();
+        shop.runner().advanceStartedBatches();
         shop.sendRound();
         assertThat(shop.batch(id).pause()).isEqualTo(Batch.PauseReason.DAILY_LIMIT);
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 2), entry(WAITING, 1));

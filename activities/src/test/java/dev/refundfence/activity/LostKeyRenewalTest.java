@@ -356,7 +356,7 @@ class LostKeyRenewalTest {
     private void deliverEvent(int number) {
         String body = fake.events().get(number - 1);
         var message = (WebhookMessage.Authentic)
-                account.readWebhook(fake.signed(body).headers(), body).getFirst();
+                account.readWebhook(fake.signedWebhook(body).headers(), body).getFirst();
         inbox.store(Origin.ofWebhooks(LEDGER, account.gateway().account(), contract()), message.event());
         work();
     }
@@ -407,7 +407,7 @@ class LostKeyRenewalTest {
     }
 
     private void isPaidOnce() {
-        assertThat(fake.moved(payment)).as("what the provider has paid").containsExactly(AMOUNT.minor());
+        assertThat(fake.paidOrPendingAmounts(payment)).as("what the provider has paid").containsExactly(AMOUNT.minor());
     }
 
     private static void isKeyTooOld(ResolutionAnswer answer) {

@@ -232,7 +232,7 @@ class OutflowLookUpTest {
         scripted = DashboardProvider.silence();
         books.lookUp();
 
-        books.lookUps.storeNotShown(lost, new ProviderOutcome.NotFound("by its id"));
+        books.lookUps.storeUnsuccessfulLookUp(lost, new ProviderOutcome.NotFound("by its id"));
 
         assertThat(books.entries()).containsExactly("reported 3000");
     }

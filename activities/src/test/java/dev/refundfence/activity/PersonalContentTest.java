@@ -119,13 +119,13 @@ class PersonalContentTest {
                         + " digest, explained_by, reason, at) VALUES ('ledger', 'default', 're_1', 'unknown', '', 'ann', '"
                         + NAME + "', UTC_TIMESTAMP(6))");
 
-        assertThat(new PersonalContent(store.transactions, Duration.ofDays(1)).expireNext())
+        assertThat(new PersonalContent(store.transactions, Duration.ofDays(1)).eraseNextExpired())
                 .isZero();
         assertThat(columnsWithTheName()).contains("batches.note", "settlement_explanations.reason");
 
-        assertThat(content.expireNext()).isPositive();
+        assertThat(content.eraseNextExpired()).isPositive();
         assertThat(columnsWithTheName()).isEmpty();
-        assertThat(content.expireNext()).isZero();
+        assertThat(content.eraseNextExpired()).isZero();
     }
 
     @Test
@@ -147,8 +147,8 @@ class PersonalContentTest {
 
         assertIsKept(refund.paymentId());
 
-        new WorkList(store.transactions).markHandled(List.of(job), "ann", NAME);
-        content.expireNext();
+        new WorkList(store.transactions).markReturnsHandled(List.of(job), "ann", NAME);
+        content.eraseNextExpired();
         assertThat(columnsWithTheName()).isEmpty();
     }
 
@@ -224,9 +224,9 @@ class PersonalContentTest {
                         + " FROM number");
         paid();
 
-        content.expireNext();
+        content.eraseNextExpired();
         assertThat(columnsWithTheName()).containsExactly("provider_observations.payload");
-        content.expireNext();
+        content.eraseNextExpired();
 
         assertThat(columnsWithTheName()).isEmpty();
         assertThat(columns().get("provider_observations.payload"))
@@ -238,7 +238,7 @@ class PersonalContentTest {
         long before = names();
 
         assertThat(erase(payment)).isEqualTo(new Answer.InUse());
-        content.expireNext();
+        content.eraseNextExpired();
 
         assertThat(names()).isPositive().isEqualTo(before);
     }

@@ -29,11 +29,11 @@ class StuckBatchTest {
         assertThat(stuck()).isEmpty();
 
         letTimePass();
-        shop.runner().check();
+        shop.runner().checkUploadedBatches();
         assertThat(stuck()).containsExactly(broken);
 
         shop.store.asOwner("UPDATE batch_lines SET request = TRIM(LEADING '?' FROM request)");
-        shop.runner().check();
+        shop.runner().checkUploadedBatches();
         assertThat(stuck()).isEmpty();
     }
 
@@ -57,7 +57,7 @@ class StuckBatchTest {
     void a_batch_that_moves_or_waits_for_its_refunds_or_for_a_person_is_not_stuck() {
         long id = shop.approved(tickets(11));
         letTimePass();
-        shop.runner().run();
+        shop.runner().advanceStartedBatches();
         assertThat(shop.batch(id).acceptedLines()).isEqualTo(10);
         assertThat(stuck()).isEmpty();
 
@@ -79,7 +79,7 @@ class StuckBatchTest {
         letTimePass();
         assertThat(stuck()).containsExactly(id);
 
-        shop.runner().run();
+        shop.runner().advanceStartedBatches();
         letTimePass();
         assertThat(stuck()).as("its last refund has only just ended").isEmpty();
         shop.store.asOwner("UPDATE refund_jobs SET closed_at = closed_at - INTERVAL 3 MINUTE");
@@ -95,11 +95,11 @@ class StuckBatchTest {
         long id = shop.approved(tickets(11));
         shop.lease = Duration.ofHours(1);
         shop.store.asOwner("UPDATE batch_lines SET request = CONCAT('?', request)");
-        assertThat(shop.runner().run()).isFalse();
+        assertThat(shop.runner().advanceStartedBatches()).isFalse();
 
         shop.store.asOwner("UPDATE batch_lines SET request = TRIM(LEADING '?' FROM request)");
-        assertThat(shop.runner().run()).isTrue();
-        assertThat(shop.runner().run()).isFalse();
+        assertThat(shop.runner().advanceStartedBatches()).isTrue();
+        assertThat(shop.runner().advanceStartedBatches()).isFalse();
         assertThat(shop.batch(id)).extracting(Batch::acceptedLines).isEqualTo(10);
     }
 

@@ -46,7 +46,7 @@ class UnstoredResultTest {
         assertThatThrownBy(() -> worker.write(fence)).isInstanceOf(DatabaseFailedException.class);
         line.refuseConnections(0);
         assertThat(worker.write(fence).refund().state()).isEqualTo(RefundState.SUCCEEDED);
-        assertThat(worker.call.unstoredResults()).isZero();
+        assertThat(worker.call.unstoredResultCount()).isZero();
     }
 
     @Test
@@ -96,7 +96,7 @@ class UnstoredResultTest {
             return answer.apply(send);
         });
         worker.send(fence);
-        assertThat(worker.call.unstoredResults()).isEqualTo(1);
+        assertThat(worker.call.unstoredResultCount()).isEqualTo(1);
         assertThat(store.rows.attempt(fence).getOutcome()).isNull();
         return fence;
     }

@@ -46,7 +46,7 @@ final class Worker {
                 new ProviderControls(transactions),
                 new EvidenceInbox(transactions),
                 nanos::get);
-        CallerSteps callerSteps = new CallerSteps(
+        SignedRequestHandler callerSteps = new SignedRequestHandler(
                 new RequestVerifier(Map.of(), true),
                 new RefundRequests(
                         StoreFixture.intake(transactions, StoreFixture::contract),

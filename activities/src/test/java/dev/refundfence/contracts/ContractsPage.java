@@ -156,7 +156,7 @@ public final class ContractsPage {
         all.put("exponents", exponents(contract.capabilities().exponents()));
         all.put("reads-payment", contract.capabilities().readsPayment() ? "yes, before each send" : "no");
         if (contract.looksUpByDifference()) {
-            all.put("no-sends", Objects.toString(contract.account().noSends(), "none"));
+            all.put("no-sends", Objects.toString(contract.account().dailyBatch(), "none"));
         }
         return all;
     }

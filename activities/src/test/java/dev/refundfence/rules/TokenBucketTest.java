@@ -14,7 +14,7 @@ class TokenBucketTest {
     void a_debt_is_paid_off_at_the_limit() {
         TokenBucket inDebt = TokenBucket.restore(25, NOW.minusMillis(200), NOW).minus(7);
 
-        assertThat(inDebt.hasRoom()).isFalse();
+        assertThat(inDebt.allowsAnotherCall()).isFalse();
         assertThat(inDebt.permitsUsedUntil(NOW)).isEqualTo(NOW.plusMillis(80));
     }
 

@@ -40,7 +40,7 @@ final class Account implements AutoCloseable {
     Line line(boolean onlyRefunder) {
         return new Line(
                 adapter,
-                contract.with(new AccountTerms(onlyRefunder, contract.account().noSends())),
+                contract.with(new AccountTerms(onlyRefunder, contract.account().dailyBatch())),
                 provider);
     }
 

@@ -40,7 +40,7 @@ final class CaseClosers {
         this.desk = desk;
         this.operators = operators;
         this.workers = workers;
-        canLookUp = story.contract().lookup().findsAnyRefund();
+        canLookUp = story.contract().lookup().findsRefundsMadeElsewhere();
     }
 
     /** Takes one step. Returns false if there is none that they can take. */

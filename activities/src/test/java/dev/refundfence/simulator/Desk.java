@@ -387,7 +387,7 @@ final class Desk {
         product.tick();
         var grounds = new Proposal.Justification("the dashboard", "the webhooks were repeated");
         gaps.propose(PROVIDER, gaps.open().getFirst().version(), grounds, FIRST);
-        WebhookGaps.Proposed proposed = gaps.open().getFirst().proposal();
+        WebhookGaps.WaitingProposal proposed = gaps.open().getFirst().proposal();
         resolutions.approve(proposed.id(), proposed.effect(), SECOND, Resolutions.DecisionMode.SINGLE);
     }
 

@@ -69,12 +69,12 @@ final class Line implements ProviderGateway {
     }
 
     void declareOnlyRefunder() {
-        contract = contract.with(new AccountTerms(true, contract.account().noSends()));
+        contract = contract.with(new AccountTerms(true, contract.account().dailyBatch()));
     }
 
     void declareOnlyRefunderAnew(Instant since) {
         contract =
-                contract.with(new AccountTerms(true, since, contract.account().noSends()));
+                contract.with(new AccountTerms(true, since, contract.account().dailyBatch()));
     }
 
     void deliverDelayed() {
@@ -100,11 +100,11 @@ final class Line implements ProviderGateway {
     }
 
     private ProviderResult deliver(SendRequest send, SendContext sending) {
-        int before = provider.moved(send.providerPaymentId()).size();
+        int before = provider.paidOrPendingAmounts(send.providerPaymentId()).size();
         ProviderResult result = adapter.send(send, sending);
         paid.merge(
                 send.key().operationKey().value(),
-                provider.moved(send.providerPaymentId()).size() - before,
+                provider.paidOrPendingAmounts(send.providerPaymentId()).size() - before,
                 Integer::sum);
         return result;
     }

@@ -48,8 +48,8 @@ final class PayPalApi implements Api {
         if (path.equals("/v1/oauth2/token")) {
             return Response.ok("{\"access_token\":\"token\",\"expires_in\":86400}");
         }
-        if (path.equals(FakePayPal.CERTIFICATE)) {
-            return Response.ok(FakePayPal.KEY.certificate());
+        if (path.equals(FakePayPal.CERTIFICATE_PATH)) {
+            return Response.ok(FakePayPal.SIGNING_KEY.certificate());
         }
         if (method.equals("POST")) {
             return send(provider, Json.parse(body));

@@ -244,7 +244,7 @@ class Product {
                         new Providers(Map.of(PROVIDER, overNetwork(adapter.gateway(), unlimited, null)))));
         inbox = new EvidenceInbox(transactions);
         reader = new PaymentReader(providers, new ProviderControls(transactions), inbox);
-        Duration lease = providers.lease(PROVIDER, LEASE);
+        Duration lease = providers.claimDuration(PROVIDER, LEASE);
         claims = new Claims(transactions, new Claims.Holder("worker", any -> lease), any -> account());
         FencedCalls calls = new FencedCalls(transactions, any -> contract, any -> account(), BEGIN_WITHIN);
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);

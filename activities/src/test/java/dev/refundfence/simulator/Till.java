@@ -77,7 +77,7 @@ final class Till {
         rows = new Rows(transactions);
         providers = new Providers(Map.of(account.name, line));
         var inbox = new EvidenceInbox(transactions);
-        Duration lease = providers.lease(account.name, Duration.ZERO);
+        Duration lease = providers.claimDuration(account.name, Duration.ZERO);
         claims = new Claims(transactions, new Claims.Holder("worker", any -> lease), any -> line.account());
         var calls = new FencedCalls(transactions, any -> line.contract(), any -> line.account(), Duration.ofSeconds(5));
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
@@ -134,9 +134,9 @@ final class Till {
     /** The state of that refund, or why it is held or in review. */
     String state(String name) {
         RefundJobsRecord row = row(name);
-        return Waits.hold(row) == null
+        return Waits.holdReason(row) == null
                 ? Objects.requireNonNullElse(row.getReviewReason(), row.getState())
-                : "held: " + Waits.hold(row).word();
+                : "held: " + Waits.holdReason(row).word();
     }
 
     List<RefundJobsRecord> open() {

@@ -190,7 +190,7 @@ class WithoutKeysSimulatorTest {
 
     private static long left(Account account, Till till, Sale sale) {
         return sale.captured() * 100
-                - account.provider.moved(till.payment).stream()
+                - account.provider.paidOrPendingAmounts(till.payment).stream()
                         .mapToLong(Long::longValue)
                         .sum();
     }

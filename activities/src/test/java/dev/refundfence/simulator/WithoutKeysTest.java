@@ -233,7 +233,7 @@ class WithoutKeysTest extends OnePaymentWithoutKeys {
         till.pass(ofHours(1));
 
         assertThat(till.state("a")).isEqualTo("succeeded");
-        assertThat(account.provider.moved(till.payment)).containsExactly(30_000L);
+        assertThat(account.provider.paidOrPendingAmounts(till.payment)).containsExactly(30_000L);
     }
 
     @Test

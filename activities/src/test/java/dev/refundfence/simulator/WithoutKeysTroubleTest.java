@@ -37,7 +37,7 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
     private void loseCommits() {
         till.rows.execute(
                 "INSERT INTO database_identity (id, server, epoch, lost_from, lost_until, cancels_lost_until, doubt_until)"
-                        + " SELECT 1, " + Witnesses.SERVER
+                        + " SELECT 1, " + Witnesses.SERVER_NAME_SQL
                         + ", 1, '2027-01-01', '2027-01-02', '2027-01-02', '2027-02-01'");
     }
 
@@ -93,7 +93,7 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
 
         till.pass(ofHours(3));
 
-        assertThat(account.provider.moved(refunded)).isEmpty();
+        assertThat(account.provider.paidOrPendingAmounts(refunded)).isEmpty();
         assertThat(till.line.sends).isEmpty();
         assertThat(till.state("a")).isEqualTo("refused_for_now");
     }

@@ -11,7 +11,7 @@ import static dev.refundfence.schema.Tables.REFUND_TRANSITIONS;
 import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
@@ -145,7 +145,7 @@ public final class Rows {
     public @Nullable Lane dueLane(long jobId) {
         String lane = transactions.read(sql -> sql.fetchValue(
                 REFUND_JOBS.LANE, REFUND_JOBS.ID.eq(jobId).and(REFUND_JOBS.DUE_AT.le(DatabaseClock.NOW))));
-        return lane == null ? null : Worded.parse(Lane.class, lane);
+        return lane == null ? null : LowerCaseEnum.parse(Lane.class, lane);
     }
 
     /** The account's outflows whose look-up is due, the newest first. */

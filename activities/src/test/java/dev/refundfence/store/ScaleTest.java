@@ -138,9 +138,9 @@ class ScaleTest {
         var work = new WorkList(transactions);
         var events = new UndeliveredEvents(transactions);
         Map<String, Runnable> lists = new LinkedHashMap<>();
-        lists.put("approvals", () -> work.decidable(Reviews.HELD_APPROVAL, null, null, PAGE));
-        lists.put("reviews", () -> work.decidable(null, null, null, PAGE));
-        lists.put("reviews of a rare reason", () -> work.decidable("request_altered", null, null, PAGE));
+        lists.put("approvals", () -> work.awaitingDecision(Reviews.HELD_APPROVAL, null, null, PAGE));
+        lists.put("reviews", () -> work.awaitingDecision(null, null, null, PAGE));
+        lists.put("reviews of a rare reason", () -> work.awaitingDecision("request_altered", null, null, PAGE));
         lists.put("recent orphans", () -> reviews.recentOrphans(PAGE));
         lists.put("waiting events", () -> events.waiting(null, PAGE));
         lists.put("dead events", () -> events.dead(null, PAGE));
@@ -176,7 +176,7 @@ class ScaleTest {
                         .admitDueWork());
 
         tasks.put("event relay", () -> outbox.takeDue(SHOP, PAGE, Duration.ofHours(1)));
-        tasks.put("expiry", new PersonalContent(transactions, Duration.ofDays(540))::expireNext);
+        tasks.put("expiry", new PersonalContent(transactions, Duration.ofDays(540))::eraseNextExpired);
         tasks.put("event pruning", () -> outbox.prune(Duration.ofDays(30)));
         return tasks;
     }
@@ -230,11 +230,11 @@ class ScaleTest {
     private static int listed(String reason) {
         var work = new WorkList(store.transactions);
         int listed = 0;
-        List<Reviews.OpenReview> page = work.decidable(reason, null, null, 500);
+        List<Reviews.OpenReview> page = work.awaitingDecision(reason, null, null, 500);
         while (!page.isEmpty()) {
             listed += page.size();
             var after = new PageCursor(page.getLast().since(), page.getLast().id());
-            page = work.decidable(reason, null, after, 500);
+            page = work.awaitingDecision(reason, null, after, 500);
         }
         return listed;
     }

@@ -36,7 +36,7 @@ final class DatabaseCheck {
                     "does not run this session in UTC");
             connection.rollback();
         } catch (SQLException failure) {
-            throw refused("does not answer: " + rootCauseSummary(failure), failure);
+            throw startFailure("does not answer: " + rootCauseSummary(failure), failure);
         }
     }
 
@@ -47,7 +47,7 @@ final class DatabaseCheck {
             statement.executeQuery("SELECT 1 FROM wallet_tx LIMIT 1");
             connection.rollback();
         } catch (SQLException failure) {
-            throw refused("has no ledger tables: " + rootCauseSummary(failure), failure);
+            throw startFailure("has no ledger tables: " + rootCauseSummary(failure), failure);
         }
     }
 
@@ -63,15 +63,15 @@ final class DatabaseCheck {
             int matched = statement.executeUpdate("UPDATE wallets SET balance_minor = 0 WHERE caller = ''");
             connection.rollback();
             if (matched != 1) {
-                throw refused("counts changed rows instead of matched ones; is there a proxy in front of it?", null);
+                throw startFailure("counts changed rows instead of matched ones; is there a proxy in front of it?", null);
             }
         } catch (SQLException failure) {
-            throw refused("refuses a write: " + rootCauseSummary(failure), failure);
+            throw startFailure("refuses a write: " + rootCauseSummary(failure), failure);
         }
     }
 
-    LedgerStartException refused(String why, @Nullable Throwable cause) {
-        return LedgerStartException.database("The ledger's database at " + address + " " + why, cause);
+    LedgerStartException startFailure(String why, @Nullable Throwable cause) {
+        return LedgerStartException.unsuitableDatabase("The ledger's database at " + address + " " + why, cause);
     }
 
     /** The first line of the innermost cause's message, because the driver's own message runs to five lines. */
@@ -85,7 +85,7 @@ final class DatabaseCheck {
                 ResultSet result = statement.executeQuery(query)) {
             result.next();
             if (!expected.equals(result.getString(1))) {
-                throw refused(complaint + " (" + query + " says " + result.getString(1) + ")", null);
+                throw startFailure(complaint + " (" + query + " says " + result.getString(1) + ")", null);
             }
         }
     }

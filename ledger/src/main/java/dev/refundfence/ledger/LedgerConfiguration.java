@@ -1,8 +1,8 @@
 package dev.refundfence.ledger;
 
-import dev.refundfence.http.ApiDocument;
+import dev.refundfence.http.ApiDocumentCustomizer;
 import dev.refundfence.http.CallerRequestLimits;
-import dev.refundfence.http.ErrorPage;
+import dev.refundfence.http.ProblemErrorController;
 import dev.refundfence.http.HeaderLimitFilter;
 import dev.refundfence.http.NoncePruning;
 import dev.refundfence.http.RequestAuthenticator;
@@ -11,8 +11,8 @@ import dev.refundfence.http.webhook.HttpWebhookSender;
 import dev.refundfence.http.webhook.Relay;
 import dev.refundfence.http.webhook.Relays;
 import dev.refundfence.http.webhook.WebhookSender;
-import dev.refundfence.ledger.book.Audit;
-import dev.refundfence.ledger.book.Book;
+import dev.refundfence.ledger.book.LedgerAudit;
+import dev.refundfence.ledger.book.Bookkeeper;
 import dev.refundfence.ledger.book.LedgerTransactions;
 import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.Wallets;
@@ -39,12 +39,12 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @EnableConfigurationProperties(LedgerProperties.class)
 @EnableScheduling
 @Import({
-    ErrorPage.class,
+    ProblemErrorController.class,
     HeaderLimitFilter.class,
     LedgerTransactions.class,
-    Book.class,
+    Bookkeeper.class,
     Wallets.class,
-    Audit.class,
+    LedgerAudit.class,
     SeenNonces.class,
     WebhookEvents.class
 })
@@ -107,15 +107,15 @@ class LedgerConfiguration implements WebMvcConfigurer {
             try {
                 flyway.migrate();
             } catch (FlywayException failure) {
-                throw check.refused("cannot be migrated: " + failure.getMessage(), failure);
+                throw check.startFailure("cannot be migrated: " + failure.getMessage(), failure);
             }
             check.checkCountsMatchedRows();
         };
     }
 
     @Bean
-    ApiDocument ledgerDocument() {
-        return new ApiDocument("Ledger", List.of(Reason.values()), ApiDocument::requireSignature);
+    ApiDocumentCustomizer ledgerDocument() {
+        return new ApiDocumentCustomizer("Ledger", List.of(Reason.values()), ApiDocumentCustomizer::requireSignature);
     }
 
     /**

@@ -90,7 +90,7 @@ record LedgerProperties(
                 secrets.put(caller, CallerSecrets.read("ledger.callers", caller, callerSettings.secrets(), errors)));
         Map<String, Webhook> webhooks = parseWebhooks(errors);
         if (!errors.isEmpty()) {
-            throw LedgerStartException.settings(String.join("; ", errors));
+            throw LedgerStartException.invalidSettings(String.join("; ", errors));
         }
         return new Validated(new SignatureVerifier(secrets, signatureWindow), webhooks);
     }
@@ -101,7 +101,7 @@ record LedgerProperties(
             if (callerSettings.webhook() != null && callerSettings.webhook().isSet()) {
                 String key = "ledger.callers." + caller + ".webhook";
                 URI address =
-                        parseOrReport(key + ".url", callerSettings.webhook().url(), Webhook::address, errors);
+                        parseOrReport(key + ".url", callerSettings.webhook().url(), Webhook::parseAddress, errors);
                 byte[] secret = parseOrReport(
                         key + ".secret", callerSettings.webhook().secret(), WebhookSecret::decode, errors);
                 if (address != null && secret != null) {

@@ -25,26 +25,26 @@ public final class LedgerStartException extends RuntimeException {
     private static final int EXIT_INVALID_SETTINGS = 1;
     private static final long serialVersionUID = 1L;
 
-    private final String action;
+    private final String suggestedFix;
     private final int exitCode;
 
     private LedgerStartException(String message, String action, int exitCode, @Nullable Throwable cause) {
         super(message, cause);
-        this.action = action;
+        this.suggestedFix = action;
         this.exitCode = exitCode;
     }
 
-    static LedgerStartException database(String message, @Nullable Throwable cause) {
+    static LedgerStartException unsuitableDatabase(String message, @Nullable Throwable cause) {
         return new LedgerStartException(message, DATABASE_FIX, EXIT_NO_DATABASE, cause);
     }
 
-    static LedgerStartException settings(String errors) {
+    static LedgerStartException invalidSettings(String errors) {
         return new LedgerStartException(
                 "The ledger's settings are wrong: " + errors, SETTINGS_FIX, EXIT_INVALID_SETTINGS, null);
     }
 
-    String action() {
-        return action;
+    String suggestedFix() {
+        return suggestedFix;
     }
 
     int exitCode() {
@@ -56,7 +56,7 @@ public final class LedgerStartException extends RuntimeException {
 
         @Override
         protected FailureAnalysis analyze(Throwable rootFailure, LedgerStartException refused) {
-            return new FailureAnalysis(String.valueOf(refused.getMessage()), refused.action, refused);
+            return new FailureAnalysis(String.valueOf(refused.getMessage()), refused.suggestedFix, refused);
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.refundfence.ledger;
 
-import dev.refundfence.ledger.book.Audit;
-import dev.refundfence.ledger.book.Audit.Difference;
+import dev.refundfence.ledger.book.LedgerAudit;
+import dev.refundfence.ledger.book.LedgerAudit.Difference;
 import java.io.PrintStream;
 import java.util.List;
 import org.springframework.boot.WebApplicationType;
@@ -25,10 +25,10 @@ final class VerifyCommand {
             DatabaseCheck check = context.getBean(DatabaseCheck.class);
             check.checkServer();
             check.checkTables();
-            return reportDifferences(context.getBean(Audit.class).differences(), out);
+            return reportDifferences(context.getBean(LedgerAudit.class).findDifferences(), out);
         } catch (LedgerStartException refused) {
             out.println(refused.getMessage());
-            out.println(refused.action());
+            out.println(refused.suggestedFix());
             return refused.exitCode();
         }
     }

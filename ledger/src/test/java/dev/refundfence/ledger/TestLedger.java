@@ -1,7 +1,7 @@
 package dev.refundfence.ledger;
 
-import dev.refundfence.ledger.book.Audit;
-import dev.refundfence.ledger.book.Book;
+import dev.refundfence.ledger.book.LedgerAudit;
+import dev.refundfence.ledger.book.Bookkeeper;
 import dev.refundfence.ledger.book.LedgerTransactions;
 import dev.refundfence.ledger.book.Wallets;
 import dev.refundfence.ledger.book.WebhookEvents;
@@ -97,8 +97,8 @@ public final class TestLedger implements Addressed, AutoCloseable {
         return schema;
     }
 
-    public Book book() {
-        return context.getBean(Book.class);
+    public Bookkeeper book() {
+        return context.getBean(Bookkeeper.class);
     }
 
     /** The beans of a type, for checking the wiring. */
@@ -118,8 +118,8 @@ public final class TestLedger implements Addressed, AutoCloseable {
         return context.getBean(WebhookEvents.class);
     }
 
-    public Audit audit() {
-        return context.getBean(Audit.class);
+    public LedgerAudit audit() {
+        return context.getBean(LedgerAudit.class);
     }
 
     @Override

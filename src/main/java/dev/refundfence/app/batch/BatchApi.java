@@ -5,7 +5,7 @@ import dev.refundfence.app.batch.BatchResponse.BatchPreview;
 import dev.refundfence.app.batch.BatchResponse.BatchProgress;
 import dev.refundfence.app.batch.BatchResponse.LinePage;
 import dev.refundfence.app.batch.BatchResponse.LineResponse;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
@@ -178,7 +178,7 @@ public final class BatchApi {
 
     private static LineVerdict parseVerdict(String word) {
         try {
-            return Worded.parse(LineVerdict.class, word);
+            return LowerCaseEnum.parse(LineVerdict.class, word);
         } catch (IllegalArgumentException unknown) {
             throw invalidParameter("verdict must be ready, looks_repeated, known, duplicate or refused");
         }

@@ -180,17 +180,17 @@ final class BatchFileParser implements Iterator<BatchLine> {
         }
         String key = row.text("operation_key");
         if (!OperationKey.isValid(key)) {
-            throw new InvalidValueException(LineError.KEY_INVALID, "operation_key must be " + OperationKey.RULE);
+            throw new InvalidValueException(LineError.KEY_INVALID, "operation_key must be " + OperationKey.FORMAT_DESCRIPTION);
         }
         String paymentId = row.text(row.optional("payment_id") == null ? "provider_payment_id" : "payment_id");
         if (!OperationKey.isValid(paymentId)) {
-            throw new InvalidValueException(LineError.PAYMENT_INVALID, "payment_id must be " + OperationKey.RULE);
+            throw new InvalidValueException(LineError.PAYMENT_INVALID, "payment_id must be " + OperationKey.FORMAT_DESCRIPTION);
         }
         String reason = row.optional("reason");
-        if (reason != null && reason.length() > RefundRequestValidator.MAX_REASON) {
+        if (reason != null && reason.length() > RefundRequestValidator.MAX_REASON_LENGTH) {
             throw new InvalidValueException(
                     LineError.REASON_TOO_LONG,
-                    "reason must have at most " + RefundRequestValidator.MAX_REASON + " characters");
+                    "reason must have at most " + RefundRequestValidator.MAX_REASON_LENGTH + " characters");
         }
         Map<String, String> metadata = new HashMap<>();
         header.stream()

@@ -63,7 +63,7 @@ public final class BatchFileService {
             throw new ProblemException(BatchProblem.CALLER_UNKNOWN, "caller must be one of refunds.callers");
         }
         var uploader = operator == null ? Bulkhead.Principal.caller(caller) : Bulkhead.Principal.operator(operator);
-        Bulkhead.Permit permit = bulkhead.acquire(uploader, Bulkhead.Work.FILE);
+        Bulkhead.Permit permit = bulkhead.acquire(uploader, Bulkhead.Work.UPLOAD);
         try (permit) {
             if (!uploadSlots.tryAcquire()) {
                 throw new ProblemException(
@@ -97,7 +97,7 @@ public final class BatchFileService {
 
     private static CsvFile open(UploadedFile upload) throws IOException {
         try {
-            return upload.csv();
+            return upload.openCsv();
         } catch (IllegalArgumentException noHeader) {
             throw new RefusedFileException(BatchProblem.FILE_UNREADABLE, 1, "" + noHeader.getMessage());
         }

@@ -1,6 +1,6 @@
 package dev.refundfence.app.batch;
 
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.store.batch.Batch;
 import dev.refundfence.store.batch.BatchReports;
 import dev.refundfence.store.batch.LineResult;
@@ -201,7 +201,7 @@ public record BatchResponse(
                 progress);
     }
 
-    private static Map<String, Integer> countsByName(Map<? extends Worded, Integer> counts) {
+    private static Map<String, Integer> countsByName(Map<? extends LowerCaseEnum, Integer> counts) {
         Map<String, Integer> byWord = new LinkedHashMap<>();
         counts.forEach((kind, count) -> byWord.put(kind.word(), count));
         return byWord;

@@ -1,9 +1,9 @@
 package dev.refundfence.app.batch;
 
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 
 /** The validation errors of one line of a file. In lower case, each is a stable code in the preview and the result. */
-public enum LineError implements Worded {
+public enum LineError implements LowerCaseEnum {
     /** A spreadsheet has turned an id into a number such as 8.81E+15. */
     ID_DAMAGED,
     /** The operation key is missing or malformed. */

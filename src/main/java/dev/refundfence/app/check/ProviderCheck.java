@@ -143,11 +143,11 @@ public final class ProviderCheck {
 
     private SendRequest nthRefundRequest(Money smallest, int number) {
         long minor = smallest.minor() + (number - 1) * smallestAmountMinor(contract, smallest.currency());
-        return sendRequest(gateway, testPayment, new Money(minor, smallest.currency()));
+        return newRefundRequest(gateway, testPayment, new Money(minor, smallest.currency()));
     }
 
     /** Builds the request for one test refund, under a new random idempotency key, with the provider's request body already rendered. */
-    static SendRequest sendRequest(ProviderGateway gateway, PaymentUnderTest testPayment, Money amount) {
+    static SendRequest newRefundRequest(ProviderGateway gateway, PaymentUnderTest testPayment, Money amount) {
         var key = new RefundKey(
                 new Caller("provider-check"), new OperationKey(UUID.randomUUID().toString()));
         Function<@Nullable String, SendRequest> withRenderedRequest = request -> new SendRequest(

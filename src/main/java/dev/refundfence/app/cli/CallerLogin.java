@@ -20,8 +20,8 @@ record CallerLogin(String url, String caller, String secret) {
         if (caller != null && secret != null) {
             return new CallerLogin(url, caller, secret);
         }
-        return LocalStack.running(stackFolder)
-                .flatMap(LocalStack::caller)
+        return LocalStack.findRunning(stackFolder)
+                .flatMap(LocalStack::callerLogin)
                 .filter(login -> secret == null && (caller == null || caller.equals(login.name())))
                 .map(login -> new CallerLogin(url, login.name(), login.secret()))
                 .orElseThrow(() -> new IllegalArgumentException("which caller asks? Set "
@@ -34,7 +34,7 @@ record CallerLogin(String url, String caller, String secret) {
     ApiClient apiClient() {
         var signer = new Signer(caller, SigningSecret.of(secret));
         return new ApiClient(url, "/v1", (headers, method, address, bodySha256) -> {
-            signer.sign(Signable.ofHash(method.name(), address, bodySha256, null))
+            signer.sign(Signable.ofBodyHash(method.name(), address, bodySha256, null))
                     .forEach(headers::set);
         });
     }

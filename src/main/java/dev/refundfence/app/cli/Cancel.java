@@ -20,6 +20,6 @@ final class Cancel extends PrintingCommand {
     @Override
     public Integer call() {
         JsonNode refund = ApiClient.forCaller().post("/refunds/" + encode(key) + "/cancel", null);
-        return print(refund, () -> TextTables.fields(out(), refund));
+        return print(refund, () -> TextTables.printFields(out(), refund));
     }
 }

@@ -42,20 +42,20 @@ public final class LocalStack {
     }
 
     /** The project's folder: {@code refunds.home} as the script {@code ./refunds} sets it, else the working directory. */
-    public static Path home() {
+    public static Path projectFolder() {
         return Path.of(System.getProperty("refunds.home", "")).toAbsolutePath().normalize();
     }
 
     /** Where {@code ./refunds up} keeps its files. */
     public static Path folder() {
-        return home().resolve(".cache/stack");
+        return projectFolder().resolve(".cache/stack");
     }
 
     /**
      * Finds a running stack: the one whose files are in {@code folder}, or else the newest that {@code ./refunds demo --keep} has left
      * running. Empty if there is neither.
      */
-    static Optional<LocalStack> running(Path folder) {
+    static Optional<LocalStack> findRunning(Path folder) {
         File[] demos = Objects.requireNonNullElse(
                 folder.resolveSibling("demo").toFile().listFiles(File::isDirectory), new File[0]);
         return Stream.concat(
@@ -80,7 +80,7 @@ public final class LocalStack {
     /** The application's address: {@code REFUNDS_URL}, else the running stack's address, else the default; without a trailing slash. */
     static String applicationUrl(Map<String, String> environment, Path folder) {
         String url = environment.getOrDefault(
-                "REFUNDS_URL", running(folder).flatMap(LocalStack::address).orElse("http://127.0.0.1:8080"));
+                "REFUNDS_URL", findRunning(folder).flatMap(LocalStack::address).orElse("http://127.0.0.1:8080"));
         if (!url.matches("https?://[^/?#]+(/[\\w.~-]+)*/*")) {
             throw new IllegalArgumentException(
                     "REFUNDS_URL must be like http://127.0.0.1:8080, or https://host/path without a query, but is "
@@ -96,7 +96,7 @@ public final class LocalStack {
                 .findFirst();
     }
 
-    Optional<Login> caller() {
+    Optional<Login> callerLogin() {
         return logins("caller.").stream().findFirst();
     }
 
@@ -105,7 +105,7 @@ public final class LocalStack {
         return logins("operator.");
     }
 
-    Optional<DatabaseLogin> database() {
+    Optional<DatabaseLogin> databaseLogin() {
         Properties all = read(folder.resolve(LOGINS_FILE));
         return Optional.ofNullable(all.getProperty("database.url"))
                 .map(url ->

@@ -29,11 +29,11 @@ import picocli.CommandLine.Spec;
             Submit.class,
             Cancel.class,
             SettlementCommand.class,
-            ProviderCommand.Pause.class,
-            ProviderCommand.Resume.class,
-            ProviderCommand.RateLimit.class,
+            ProviderControlsCommand.Pause.class,
+            ProviderControlsCommand.Resume.class,
+            ProviderControlsCommand.RateLimit.class,
             WebhookGapCommand.class,
-            CheckCommand.ProviderGroup.class,
+            ProviderCheckCommand.ProviderGroup.class,
             RestartWorkflow.class,
             Verify.class,
             Erase.class,
@@ -71,7 +71,7 @@ public final class Main implements Runnable {
             LoggerFactory.getILoggerFactory();
         }
         int status = commandLine.get().execute(arguments);
-        if (status != Serve.RUNNING) {
+        if (status != Serve.KEEP_RUNNING) {
             System.exit(status);
         }
     }
@@ -114,7 +114,7 @@ public final class Main implements Runnable {
 
     /** Prints the message without control characters, which an argument or a file may contain, and returns {@code status}. */
     public static int printError(PrintWriter err, @Nullable String message, int status) {
-        ("refunds: " + message).lines().map(TextTables::clean).forEach(err::println);
+        ("refunds: " + message).lines().map(TextTables::sanitize).forEach(err::println);
         err.flush();
         return status;
     }

@@ -35,7 +35,7 @@ record OperatorLogin(String url, String name, String authorization) {
         if (name != null && password != null) {
             return withPassword(url, name, password);
         }
-        return LocalStack.running(stackFolder).stream()
+        return LocalStack.findRunning(stackFolder).stream()
                 .flatMap(stack -> stack.operators().stream())
                 .filter(operator -> name == null || operator.name().equals(name))
                 .findFirst()

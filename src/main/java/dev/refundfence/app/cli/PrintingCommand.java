@@ -35,7 +35,7 @@ abstract class PrintingCommand implements Callable<Integer> {
     /** Prints to standard error, because a script may read standard output as JSON. */
     void printProgress(String line) {
         PrintWriter err = spec.commandLine().getErr();
-        err.println(TextTables.clean(line));
+        err.println(TextTables.sanitize(line));
         err.flush();
     }
 }

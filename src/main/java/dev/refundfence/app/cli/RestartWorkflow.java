@@ -53,8 +53,8 @@ final class RestartWorkflow implements Callable<Integer> {
     private String callerName() {
         return Optional.ofNullable(caller)
                 .or(() -> Optional.ofNullable(System.getenv("REFUNDS_CALLER")))
-                .or(() -> LocalStack.running(LocalStack.folder())
-                        .flatMap(LocalStack::caller)
+                .or(() -> LocalStack.findRunning(LocalStack.folder())
+                        .flatMap(LocalStack::callerLogin)
                         .map(LocalStack.Login::name))
                 .orElseThrow(() -> new IllegalArgumentException("whose refund is it? Name its caller with --caller"));
     }

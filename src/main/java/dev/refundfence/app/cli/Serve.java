@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         })
 final class Serve implements Callable<Integer> {
     /** Returned instead of an exit status, so that {@link Main} does not exit and the server keeps running. */
-    static final int RUNNING = -1;
+    static final int KEEP_RUNNING = -1;
 
     @Parameters(arity = "0..*", paramLabel = "SETTING", description = "--key=value")
     private List<String> settings = new ArrayList<>();
@@ -30,6 +30,6 @@ final class Serve implements Callable<Integer> {
     @Override
     public Integer call() {
         Application.main(settings.toArray(String[]::new));
-        return RUNNING;
+        return KEEP_RUNNING;
     }
 }

@@ -342,7 +342,7 @@ final class Submit implements Callable<Integer> {
 
     private void print(String line) {
         PrintWriter out = spec.commandLine().getOut();
-        out.println("  " + TextTables.clean(line));
+        out.println("  " + TextTables.sanitize(line));
         out.flush();
     }
 }

@@ -30,7 +30,7 @@ final class Verify extends PrintingCommand {
 
     @Override
     public Integer call() {
-        Findings findings = DatabaseStartup.audit(
+        Findings findings = DatabaseStartup.runConsistencyCheck(
                 findDatabaseLogin(System.getenv()),
                 audit -> new Findings(audit.findInconsistencies(), audit.openCases(), audit.webhookGaps()));
         return report(findings, out());
@@ -50,7 +50,7 @@ final class Verify extends PrintingCommand {
                             "webhook_gaps",
                             findings.webhookGaps()))));
         } else {
-            differences.forEach(found -> out.println(TextTables.clean(found.where() + ": " + found.what() + " is "
+            differences.forEach(found -> out.println(TextTables.sanitize(found.where() + ": " + found.what() + " is "
                     + found.stored() + ", recomputed " + found.recomputed())));
             out.println(differences.isEmpty() ? "our records are consistent" : "differences: " + differences.size());
             out.println("open cases: " + findings.openCases() + (findings.openCases() == 0 ? "" : "; see the desk"));
@@ -73,8 +73,8 @@ final class Verify extends PrintingCommand {
                     environment.getOrDefault("REFUNDS_DB_USER", ""),
                     environment.getOrDefault("REFUNDS_DB_PASSWORD", ""));
         }
-        return LocalStack.running(LocalStack.folder())
-                .flatMap(LocalStack::database)
+        return LocalStack.findRunning(LocalStack.folder())
+                .flatMap(LocalStack::databaseLogin)
                 .orElseThrow(
                         () -> new IllegalArgumentException("which database? Set REFUNDS_DB_URL, REFUNDS_DB_USER and"
                                 + " REFUNDS_DB_PASSWORD, or start a stack with ./refunds up"));

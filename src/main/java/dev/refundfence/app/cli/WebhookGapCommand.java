@@ -32,7 +32,7 @@ final class WebhookGapCommand extends PrintingCommand {
             for (JsonNode gap : answer.path("items")) {
                 if (gap.hasNonNull("proposal")) {
                     out().printf("%nWaits for ./refunds webhook-gap approve or reject%n");
-                    TextTables.fields(out(), gap.path("proposal"));
+                    TextTables.printFields(out(), gap.path("proposal"));
                 }
             }
         });
@@ -85,6 +85,6 @@ final class WebhookGapCommand extends PrintingCommand {
         return print(
                 outcome,
                 () -> out().println("  resolution " + outcome.path("id").asLong() + ": "
-                        + TextTables.clean(outcome.path("status").asString())));
+                        + TextTables.sanitize(outcome.path("status").asString())));
     }
 }

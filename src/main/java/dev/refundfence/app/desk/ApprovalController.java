@@ -82,7 +82,7 @@ class ApprovalController {
     record ShownProposal(String caller, String key, long proposal, String effect) {
 
         /** Parses {@link #value}. A malformed text gives the proposal id 0, which does not exist and so is refused. */
-        static ShownProposal read(String value) {
+        static ShownProposal parse(String value) {
             String[] parts = (value + "///").split("/", -1);
             return new ShownProposal(
                     parts[0], parts[1], parts[2].matches("\\d{1,18}") ? Long.parseLong(parts[2]) : 0, parts[3]);
@@ -97,10 +97,10 @@ class ApprovalController {
     @GetMapping(LIST_PATH)
     String list(@RequestParam Map<String, String> given, CurrentUser user, Model model) {
         ListFilters query = ListFilters.of(given, List.of("after"));
-        List<OpenReview> found = workList.decidable(Reviews.HELD_APPROVAL, null, query.after(), PAGE_SIZE + 1);
+        List<OpenReview> found = workList.awaitingDecision(Reviews.HELD_APPROVAL, null, query.after(), PAGE_SIZE + 1);
         List<HeldRefund> waiting = found.stream()
                 .limit(PAGE_SIZE)
-                .flatMap(item -> Stream.ofNullable(findHeldRefund(RefundViews.key(item.caller(), Labels.itemName(item)))))
+                .flatMap(item -> Stream.ofNullable(findHeldRefund(RefundViews.parseKey(item.caller(), Labels.itemName(item)))))
                 .toList();
         List<HeldRefund> ofOthers =
                 waiting.stream().filter(refund -> !isRequestedBy(refund, user)).toList();
@@ -132,7 +132,7 @@ class ApprovalController {
             CurrentUser user,
             Model model,
             RedirectAttributes redirect) {
-        RefundKey refund = RefundViews.key(caller, key);
+        RefundKey refund = RefundViews.parseKey(caller, key);
         HeldRefund waiting = findHeldRefund(refund);
         if (waiting == null) {
             Notice.flashRefusal(redirect, message("approvals.not_waiting"));
@@ -208,7 +208,7 @@ class ApprovalController {
         List<Message> refusals = new ArrayList<>();
         String next = LIST_PATH;
         for (String refund : chosen) {
-            ShownProposal seen = ShownProposal.read(refund);
+            ShownProposal seen = ShownProposal.parse(refund);
             try {
 
                 next = form.getParameter("alone") == null ? LIST_PATH : user.refundLink(seen.caller(), seen.key());

@@ -29,7 +29,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @Controller
 class BatchFileController {
 
-    static final String UPLOAD = "/desk/batches/upload";
+    static final String UPLOAD_PATH = "/desk/batches/upload";
 
     private final BatchFileService files;
     private final Batches batches;
@@ -50,7 +50,7 @@ class BatchFileController {
         return "batch-upload";
     }
 
-    @PostMapping(UPLOAD)
+    @PostMapping(UPLOAD_PATH)
     String upload(
             @RequestParam String caller,
             HttpServletRequest request,
@@ -58,7 +58,7 @@ class BatchFileController {
             Model model,
             RedirectAttributes redirect)
             throws IOException, ServletException {
-        Part file = UploadConfiguration.file(request);
+        Part file = UploadConfiguration.uploadedFile(request);
         if (file == null || file.getSubmittedFileName() == null) {
             throw DeskProblem.DESK_FORM.exception("batch_upload.no_file");
         }

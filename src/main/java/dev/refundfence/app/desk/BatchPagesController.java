@@ -58,13 +58,13 @@ class BatchPagesController {
      * A batch's refunds that need an operator for the same cause. {@code form} is the address of the page that decides them together; null
      * if there is no such page, or the user lacks the role for it.
      */
-    record Group(String cause, int count, @Nullable String form) {
+    record CauseGroup(String cause, int count, @Nullable String form) {
 
-        static Group of(BatchReports.CauseCount group, long batch, CurrentUser user) {
+        static CauseGroup of(BatchReports.CauseCount group, long batch, CurrentUser user) {
             String cause = group.cause().equals(WaitingRefunds.TOP_UP)
                     ? WorkList.LOW_BALANCE
                     : group.cause().replaceFirst("^" + WaitingRefunds.REVIEW_PREFIX, "");
-            return new Group(cause, group.lines(), InboxController.decideTogetherUrl(cause, batch, user));
+            return new CauseGroup(cause, group.lines(), InboxController.decideTogetherUrl(cause, batch, user));
         }
     }
 
@@ -128,13 +128,13 @@ class BatchPagesController {
                         && providerControls.get(provider).sendsPaused())
                 .toList();
         Instant expectedEnd = pausedProviders.isEmpty() ? progress.expectedEnd() : null;
-        return page.addObject("chart", new BatchChart(progress, reports.series(batch.id(), PLOT_STEPS), expectedEnd))
+        return page.addObject("chart", new BatchChart(progress, reports.chartPoints(batch.id(), PLOT_STEPS), expectedEnd))
                 .addObject("totals", totals)
                 .addObject("pausedProviders", pausedProviders)
                 .addObject(
                         "groups",
                         progress.needsPerson().stream()
-                                .map(group -> Group.of(group, batch.id(), user))
+                                .map(group -> CauseGroup.of(group, batch.id(), user))
                                 .toList());
     }
 

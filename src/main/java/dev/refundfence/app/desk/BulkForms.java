@@ -4,7 +4,7 @@ import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.provider.ReviewReason;
@@ -42,8 +42,8 @@ import org.springframework.web.util.HtmlUtils;
 @Component
 final class BulkForms {
 
-    static final String ORPHANS = "orphans";
-    static final String EVENTS = "events";
+    static final String UNMATCHED_REPORTS = "orphans";
+    static final String UNDELIVERED_EVENTS = "events";
 
     static final int MAX_ROWS = 100;
     // The limit for the HTML of all rows together, which keeps the page under 150 KB.
@@ -90,7 +90,7 @@ final class BulkForms {
         private static List<Row> rowsThatFit(List<Row> rows) {
             int bytes = 0;
             for (int i = 0; i < rows.size(); i++) {
-                bytes += rows.get(i).bytes();
+                bytes += rows.get(i).estimatedHtmlBytes();
                 if (bytes > MAX_HTML_BYTES) {
                     return rows.subList(0, i);
                 }
@@ -136,7 +136,7 @@ final class BulkForms {
         }
 
         // Estimates the row's size in the page. The markup around its texts takes less than 600 bytes.
-        private int bytes() {
+        private int estimatedHtmlBytes() {
             return 600
                     + HtmlUtils.htmlEscape(value + name + name + link + detail, "UTF-8")
                             .getBytes(StandardCharsets.UTF_8)
@@ -148,7 +148,7 @@ final class BulkForms {
     static boolean isAvailableTo(String cause, CurrentUser user) {
         return switch (cause) {
             case OpenReview.PROPOSED -> user.hasRole("approver");
-            case WaitingRefunds.RETURNED, ORPHANS, EVENTS -> user.hasRole("reviewer") || user.hasRole("approver");
+            case WaitingRefunds.RETURNED, UNMATCHED_REPORTS, UNDELIVERED_EVENTS -> user.hasRole("reviewer") || user.hasRole("approver");
             default -> user.hasRole("reviewer") && isReviewReason(cause);
         };
     }
@@ -158,8 +158,8 @@ final class BulkForms {
         return switch (cause) {
             case OpenReview.PROPOSED -> new BulkForm("approve", awaitingApprovalRows(user), List.of());
             case WaitingRefunds.RETURNED -> new BulkForm(cause, returnedRefundRows(user), List.of());
-            case ORPHANS -> new BulkForm(cause, unmatchedReportRows(), List.of());
-            case EVENTS -> new BulkForm(cause, undeliveredEventRows(user), List.of());
+            case UNMATCHED_REPORTS -> new BulkForm(cause, unmatchedReportRows(), List.of());
+            case UNDELIVERED_EVENTS -> new BulkForm(cause, undeliveredEventRows(user), List.of());
             default -> decisionForm(cause, batch, user);
         };
     }
@@ -198,7 +198,7 @@ final class BulkForms {
         Map<Subject, ReviewState> reviewStates = new HashMap<>();
         inboxEntries(cause, batch)
                 .forEach(item -> reviewStates.put(
-                        item.subject(), views.standing(RefundViews.key(item.caller(), Labels.itemName(item)))));
+                        item.subject(), views.reviewState(RefundViews.parseKey(item.caller(), Labels.itemName(item)))));
         // The rows are read again after their versions. If a refund changes in between, its row carries the older
         // version and is refused, so nobody decides on facts that the page did not show.
         List<OpenReview> items = inboxEntries(cause, batch).stream()
@@ -229,7 +229,7 @@ final class BulkForms {
         List<Row> rows = new ArrayList<>();
         for (ProposalSummary proposal : reviews.proposals(List.copyOf(items.keySet()))) {
             boolean needsOwnPage =
-                    !Worded.parse(Resolution.class, proposal.resolution()).isAllowedInBulk();
+                    !LowerCaseEnum.parse(Resolution.class, proposal.resolution()).isAllowedInBulk();
             String value = needsOwnPage || proposal.proposedBy().equalsIgnoreCase(user.name())
                     ? ""
                     : proposal.id() + "/" + proposal.effect();
@@ -258,7 +258,7 @@ final class BulkForms {
         }
         // An entry about a whole payment always concerns money that has already left that payment, so it always gets the warning.
         return item.subject() instanceof Subject.OfRefund(RefundKey key)
-                ? otherRefundsWarning(views.standing(key))
+                ? otherRefundsWarning(views.reviewState(key))
                 : message("many.other_refunds");
     }
 

@@ -85,7 +85,7 @@ class DecideTogetherController {
     record Result(String caller, String key, boolean saved, boolean awaitsApproval, Message explanation) {}
 
     /** A row of the results page. {@code refund} is the refund's current state; null if there is no such refund. */
-    record Line(Result result, @Nullable Refund refund) {}
+    record ResultRow(Result result, @Nullable Refund refund) {}
 
     /**
      * The form's fields. {@code selected} has the values of the ticked {@link BulkForms.Row}s. {@code batch} is null
@@ -154,7 +154,7 @@ class DecideTogetherController {
 
     private Result decideOne(MatchResult refund, Form form, CurrentUser user) {
         return tryDecision(refund.group(1), refund.group(2), user, () -> {
-            RefundKey key = RefundViews.key(refund.group(1), refund.group(2));
+            RefundKey key = RefundViews.parseKey(refund.group(1), refund.group(2));
             return service.resolve(
                     new Subject.OfRefund(key),
                     ResolutionBody.withoutDetails(form.resolution(), refund.group(3), form.evidence(), form.reason()),
@@ -190,8 +190,8 @@ class DecideTogetherController {
         return runOrShowFormAgain(form, user, () -> {
             String reason = ResolutionBody.requireText("reason", form.reason());
             int done = switch (cause) {
-                case WaitingRefunds.RETURNED -> workList.markHandled(selectedIds(form), user.name(), reason);
-                case BulkForms.ORPHANS -> reviews.dismissOrphans(selectedIds(form), user.name(), reason);
+                case WaitingRefunds.RETURNED -> workList.markReturnsHandled(selectedIds(form), user.name(), reason);
+                case BulkForms.UNMATCHED_REPORTS -> reviews.dismissOrphans(selectedIds(form), user.name(), reason);
                 default ->
                     events.redrive(
                             form.parseSelected(Pattern.compile(".{1,64}")).stream()
@@ -204,7 +204,7 @@ class DecideTogetherController {
             int skipped = form.selected().size() - done;
             Notice.flashSuccess(
                     redirect,
-                    Messages.sentences(
+                    Messages.joinSentences(
                             message("many.done", form.selected().size()),
                             skipped == 0 ? "" : message("many.skipped", skipped)));
             return new ModelAndView("redirect:/desk");
@@ -243,7 +243,7 @@ class DecideTogetherController {
 
     private ModelAndView resultsWithSummary(List<Result> results) {
         long refused = results.stream().filter(result -> !result.saved()).count();
-        String text = Messages.sentences(
+        String text = Messages.joinSentences(
                 message("many.saved", results.size() - refused, results.size()),
                 results.stream().anyMatch(Result::awaitsApproval) ? message("many.ask_colleague") : "",
                 refused == 0 ? "" : message("many.others_first"));
@@ -251,9 +251,9 @@ class DecideTogetherController {
     }
 
     private ModelAndView resultsPage(List<Result> results) {
-        List<Line> lines = results.stream()
+        List<ResultRow> lines = results.stream()
                 .sorted(Comparator.comparing(Result::saved))
-                .map(result -> new Line(result, views.find(result.caller(), result.key())))
+                .map(result -> new ResultRow(result, views.find(result.caller(), result.key())))
                 .toList();
         Map<String, Long> counts = lines.stream()
                 .flatMap(line -> Stream.ofNullable(line.refund()))

@@ -65,7 +65,7 @@ class DecisionController {
         }
         try {
             ReviewService.Outcome outcome = service.resolve(
-                    new Subject.OfRefund(RefundViews.key(caller, key)), form.body(refund.currency()), user.name());
+                    new Subject.OfRefund(RefundViews.parseKey(caller, key)), form.toResolutionBody(refund.currency()), user.name());
             LOG.info("Resolution {} about {}/{}: {}", outcome.id(), caller, key, outcome.status());
             DecisionForm.flashSaved(redirect, outcome);
             return new ModelAndView("redirect:" + user.refundLink(caller, key));
@@ -116,7 +116,7 @@ class DecisionController {
                 .addObject("impossible", refusedChoices(view, user))
                 .addObject("latest", latest)
                 .addObject("changes", List.of())
-                .addObject("dashboard", views.dashboard(view))
+                .addObject("dashboard", views.dashboardUrl(view))
                 .addObject("poll", RefundPageController.pollUrl(view));
     }
 
@@ -127,7 +127,7 @@ class DecisionController {
             if (choice.obstacle() != null) {
                 Message why = choice.resolution() == Resolution.SEND_AGAIN && view.totalsAroundSend() != null
                         ? Message.of(message("reads.never_again"))
-                        : Message.refusal(ReviewService.problem(choice.obstacle()), user);
+                        : Message.refusal(ReviewService.toProblem(choice.obstacle()), user);
                 impossible.computeIfAbsent(why, any -> new ArrayList<>()).add(choice.resolution());
             }
         }

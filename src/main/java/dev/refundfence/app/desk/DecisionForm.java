@@ -75,7 +75,7 @@ record DecisionForm(
     }
 
     /** Throws a {@link ProblemException} if a field that the resolution needs is missing or unclear. */
-    ResolutionBody body(String paymentCurrency) {
+    ResolutionBody toResolutionBody(String paymentCurrency) {
         Resolution chosen = Stream.of(Resolution.values())
                 .filter(known -> known.word().equals(resolution))
                 .findAny()

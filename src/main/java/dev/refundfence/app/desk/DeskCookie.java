@@ -26,11 +26,11 @@ enum DeskCookie {
 
     /** The cookie's value; empty if the browser sent none. */
     String read(HttpServletRequest request) {
-        return all(request).stream().findFirst().orElse("");
+        return readAll(request).stream().findFirst().orElse("");
     }
 
     /** All values under this name. There are several if a site on another port or subdomain has set one too. */
-    List<String> all(HttpServletRequest request) {
+    List<String> readAll(HttpServletRequest request) {
         return Stream.ofNullable(request.getCookies())
                 .flatMap(Stream::of)
                 .filter(sent -> sent.getName().equals(cookieName))

@@ -142,8 +142,8 @@ final class DeskLogins {
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) received;
         String path = request.getServletPath();
-        if (path.equals(SingleSignOn.AUTHORIZATION + "/" + SingleSignOn.REGISTRATION)) {
-            if (!authenticator.beginSignOn(RequestSecurityChecks.remoteIp(request))) {
+        if (path.equals(SingleSignOn.AUTHORIZATION_PATH + "/" + SingleSignOn.REGISTRATION_ID)) {
+            if (!authenticator.tryBeginSignOn(RequestSecurityChecks.remoteIp(request))) {
                 throw DeskProblem.DESK_TOO_MANY.exception("login.too_many");
             }
             // Contacts the identity provider now, so that its outage shows as our error page. Spring's filter would only answer 500.
@@ -154,20 +154,20 @@ final class DeskLogins {
             chain.doFilter(request, response);
         } catch (IllegalArgumentException | ClassCastException e) {
             // Spring Security throws these if the issuer's answer is malformed.
-            throw path.equals(SingleSignOn.CALLBACK) ? SingleSignOn.failedLogin(e) : e;
+            throw path.equals(SingleSignOn.CALLBACK_PATH) ? SingleSignOn.failedLogin(e) : e;
         }
     }
 
     private void signOnAccepted(HttpServletRequest request, HttpServletResponse response, Authentication account)
             throws IOException {
-        OAuth2AuthorizedClient client = authorizedClients.loadAuthorizedClient(SingleSignOn.REGISTRATION, account, request);
+        OAuth2AuthorizedClient client = authorizedClients.loadAuthorizedClient(SingleSignOn.REGISTRATION_ID, account, request);
         String next = LoginController.safeRedirectTarget(
                 String.valueOf(request.getSession().getAttribute(NEXT_PAGE)));
         // The session holds the issuer's tokens. It ends before the checks below, so that a refused login stores none.
         request.getSession().invalidate();
         Grant grant =
-                sso.grant((OidcUser) Objects.requireNonNull(account.getPrincipal()), Objects.requireNonNull(client));
-        AuthenticatedOperator login = sso.login(grant.claims());
+                sso.toGrant((OidcUser) Objects.requireNonNull(account.getPrincipal()), Objects.requireNonNull(client));
+        AuthenticatedOperator login = sso.toOperator(grant.claims());
         if (login.roles().isEmpty()) {
             throw DeskProblem.DESK_ROLE.exception("login.sso_no_role");
         }
@@ -231,7 +231,7 @@ final class DeskLogins {
             session.invalidate();
             return null;
         }
-        bulkhead.admit(Bulkhead.Principal.operator(login.name()), request);
+        bulkhead.acquireForRequest(Bulkhead.Principal.operator(login.name()), request);
         return login;
     }
 
@@ -244,11 +244,11 @@ final class DeskLogins {
     private @Nullable AuthenticatedOperator singleSignOnLogin(
             StoredLogin stored, HttpSession session, HttpServletRequest request) {
         // Applies the operator's limit of concurrent requests before the roles are refreshed, which already takes a database connection.
-        bulkhead.admit(Bulkhead.Principal.operator(stored.name()), request);
+        bulkhead.acquireForRequest(Bulkhead.Principal.operator(stored.name()), request);
         try {
             StoredLogin fresh =
-                    sso.needsRefresh(grant(stored)) ? sessions.renew(session.getId(), LOGIN_ATTRIBUTE, this::refreshIfDue) : stored;
-            return fresh == null ? null : sso.login(grant(fresh).claims());
+                    sso.needsRefresh(grant(stored)) ? sessions.updateAttributeUnderLock(session.getId(), LOGIN_ATTRIBUTE, this::refreshIfDue) : stored;
+            return fresh == null ? null : sso.toOperator(grant(fresh).claims());
         } catch (ProblemException refused) {
             if (refused.problem().status() != OperatorProblem.CREDENTIALS_INVALID.status()) {
                 throw refused;

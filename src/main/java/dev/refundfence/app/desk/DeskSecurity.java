@@ -113,7 +113,7 @@ class DeskSecurity {
         paths.requestMatchers(HttpMethod.POST, "/desk/approvals/reject", "/desk/reject")
                 .hasAnyAuthority("reviewer", "approver");
 
-        paths.requestMatchers(HttpMethod.POST, BatchFileController.UPLOAD).hasAuthority("reviewer");
+        paths.requestMatchers(HttpMethod.POST, BatchFileController.UPLOAD_PATH).hasAuthority("reviewer");
         paths.requestMatchers(HttpMethod.POST, "/desk/batch/approve", "/desk/batch/topped-up")
                 .hasAuthority("approver");
         paths.requestMatchers(HttpMethod.POST, "/desk/batch/pause", "/desk/batch/resume", "/desk/batch/cancel")
@@ -123,7 +123,7 @@ class DeskSecurity {
 
     @Bean
     JwtDecoderFactory<ClientRegistration> idTokenDecoders(SingleSignOn sso) {
-        return registration -> sso.idTokens();
+        return registration -> sso.idTokenDecoder();
     }
 
     @Bean
@@ -158,7 +158,7 @@ class DeskSecurity {
         return request.getHeader("HX-Request") != null;
     }
 
-    static boolean isStatic(HttpServletRequest request) {
+    static boolean isStaticFile(HttpServletRequest request) {
         return request.getServletPath().startsWith("/desk/static/");
     }
 
@@ -175,7 +175,7 @@ class DeskSecurity {
                 "ownAddress", request.getMethod().equals("GET") ? request.getServletPath() + querySuffix(request) : "/desk");
         // Error pages that filters write need the locale too. Spring resets it when the request ends.
         LocaleContextHolder.setLocale(Language.of(request).locale());
-        ErrorPages.Failure failure = isStatic(request) ? null : securityRefusal(request);
+        ErrorPages.Failure failure = isStaticFile(request) ? null : securityRefusal(request);
         try {
             if (failure == null) {
                 chain.doFilter(request, response);
@@ -207,10 +207,10 @@ class DeskSecurity {
         boolean isPage =
                 request.getMethod().equals("GET") && !request.getServletPath().matches("(?s).*\\.(csv|txt)\\b.*");
         if (!isPage && RequestSecurityChecks.checkSameOrigin(request) != null) {
-            return ErrorPages.OTHER_SITE;
+            return ErrorPages.CROSS_SITE_REQUEST;
         }
-        boolean hasTwoSessions = DeskCookie.SESSION.all(request).size() > 1;
-        return hasTwoSessions && !request.getServletPath().equals("/desk/logout") ? ErrorPages.TWO_SESSIONS : null;
+        boolean hasTwoSessions = DeskCookie.SESSION.readAll(request).size() > 1;
+        return hasTwoSessions && !request.getServletPath().equals("/desk/logout") ? ErrorPages.TWO_SESSION_COOKIES : null;
     }
 
     private void authenticate(ServletRequest received, ServletResponse response, FilterChain chain)
@@ -252,7 +252,7 @@ class DeskSecurity {
                 request.getServletPath(),
                 "POST",
                 SecurityContextHolder.getContext().getAuthentication());
-        ErrorPages.Failure refusal = hasRole ? UploadConfiguration.tooLarge(request) : ErrorPages.NO_ROLE;
+        ErrorPages.Failure refusal = hasRole ? UploadConfiguration.sizeRefusal(request) : ErrorPages.MISSING_ROLE;
         if (refusal != null) {
             errors.write(request, response, refusal);
         }
@@ -294,6 +294,6 @@ class DeskSecurity {
 
     private void deny(HttpServletRequest request, HttpServletResponse response, AccessDeniedException refused)
             throws ServletException {
-        errors.write(request, response, refused instanceof CsrfException ? ErrorPages.OLD_FORM : ErrorPages.NO_ROLE);
+        errors.write(request, response, refused instanceof CsrfException ? ErrorPages.INVALID_CSRF_TOKEN : ErrorPages.MISSING_ROLE);
     }
 }

@@ -126,9 +126,9 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
     @Override
     public List<String> resolveSessionIds(HttpServletRequest request) {
         // Static files get no session, because an error page needs its style sheet while the database is down.
-        return DeskSecurity.isStatic(request)
+        return DeskSecurity.isStaticFile(request)
                 ? List.of()
-                : DeskCookie.SESSION.all(request).stream()
+                : DeskCookie.SESSION.readAll(request).stream()
                         .flatMap(this::decryptSessionId)
                         .toList();
     }
@@ -207,8 +207,8 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
      * Replaces an attribute with what {@code renewal} makes of its stored value, and returns the result; null if the session has ended.
      * Other renewals of the session wait on every instance, because an issuer may accept a refresh token only once.
      */
-    <T> @Nullable T renew(String id, String attribute, UnaryOperator<T> renewal) {
-        return inTransaction(Bulkhead.Work.SIGN_ON, () -> {
+    <T> @Nullable T updateAttributeUnderLock(String id, String attribute, UnaryOperator<T> renewal) {
+        return inTransaction(Bulkhead.Work.ROLE_REFRESH, () -> {
             sql.queryForList("SELECT PRIMARY_ID FROM SPRING_SESSION WHERE SESSION_ID = ? FOR UPDATE", id);
             Session session = repository().findById(id);
             if (session == null) {

@@ -58,10 +58,10 @@ class ErrorPages {
     }
 
     static final Failure NOT_ENCRYPTED = new Failure(403, "not_encrypted");
-    static final Failure OTHER_SITE = new Failure(403, "other_site");
-    static final Failure TWO_SESSIONS = new Failure(403, "two_sessions");
-    static final Failure OLD_FORM = new Failure(403, "old_form");
-    static final Failure NO_ROLE = new Failure(403, "no_role");
+    static final Failure CROSS_SITE_REQUEST = new Failure(403, "other_site");
+    static final Failure TWO_SESSION_COOKIES = new Failure(403, "two_sessions");
+    static final Failure INVALID_CSRF_TOKEN = new Failure(403, "old_form");
+    static final Failure MISSING_ROLE = new Failure(403, "no_role");
     private static final Failure STATEMENT_REFUSED = new Failure(500, "database_refused");
     private static final Failure DATABASE_UNAVAILABLE = new Failure(503, "no_database");
     static final Failure INTERNAL_ERROR = new Failure(500, "internal_error");

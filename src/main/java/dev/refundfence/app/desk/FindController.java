@@ -115,11 +115,11 @@ class FindController {
         model.addAttribute("query", query)
                 .addAttribute("days", days)
                 .addAttribute("givenBack", filter.paidOnly())
-                .addAttribute("shortcuts", shortcuts(user))
+                .addAttribute("shortcuts", periodLinks(user))
                 .addAttribute(
                         "isFiltered",
                         !query.with("q", "").with("zone", "").values().isEmpty()
-                                && !shortcuts(user).containsValue(query.toUrl(PATH)))
+                                && !periodLinks(user).containsValue(query.toUrl(PATH)))
                 .addAttribute("providers", providers.names())
                 .addAttribute("callers", search.callers())
                 .addAttribute(
@@ -214,7 +214,7 @@ class FindController {
     }
 
     /** The links Today, Yesterday and so on. They have fixed dates, so a saved link shows the same day tomorrow. */
-    static Map<String, String> shortcuts(CurrentUser user) {
+    static Map<String, String> periodLinks(CurrentUser user) {
         LocalDate today = LocalDate.ofInstant(user.now(), user.zone());
         LocalDate first = today.withDayOfMonth(1);
         Map<String, String> shortcuts = new LinkedHashMap<>();

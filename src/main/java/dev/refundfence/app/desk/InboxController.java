@@ -47,7 +47,7 @@ class InboxController {
      * The inbox entries that wait for the same reason. {@code sums} has one amount for each currency. {@code form} is the address of the
      * page that decides them together; null if there is no such page, or the user lacks the role for it.
      */
-    record Group(
+    record CauseGroup(
             String cause, int count, String sums, @Nullable String form) {}
 
     @GetMapping("/desk")
@@ -58,7 +58,7 @@ class InboxController {
             CurrentUser user,
             Model model) {
         List<Total> totals = workList.totals();
-        List<Group> groups = groupByCause(totals, user);
+        List<CauseGroup> groups = groupByCause(totals, user);
         List<Total> chosen = totals.stream()
                 .filter(total -> cause.isEmpty() || total.cause().equals(cause))
                 .toList();
@@ -106,17 +106,17 @@ class InboxController {
         return RefundPageController.answerPoll(workList.totals().hashCode() != seen, message("inbox.changed"), "/desk");
     }
 
-    private static List<Group> groupByCause(List<Total> totals, CurrentUser user) {
+    private static List<CauseGroup> groupByCause(List<Total> totals, CurrentUser user) {
         return totals.stream()
                 .collect(Collectors.groupingBy(Total::cause, TreeMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
-                .map(group -> new Group(
+                .map(group -> new CauseGroup(
                         group.getKey(),
                         group.getValue().stream().mapToInt(Total::count).sum(),
                         sums(group.getValue(), user),
                         decideTogetherUrl(group.getKey(), null, user)))
-                .sorted(Comparator.comparingInt(Group::count).reversed())
+                .sorted(Comparator.comparingInt(CauseGroup::count).reversed())
                 .toList();
     }
 

@@ -65,6 +65,6 @@ record Message(String text, String english) implements Serializable {
     }
 
     Message prefixedWith(String sentence) {
-        return new Message(Messages.sentences(sentence, text), english);
+        return new Message(Messages.joinSentences(sentence, text), english);
     }
 }

@@ -38,7 +38,7 @@ final class Messages extends ResourceBundleMessageSource {
     }
 
     /** Joins sentences with the separator of the user's language. Empty ones are left out. */
-    static String sentences(String... sentences) {
+    static String joinSentences(String... sentences) {
         return Stream.of(sentences)
                 .filter(sentence -> !sentence.isEmpty())
                 .reduce((some, next) -> message("format.sentences", some, next))

@@ -86,7 +86,7 @@ class PaymentController {
         DecisionForm form = DecisionForm.of(fields);
         String currency = details(payment).stored().payment().captured().currency();
         try {
-            ReviewService.Outcome outcome = service.resolve(payment, form.body(currency), user.name());
+            ReviewService.Outcome outcome = service.resolve(payment, form.toResolutionBody(currency), user.name());
             LOG.info("Resolution {} about payment {}/{}: {}", outcome.id(), caller, id, outcome.status());
             DecisionForm.flashSaved(redirect, outcome);
             return new ModelAndView("redirect:" + user.paymentLink(caller, id));
@@ -186,7 +186,7 @@ class PaymentController {
                         .outsideMoney(
                                 stored.payment().caller(), stored.payment().paymentId(), Integer.MAX_VALUE)
                         .stream()
-                        .filter(entry -> entry.outflow().counts())
+                        .filter(entry -> entry.outflow().lowersBalance())
                         .collect(Collectors.toMap(
                                 entry -> entry.outflow().kind().word(), OutflowEntry::countedMinor, Long::sum));
         // A refund that another system made is included in refundedMinor if the caller reported it with an operation key. The bar shows it
@@ -194,7 +194,7 @@ class PaymentController {
         long declared = reviewState.outflows().stream()
                 .filter(entry -> entry.operationKey() != null)
                 .map(OutflowEntry::outflow)
-                .filter(outflow -> outflow.isHistory() && outflow.counts())
+                .filter(outflow -> outflow.isHistory() && outflow.lowersBalance())
                 .mapToLong(outflow -> Objects.requireNonNull(outflow.amount()).minor())
                 .sum();
         double minorPerPercent = (stored.payment().captured().minor() + stored.excessMinor()) / 100.0;

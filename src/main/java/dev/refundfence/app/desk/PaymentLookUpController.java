@@ -76,7 +76,7 @@ class PaymentLookUpController {
         }
         RegisterAnswer answer = switch (PaymentRequestValidator.parse(form.toRequest())) {
             case PaymentRequestValidator.Parsed(ValidPaymentRequest request) ->
-                registrations.lookUp(request, user.name());
+                registrations.lookUpAndRegister(request, user.name());
             case PaymentRequestValidator.Refused(RefusalCode code, String message) ->
                 new RegisterAnswer.Refused(code, message);
         };

@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
@@ -30,7 +30,7 @@ record ProposalView(
         boolean outdated) {
 
     static ProposalView of(ResolutionRow proposal, ReviewState reviewState) {
-        Resolution resolution = Worded.parse(Resolution.class, proposal.resolution());
+        Resolution resolution = LowerCaseEnum.parse(Resolution.class, proposal.resolution());
         Optional<Outflow> named = Stream.concat(reviewState.outflows().stream(), reviewState.suspects().stream())
                 .map(PaymentBooks.OutflowEntry::outflow)
                 .filter(outflow -> Objects.equals(proposal.outflow(), outflow.id()))

@@ -83,7 +83,7 @@ class ProvidersPageController {
      * @param refundedOutside a payment that somebody else has refunded, although the setting {@code only-refunder} says that only we make
      *     refunds; null if there is none
      */
-    record Card(
+    record ProviderCard(
             ProviderControl control,
             @Nullable Double limit,
             HourlyCalls calls,
@@ -119,14 +119,14 @@ class ProvidersPageController {
         return "providers";
     }
 
-    private Card card(String name, Backlog now, List<HourlyCalls> calls, List<LowBalance> missing) {
+    private ProviderCard card(String name, Backlog now, List<HourlyCalls> calls, List<LowBalance> missing) {
         ProviderControl control = controls.get(name);
         ProviderGateway gateway = providers.find(name);
         Map<Boolean, List<Backlog.JobCount>> byReview = now.jobs().stream()
                 .filter(jobs -> jobs.provider().equals(name))
                 .collect(Collectors.groupingBy(jobs -> jobs.state() == RefundState.MANUAL_REVIEW));
         List<Backlog.JobCount> open = byReview.getOrDefault(false, List.of());
-        return new Card(
+        return new ProviderCard(
                 control,
                 providers.requestsPerSecond(control),
                 calls.stream()
@@ -207,7 +207,7 @@ class ProvidersPageController {
         Runnable propose = () -> {
             var grounds = new Proposal.Justification(
                     ResolutionBody.requireText("evidence", evidence), ResolutionBody.requireText("reason", reason));
-            ReviewService.outcome(webhookGaps.propose(provider, version, grounds, user.name()));
+            ReviewService.outcomeOrThrow(webhookGaps.propose(provider, version, grounds, user.name()));
         };
         return runAndRedirect(message("gap.now_proposed"), propose, user, redirect);
     }

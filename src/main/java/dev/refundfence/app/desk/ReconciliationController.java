@@ -41,9 +41,9 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @Controller
 class ReconciliationController {
 
-    static final String UPLOAD = "/desk/reconciliation/file";
+    static final String UPLOAD_PATH = "/desk/reconciliation/file";
 
-    private static final String STATEMENT = "/desk/reconciliation/statement";
+    private static final String STATEMENT_PATH = "/desk/reconciliation/statement";
     private static final int OVERVIEW_ROWS_PER_KIND = 15;
     private static final int SINGLE_KIND_PAGE_SIZE = 100;
 
@@ -60,35 +60,35 @@ class ReconciliationController {
      * @param kind the only kind of difference to list; null or empty for the first rows of each kind
      * @param skip how many rows of that kind are on earlier pages; null for none
      */
-    record View(
+    record StatementParams(
             long id,
             @Nullable String since,
             @Nullable String kind,
             @Nullable Integer skip) {
 
-        View {
+        StatementParams {
             since = since == null || since.isEmpty() ? null : Truncate.code(since);
             kind = kind == null || kind.isEmpty() ? null : Truncate.code(kind);
         }
 
         String link() {
-            return STATEMENT + "?id=" + id + (since == null ? "" : "&since=" + CurrentUser.encode(since))
+            return STATEMENT_PATH + "?id=" + id + (since == null ? "" : "&since=" + CurrentUser.encode(since))
                     + (kind == null ? "" : "&kind=" + CurrentUser.encode(kind)) + (skip == null ? "" : "&skip=" + skip);
         }
     }
 
     /** The differences of one kind on this page. {@code more} is the address of the next rows; null if there are none. */
-    record Section(
+    record DifferencesOfKind(
             Count count, List<Difference> rows, @Nullable String more) {}
 
     @GetMapping("/desk/reconciliation")
     String listFiles(CurrentUser user, Model model) {
-        model.addAttribute("yesterday", FindController.shortcuts(user).get("yesterday"));
-        model.addAttribute("accounts", settlements.accounts()).addAttribute("files", settlements.newest());
+        model.addAttribute("yesterday", FindController.periodLinks(user).get("yesterday"));
+        model.addAttribute("accounts", settlements.accounts()).addAttribute("files", settlements.newestFiles());
         return "reconciliation";
     }
 
-    @PostMapping(UPLOAD)
+    @PostMapping(UPLOAD_PATH)
     String upload(
             @RequestParam String provider,
             @RequestParam(defaultValue = "false") boolean force,
@@ -97,10 +97,10 @@ class ReconciliationController {
             CurrentUser user,
             Model model)
             throws IOException, ServletException {
-        Part part = UploadConfiguration.file(request);
+        Part part = UploadConfiguration.uploadedFile(request);
         String name = part == null ? "" : Objects.requireNonNullElse(part.getSubmittedFileName(), "");
         try (InputStream bytes = part == null ? InputStream.nullInputStream() : part.getInputStream()) {
-            return "redirect:" + STATEMENT + "?id="
+            return "redirect:" + STATEMENT_PATH + "?id="
                     + settlements
                             .upload(provider, bytes, new Settlements.UploadOptions(name, force, refunds), user.name())
                             .id();
@@ -125,24 +125,24 @@ class ReconciliationController {
         }
     }
 
-    @GetMapping(STATEMENT)
-    ModelAndView statement(View view) {
+    @GetMapping(STATEMENT_PATH)
+    ModelAndView statement(StatementParams view) {
         ModelMap model = new ModelMap();
-        SettlementFile file = settlements.file(view.id());
+        SettlementFile file = settlements.fileOrThrow(view.id());
         model.addAttribute("file", file).addAttribute("view", view).addAttribute("here", view.link());
         if (file.state().equals(SettlementFile.DONE)) {
             Statement statement = settlements.statement(view.id(), view.since());
             model.addAttribute("statement", statement)
                     .addAttribute(
-                            "marksItsEnd",
-                            InstalledProviders.marksItsEnd(file.content().format()))
+                            "hasEndMarker",
+                            InstalledProviders.hasEndMarker(file.content().format()))
                     .addAttribute("sections", sections(statement, view));
         }
         return new ModelAndView("statement", model);
     }
 
-    @GetMapping(STATEMENT + ".txt")
-    ResponseEntity<String> download(View view) {
+    @GetMapping(STATEMENT_PATH + ".txt")
+    ResponseEntity<String> download(StatementParams view) {
         return ResponseEntity.ok()
                 .contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))
                 .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=statement-" + view.id() + ".txt")
@@ -151,7 +151,7 @@ class ReconciliationController {
 
     @PostMapping("/desk/reconciliation/explain")
     ModelAndView explain(
-            View view,
+            StatementParams view,
             @RequestParam String reason,
             HttpServletRequest request,
             CurrentUser user,
@@ -184,10 +184,10 @@ class ReconciliationController {
         return new ModelAndView("redirect:" + view.link());
     }
 
-    private static List<Section> sections(Statement statement, View view) {
+    private static List<DifferencesOfKind> sections(Statement statement, StatementParams view) {
         boolean isSingleKind = view.kind() != null;
         int skip = isSingleKind && view.skip() != null ? Math.max(0, view.skip()) : 0;
-        List<Section> sections = new ArrayList<>();
+        List<DifferencesOfKind> sections = new ArrayList<>();
         for (Count count : statement.counts()) {
             if (isSingleKind && !count.name().equals(view.kind())) {
                 continue;
@@ -198,8 +198,8 @@ class ReconciliationController {
                     .limit(isSingleKind ? SINGLE_KIND_PAGE_SIZE : OVERVIEW_ROWS_PER_KIND)
                     .toList();
             boolean hasMore = (long) skip + rows.size() < count.count() - count.notListed();
-            View next = new View(view.id(), view.since(), count.name(), isSingleKind ? skip + rows.size() : null);
-            sections.add(new Section(count, rows, hasMore ? next.link() : null));
+            StatementParams next = new StatementParams(view.id(), view.since(), count.name(), isSingleKind ? skip + rows.size() : null);
+            sections.add(new DifferencesOfKind(count, rows, hasMore ? next.link() : null));
         }
         return sections;
     }

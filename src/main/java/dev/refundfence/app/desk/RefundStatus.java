@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.CaseReason;
@@ -18,7 +18,7 @@ import dev.refundfence.store.batch.Batch;
  * was stopped before it was sent to the provider, and is {@link #IN_REVIEW_UNPAID}. The other was sent and the reply was lost, so it is
  * {@link #IN_REVIEW_UNKNOWN}.
  */
-enum RefundStatus implements Worded {
+enum RefundStatus implements LowerCaseEnum {
     // Open, and certainly not paid.
     SCHEDULED("busy", "next.wait"),
     DELAYED("busy", "next.retry"),
@@ -98,10 +98,10 @@ enum RefundStatus implements Worded {
         if (view.isPaidByProvider()) {
             return REPORTED_PAID;
         }
-        if (view.hasOutflow(Outflow.Kind.REFUND)) {
+        if (view.hasUnreversedOutflow(Outflow.Kind.REFUND)) {
             return IN_REVIEW_UNKNOWN;
         }
-        if (view.hasOutflow(Outflow.Kind.TRANSFER)) {
+        if (view.hasUnreversedOutflow(Outflow.Kind.TRANSFER)) {
             return TRANSFER_UNCONFIRMED;
         }
         return recorded == CANCELLED ? CANCELLED : unlessPaidOtherwise(view, recorded);
@@ -111,7 +111,7 @@ enum RefundStatus implements Worded {
         if (view.isPaidByProvider()) {
             return REPORTED_PAID;
         }
-        if (view.hasOutflow(Outflow.Kind.TRANSFER) || view.isInReviewFor(ReviewReason.TRANSFER_UNAPPROVED)) {
+        if (view.hasUnreversedOutflow(Outflow.Kind.TRANSFER) || view.isInReviewFor(ReviewReason.TRANSFER_UNAPPROVED)) {
             return TRANSFER_UNCONFIRMED;
         }
         // Our balance at the provider is too low, so it has refused the refund for now or has queued it. Either way it is unpaid.
@@ -136,7 +136,7 @@ enum RefundStatus implements Worded {
     private static RefundStatus ofUnsent(RefundView view) {
         String hold = view.details().hold();
         if (hold != null) {
-            return switch (Worded.parse(HoldReason.class, hold)) {
+            return switch (LowerCaseEnum.parse(HoldReason.class, hold)) {
                 case APPROVAL -> AWAITING_APPROVAL;
                 case DISPUTED -> DISPUTED;
                 case TURN -> AWAITING_OTHER_REFUND;

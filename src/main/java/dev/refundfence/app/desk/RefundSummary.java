@@ -36,7 +36,7 @@ record RefundSummary(RefundStatus status, String where, String when, String next
         return new RefundSummary(
                 status,
                 where,
-                Messages.sentences(message("when." + status.word()), timeOrReferenceText(status, view, user)),
+                Messages.joinSentences(message("when." + status.word()), timeOrReferenceText(status, view, user)),
                 message(hasAdvice ? "advice." + cause : status.nextStep));
     }
 

@@ -3,7 +3,7 @@ package dev.refundfence.app.desk;
 import dev.refundfence.app.desk.Timeline.Event;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
@@ -139,13 +139,13 @@ record RefundView(
         }
         if (isUnpaid()
                 && !isPaidByProvider()
-                && standing.outflows().stream().anyMatch(own -> own.outflow().counts() && !isTransferAwaitingApproval(own))) {
+                && standing.outflows().stream().anyMatch(own -> own.outflow().lowersBalance() && !isTransferAwaitingApproval(own))) {
             return "paid_otherwise.reported";
         }
         if (isInReviewFor(ReviewReason.REFUSAL_UNCLEAR)) {
             return "paid_otherwise.refusal";
         }
-        if (standing.suspects().stream().anyMatch(suspect -> !suspect.outflow().counts())) {
+        if (standing.suspects().stream().anyMatch(suspect -> !suspect.outflow().lowersBalance())) {
             return "paid_otherwise.dismissed";
         }
         return standing.suspects().isEmpty() && standing.laterRefunds().isEmpty() ? null : "paid_otherwise.possibly";
@@ -221,14 +221,14 @@ record RefundView(
     /**
      * Whether an outflow of this kind, confirmed or only reported, is recorded as paying this refund and has not failed or been dismissed.
      */
-    boolean hasOutflow(Outflow.Kind kind) {
+    boolean hasUnreversedOutflow(Outflow.Kind kind) {
         return outflows(kind).findAny().isPresent();
     }
 
     private Stream<Outflow> outflows(Outflow.Kind kind) {
         return standing.outflows().stream()
                 .map(OutflowEntry::outflow)
-                .filter(own -> own.kind() == kind && own.counts());
+                .filter(own -> own.kind() == kind && own.lowersBalance());
     }
 
     /** This refund's outflows that the provider has confirmed as paid or pending, and has not contradicted since. */
@@ -286,7 +286,7 @@ record RefundView(
     /** False only if it is certain that the provider has carried out no send, and has reported no refund. */
     boolean mayBePaid() {
         return mayHaveLostSend
-                || hasOutflow(Outflow.Kind.REFUND)
+                || hasUnreversedOutflow(Outflow.Kind.REFUND)
                 || (!isInReview() && refund().nextAction().equals(NextAction.RECONCILE.word()))
                 || isInReviewFor(ReviewReason.LOST_COMMITS, ReviewReason.OUTCOME_UNKNOWN)
                 || sends().anyMatch(send -> !"not_sent".equals(send.outcome()) && !"declined".equals(send.outcome()))
@@ -327,7 +327,7 @@ record RefundView(
         }
         boolean deniesPayment = List.of(
                         Resolution.CONFIRM_NOTHING_MOVED, Resolution.PAID_ANOTHER_WAY, Resolution.SEND_AGAIN)
-                .contains(Worded.parse(Resolution.class, proposal.resolution()));
+                .contains(LowerCaseEnum.parse(Resolution.class, proposal.resolution()));
         TotalsAroundSend totals = totalsAroundSend();
         if (totals != null && totals.newest() != null && isInReview()) {
             return proposal.providerRefundId() != null

@@ -66,10 +66,10 @@ final class RefundViews {
 
     /** Throws a {@link ProblemException} if there is no such refund. */
     RefundView read(String caller, String operationKey, CurrentUser user) {
-        RefundKey key = key(caller, operationKey);
+        RefundKey key = parseKey(caller, operationKey);
         // Read before the details. If the refund changes in between, a form carries the older version and is refused,
         // so nobody decides on facts that the page did not show.
-        ReviewState reviewState = standing(key);
+        ReviewState reviewState = reviewState(key);
         RefundDetails details = refunds.details(key);
         if (details == null) {
             throw notFound();
@@ -117,7 +117,7 @@ final class RefundViews {
                         .orElse(null));
     }
 
-    ReviewState standing(RefundKey key) {
+    ReviewState reviewState(RefundKey key) {
         ReviewState reviewState = resolutions.reviewState(new Subject.OfRefund(key));
         if (reviewState == null) {
             throw notFound();
@@ -128,7 +128,7 @@ final class RefundViews {
     /** Reads only the refund's own row; null if there is no such refund. */
     RefundDetails.@Nullable Refund find(String caller, String operationKey) {
         return Caller.isValid(caller) && OperationKey.isValid(operationKey)
-                ? Optional.ofNullable(refunds.find(key(caller, operationKey)))
+                ? Optional.ofNullable(refunds.find(parseKey(caller, operationKey)))
                         .map(RefundQueries.RefundWithExtras::refund)
                         .orElse(null)
                 : null;
@@ -136,7 +136,7 @@ final class RefundViews {
 
     /** The address of the refund's payment in the provider's dashboard; null if none is known. */
     @Nullable
-    String dashboard(RefundView view) {
+    String dashboardUrl(RefundView view) {
         String name = view.refund().provider();
         ProviderProperties provider = properties.providers().get(name);
         String address = properties.desk().dashboards().get(name);
@@ -147,7 +147,7 @@ final class RefundViews {
         return address == null || payment == null ? null : address.replace("{payment}", CurrentUser.encode(payment));
     }
 
-    static RefundKey key(String caller, String operationKey) {
+    static RefundKey parseKey(String caller, String operationKey) {
         if (!Caller.isValid(caller) || !OperationKey.isValid(operationKey)) {
             throw notFound();
         }

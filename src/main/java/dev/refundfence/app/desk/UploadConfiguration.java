@@ -25,7 +25,7 @@ class UploadConfiguration {
 
     private static final long MAX_FILE_BYTES = 200_000_000;
 
-    private static final Set<String> PATHS = Set.of(BatchFileController.UPLOAD, ReconciliationController.UPLOAD);
+    private static final Set<String> PATHS = Set.of(BatchFileController.UPLOAD_PATH, ReconciliationController.UPLOAD_PATH);
 
     // The bytes allowed for the multipart headers and the form's other fields.
     private static final int MULTIPART_OVERHEAD_BYTES = 2_000;
@@ -41,7 +41,7 @@ class UploadConfiguration {
     }
 
     /** The uploaded file; null if the form has none. */
-    static @Nullable Part file(HttpServletRequest request) throws IOException, ServletException {
+    static @Nullable Part uploadedFile(HttpServletRequest request) throws IOException, ServletException {
         return StringUtils.startsWithIgnoreCase(request.getContentType(), "multipart/form-data")
                 ? request.getPart("file")
                 : null;
@@ -53,7 +53,7 @@ class UploadConfiguration {
     }
 
     /** The error page for a body that is too large or lacks the Content-Length that browsers send; otherwise null. */
-    static ErrorPages.@Nullable Failure tooLarge(HttpServletRequest request) {
+    static ErrorPages.@Nullable Failure sizeRefusal(HttpServletRequest request) {
         long length = request.getContentLengthLong();
         return length >= 0 && length <= MAX_FILE_BYTES + MULTIPART_OVERHEAD_BYTES
                 ? null

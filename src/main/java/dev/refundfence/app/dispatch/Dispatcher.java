@@ -100,7 +100,7 @@ public final class Dispatcher {
      * Starts, in the background, the workflow of a new refund for which the rate limit had room when it was accepted. The workflow
      * continues the request's trace.
      */
-    public void startAtOnce(ValidRefundRequest refund) {
+    public void startWorkflowAtOnce(ValidRefundRequest refund) {
         inBackground(Context.current().wrap(() -> RefundStarts.startEagerly(client, refund)));
     }
 
@@ -120,12 +120,12 @@ public final class Dispatcher {
 
     private void dispatch(Admissions.Work work) {
         switch (work) {
-            case Admissions.Refund refund -> startOrWake(refund);
+            case Admissions.AdmittedRefund refund -> startOrWake(refund);
             case Admissions.LookUp lookUp -> lookUp(lookUp);
         }
     }
 
-    private void startOrWake(Admissions.Refund refund) {
+    private void startOrWake(Admissions.AdmittedRefund refund) {
         if (refund.previousAdmissionExpired()) {
             terminateIfStuck(refund);
         }
@@ -138,7 +138,7 @@ public final class Dispatcher {
 
     // Terminates a run that has not claimed its admitted refund. Temporal keeps giving a run's tasks to the same
     // worker, even one that hangs or cannot reach the database; a new run may get another worker.
-    private void terminateIfStuck(Admissions.Refund refund) {
+    private void terminateIfStuck(Admissions.AdmittedRefund refund) {
         RefundKey key = refund.request().key();
         try {
             WorkflowExecutionDescription run =

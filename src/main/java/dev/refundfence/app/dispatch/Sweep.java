@@ -70,7 +70,7 @@ final class Sweep {
             if (matched > 0) {
                 LOG.info("matched {} pieces of evidence that came before their refund was known", matched);
             }
-            personalContent.expireNext();
+            personalContent.eraseNextExpired();
         } catch (DatabaseFailedException | CommitUnknownException e) {
             LOG.warn("this sweep pass failed, the next one will retry: {}", e.getMessage());
         }
@@ -81,7 +81,7 @@ final class Sweep {
     @Scheduled(
             fixedRateString = "${refunds.admission-timeout:15s}",
             initialDelayString = "${refunds.admission-timeout:15s}")
-    void restoreRunsOfReviews() {
+    void startMissingRunsForReviews() {
         try {
             RefundSearch.Page page = refunds.page(IN_REVIEW, reviewCursor, PAGE_SIZE);
             reviewCursor = page.next();

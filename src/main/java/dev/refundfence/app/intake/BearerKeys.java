@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Identifies a caller by {@code Authorization: Bearer <key>}. Keys are long and random, so storing a plain SHA-256 of each is safe.
  *
- * @param callers the callers' names by the SHA-256 of their keys, in lower-case hex
+ * @param callersByKeyHash the callers' names by the SHA-256 of their keys, in lower-case hex
  */
-record BearerKeys(Map<String, String> callers) implements RequestAuthenticator.BearerKeyResolver {
+record BearerKeys(Map<String, String> callersByKeyHash) implements RequestAuthenticator.BearerKeyResolver {
 
     private static final Pattern BEARER_HEADER = Pattern.compile("(?i:Bearer) (\\p{Graph}{32,})");
 
@@ -33,7 +33,7 @@ record BearerKeys(Map<String, String> callers) implements RequestAuthenticator.B
                             + " should be replaced; behind a TLS proxy set server.forward-headers-strategy=native");
         }
         Matcher key = BEARER_HEADER.matcher(header);
-        String caller = key.matches() ? callers.get(Sha256.hex(key.group(1))) : null;
+        String caller = key.matches() ? callersByKeyHash.get(Sha256.hex(key.group(1))) : null;
         if (caller == null) {
             throw new ProblemException(
                     IntakeProblem.BEARER_KEY_INVALID,

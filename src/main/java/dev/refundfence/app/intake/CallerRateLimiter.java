@@ -36,7 +36,7 @@ final class CallerRateLimiter implements CallerRequestLimits {
     }
 
     @Override
-    public void admit(String caller, HttpServletRequest request) {
+    public void countOrRefuse(String caller, HttpServletRequest request) {
         Bucket bucket = buckets.get(caller);
         if (bucket == null) {
             throw new IllegalArgumentException("client " + caller + " has a secret but no request limit");
@@ -48,6 +48,6 @@ final class CallerRateLimiter implements CallerRequestLimits {
                     "this caller sends too many requests; wait for as long as Retry-After says, then send the same request again",
                     Duration.ofNanos(spent.getNanosToWaitForRefill()));
         }
-        bulkhead.admit(Bulkhead.Principal.caller(caller), request);
+        bulkhead.acquireForRequest(Bulkhead.Principal.caller(caller), request);
     }
 }

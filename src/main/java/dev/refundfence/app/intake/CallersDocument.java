@@ -1,6 +1,6 @@
 package dev.refundfence.app.intake;
 
-import dev.refundfence.http.ApiDocument;
+import dev.refundfence.http.ApiDocumentCustomizer;
 import dev.refundfence.refund.RefundState;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
@@ -60,12 +60,12 @@ class CallersDocument {
         return documents.openapiJson(request, "", GROUP, Locale.ENGLISH);
     }
 
-    static void complete(OpenAPI document, String contextPath) {
+    static void addSchemasAndSecurity(OpenAPI document, String contextPath) {
         document.servers(List.of(new Server().url(contextPath.isEmpty() ? "/" : contextPath)));
         document.getPaths().values().stream()
                 .flatMap(path -> path.readOperations().stream())
                 .forEach(operation -> operation.tags(List.of("refunds")));
-        ApiDocument.requireSignature(document);
+        ApiDocumentCustomizer.requireSignature(document);
         document.schemaRequirement(
                         "bearerKey",
                         new SecurityScheme()

@@ -3,8 +3,8 @@ package dev.refundfence.app.intake;
 import dev.refundfence.app.batch.BatchProblem;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.http.ApiDocument;
-import dev.refundfence.http.ErrorPage;
+import dev.refundfence.http.ApiDocumentCustomizer;
+import dev.refundfence.http.ProblemErrorController;
 import dev.refundfence.http.HeaderLimitFilter;
 import dev.refundfence.http.NoncePruning;
 import dev.refundfence.http.Nonces;
@@ -34,7 +34,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** Wires the callers' HTTP API: authentication, rate limits and the OpenAPI document. */
 @Configuration(proxyBeanMethods = false)
-@Import({ErrorPage.class, HeaderLimitFilter.class})
+@Import({ProblemErrorController.class, HeaderLimitFilter.class})
 class IntakeConfiguration implements WebMvcConfigurer {
 
     /**
@@ -78,13 +78,13 @@ class IntakeConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    GroupedOpenApi callersGroup(@Value("${server.servlet.context-path:}") String contextPath) {
-        var additions = new ApiDocument(
+    GroupedOpenApi callersOpenApiGroup(@Value("${server.servlet.context-path:}") String contextPath) {
+        var additions = new ApiDocumentCustomizer(
                 "Refunds",
                 Stream.<ProblemCode[]>of(IntakeProblem.values(), BatchProblem.values(), Bulkhead.Refusal.values())
                         .flatMap(Stream::of)
                         .toList(),
-                document -> CallersDocument.complete(document, contextPath));
+                document -> CallersDocument.addSchemasAndSecurity(document, contextPath));
         return GroupedOpenApi.builder()
                 .group(CallersDocument.GROUP)
                 .pathsToMatch("/v1/**")

@@ -82,13 +82,13 @@ class PaymentsController {
             @Nullable String currency,
             @Nullable List<EarlierRefundBody> earlierRefunds) {
 
-        PaymentRequest request(String caller, String paymentId) {
+        PaymentRequest toRequest(String caller, String paymentId) {
             if (earlierRefunds != null && earlierRefunds.stream().anyMatch(Objects::isNull)) {
                 throw StrictJson.invalid("earlier_refunds must be a list of objects");
             }
             List<EarlierRefund> earlier = earlierRefunds == null
                     ? null
-                    : earlierRefunds.stream().map(EarlierRefundBody::parsed).toList();
+                    : earlierRefunds.stream().map(EarlierRefundBody::toEarlierRefund).toList();
             return new PaymentRequest(
                     caller,
                     paymentId,
@@ -117,7 +117,7 @@ class PaymentsController {
             @Nullable String providerRefundId,
             @Nullable String operationKey) {
 
-        EarlierRefund parsed() {
+        EarlierRefund toEarlierRefund() {
             return new EarlierRefund(
                     amountMinor, refundedAt == null ? null : parseRefundedAt(refundedAt), providerRefundId, operationKey);
         }
@@ -207,7 +207,7 @@ class PaymentsController {
             throw StrictJson.invalid("lost_minor must be from 1 to " + Money.MAX_MINOR + ", and needs lost_dispute_id");
         }
         if (id != null && !OperationKey.isValid(id)) {
-            throw StrictJson.invalid("lost_dispute_id must be " + OperationKey.RULE);
+            throw StrictJson.invalid("lost_dispute_id must be " + OperationKey.FORMAT_DESCRIPTION);
         }
         return PaymentResponse.of((id == null
                         ? disputes.setDisputed(caller, requireValidId(paymentId), body.disputed())
@@ -232,7 +232,7 @@ class PaymentsController {
     }
 
     private static ValidPaymentRequest parseOrThrow(String caller, String paymentId, PaymentBody body) {
-        return switch (PaymentRequestValidator.parse(body.request(caller, paymentId))) {
+        return switch (PaymentRequestValidator.parse(body.toRequest(caller, paymentId))) {
             case PaymentRequestValidator.Parsed fine -> fine.request();
             case PaymentRequestValidator.Refused wrong -> throw IntakeProblem.of(wrong.code(), wrong.message());
         };

@@ -130,7 +130,7 @@ record RefundResponse(
     }
 
     /** Builds the response from the values that were just stored, without reading the row. */
-    static RefundResponse accepted(ValidRefundRequest request, AcceptAnswer.Accepted accepted) {
+    static RefundResponse ofNewlyAccepted(ValidRefundRequest request, AcceptAnswer.Accepted accepted) {
         RefundKey key = request.key();
         RefundStatus refund = accepted.refund();
         return new RefundResponse(

@@ -123,7 +123,7 @@ class RefundsController {
         PaymentsController.PaymentBody payment = body.payment();
         String paymentId = body.paymentId() == null && payment != null ? payment.providerPaymentId() : body.paymentId();
         if (paymentId == null || (body.paymentId() == null && !OperationKey.isValid(paymentId))) {
-            throw StrictJson.invalid("payment_id is missing: give your id of the payment, " + OperationKey.RULE);
+            throw StrictJson.invalid("payment_id is missing: give your id of the payment, " + OperationKey.FORMAT_DESCRIPTION);
         }
         var request = new RefundRequest(
                 caller,
@@ -134,7 +134,7 @@ class RefundsController {
                 body.reason(),
                 body.metadata(),
                 Boolean.TRUE.equals(body.bulk()),
-                payment == null ? null : payment.request(caller, paymentId),
+                payment == null ? null : payment.toRequest(caller, paymentId),
                 null,
                 null);
         RefundResponse answer = accept(request, nonce);
@@ -164,7 +164,7 @@ class RefundsController {
             case RefundRequestValidator.Refused wrong -> throw IntakeProblem.of(wrong.code(), wrong.message());
         };
         return switch (withNonce == null ? requests.accept(request, null) : withNonce) {
-            case AcceptAnswer.Accepted accepted -> RefundResponse.accepted(request, accepted);
+            case AcceptAnswer.Accepted accepted -> RefundResponse.ofNewlyAccepted(request, accepted);
             case AcceptAnswer.AlreadyAccepted before -> loadResponse(request.key(), true);
             case AcceptAnswer.Refused refused -> throw IntakeProblem.of(refused.code(), refused.message());
             case AcceptAnswer.Conflict conflict ->
@@ -194,7 +194,7 @@ class RefundsController {
      * is validated.
      */
     @InitBinder
-    void bindQuery(WebDataBinder binder) {
+    void bindByConstructorOnly(WebDataBinder binder) {
         binder.setDeclarativeBinding(true);
     }
 
@@ -202,7 +202,7 @@ class RefundsController {
     @GetMapping
     @Operation(operationId = "listRefunds", summary = "List refunds, newest first")
     RefundPage list(@RequestAttribute(CALLER) String caller, @ParameterObject ListParameters query) {
-        RefundSearch.Page found = search.page(query.filter(caller), query.after(), query.size());
+        RefundSearch.Page found = search.page(query.toFilter(caller), query.parseCursor(), query.pageSize());
         return new RefundPage(
                 found.items().stream()
                         .map(refund -> RefundResponse.of(refund, false))
@@ -300,10 +300,10 @@ class RefundsController {
         private static final int MAX_PAGE_SIZE = 500;
 
         /** Validates the parameters, and returns a filter that selects only this caller's refunds. */
-        RefundFilter filter(String caller) {
+        RefundFilter toFilter(String caller) {
             RefundState only = parse(state, RefundState::of, "state must be one of " + stateNames());
             var ids = new RefundFilter.Ids(
-                    validated(paymentId, OperationKey::isValid, "payment_id must be " + OperationKey.RULE),
+                    validated(paymentId, OperationKey::isValid, "payment_id must be " + OperationKey.FORMAT_DESCRIPTION),
                     validated(
                             providerRefundId,
                             id -> id.matches("\\p{Graph}{1,255}"),
@@ -330,12 +330,12 @@ class RefundsController {
 
         /** The parsed cursor; null for the first page. */
         @Nullable
-        PageCursor after() {
+        PageCursor parseCursor() {
             return parse(
                     cursor, PageCursor::parse, "cursor must be the next_cursor of the page before, or be left out");
         }
 
-        int size() {
+        int pageSize() {
             String wrong = "limit must be from 1 to " + MAX_PAGE_SIZE;
             Integer given = parse(limit, Integer::parseInt, wrong);
             if (given == null) {

@@ -1,6 +1,6 @@
 package dev.refundfence.app.intake;
 
-import dev.refundfence.activity.CallerSteps;
+import dev.refundfence.activity.SignedRequestHandler;
 import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.RefundServiceImpl;
 import dev.refundfence.activity.RequestVerifier;
@@ -35,7 +35,7 @@ class TemporalCallersConfiguration {
 
     @Bean
     RefundServiceImpl refundService(
-            CallerSteps callerSteps, PaymentActivityImpl payments, StatusActivityImpl statuses) {
+            SignedRequestHandler callerSteps, PaymentActivityImpl payments, StatusActivityImpl statuses) {
         return new RefundServiceImpl(callerSteps, payments, statuses);
     }
 }

@@ -37,9 +37,9 @@ public final class Bulkhead implements ServletRequestListener {
          * Refreshes of a session's roles. Each holds a database connection while it waits for the single sign-on's
          * issuer, so a slow issuer could otherwise use up the pool.
          */
-        SIGN_ON(2, "checks of roles"),
+        ROLE_REFRESH(2, "checks of roles"),
         /** Uploads. A principal may have one file being received or stored. */
-        FILE(1, "file");
+        UPLOAD(1, "file");
 
         private final int share;
         private final String noun;
@@ -115,12 +115,12 @@ public final class Bulkhead implements ServletRequestListener {
     }
 
     /** Acquires a read or write permit for an HTTP request. The permit is released when the request ends. */
-    public Permit admit(Principal who, HttpServletRequest request) {
+    public Permit acquireForRequest(Principal who, HttpServletRequest request) {
         // A forwarded request passes the security filters again, and must not take a second permit.
         if (request.getAttribute(PERMIT_ATTRIBUTE) instanceof Permit held) {
             return held;
         }
-        Permit permit = acquire(who, RequestAuthenticator.isRead(request) ? Work.READ : Work.WRITE);
+        Permit permit = acquire(who, RequestAuthenticator.isReadOnly(request) ? Work.READ : Work.WRITE);
         request.setAttribute(PERMIT_ATTRIBUTE, permit);
         return permit;
     }

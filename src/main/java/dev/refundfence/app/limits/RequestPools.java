@@ -46,7 +46,7 @@ public final class RequestPools implements WebMvcConfigurer, HandlerInterceptor,
 
     @Override
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object target) {
-        transactions.beginRequest(RequestAuthenticator.isRead(request) ? reads : writes);
+        transactions.beginRequest(RequestAuthenticator.isReadOnly(request) ? reads : writes);
         return true;
     }
 

@@ -60,7 +60,7 @@ class BacklogGauges {
 
     // Fixed rate, because all fixed-delay tasks share one thread, which a long housekeeping task would block.
     @Scheduled(fixedRate = 15_000)
-    void read() {
+    void refresh() {
         try {
             publish(backlog.get());
             databaseUp.set(1);

@@ -16,7 +16,7 @@ import org.springframework.security.core.authority.AuthorityUtils;
  */
 public record AuthenticatedOperator(String name, List<String> authorities) {
 
-    static final String CALLER = "caller:";
+    static final String CALLER_PREFIX = "caller:";
     static final String ALL_CALLERS = "all-callers";
 
     public static AuthenticatedOperator of(Operator account) {
@@ -28,13 +28,13 @@ public record AuthenticatedOperator(String name, List<String> authorities) {
     /** The roles, and an authority for each visible caller. Null {@code callers} means all. Empty without a role. */
     static List<String> authorities(List<String> roles, @Nullable List<String> callers) {
         Stream<String> visible =
-                callers == null ? Stream.of(ALL_CALLERS) : callers.stream().map(caller -> CALLER + caller);
+                callers == null ? Stream.of(ALL_CALLERS) : callers.stream().map(caller -> CALLER_PREFIX + caller);
         return roles.isEmpty() ? roles : Stream.concat(roles.stream(), visible).toList();
     }
 
     public List<String> roles() {
         return authorities.stream()
-                .filter(authority -> !authority.startsWith(CALLER) && !authority.equals(ALL_CALLERS))
+                .filter(authority -> !authority.startsWith(CALLER_PREFIX) && !authority.equals(ALL_CALLERS))
                 .toList();
     }
 

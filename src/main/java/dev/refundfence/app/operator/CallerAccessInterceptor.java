@@ -103,8 +103,8 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
         return authorities.contains(AuthenticatedOperator.ALL_CALLERS)
                 ? null
                 : authorities.stream()
-                        .filter(authority -> authority.startsWith(AuthenticatedOperator.CALLER))
-                        .map(authority -> authority.substring(AuthenticatedOperator.CALLER.length()))
+                        .filter(authority -> authority.startsWith(AuthenticatedOperator.CALLER_PREFIX))
+                        .map(authority -> authority.substring(AuthenticatedOperator.CALLER_PREFIX.length()))
                         .collect(Collectors.toSet());
     }
 
@@ -117,7 +117,7 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
         if (!ALLOWED_ROUTES.contains(String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE)))
                 || pathAndParameterValues(request, "cause").anyMatch(CROSS_CALLER_CAUSES::contains)
                 || !pathAndParameterValues(request, "caller").allMatch(caller -> caller.isEmpty() || callers.contains(caller))) {
-            throw refusal();
+            throw accessDenied();
         }
         VisibleCallers.limitTo(callers);
         return true;
@@ -129,7 +129,7 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
         VisibleCallers.reset();
     }
 
-    static ProblemException refusal() {
+    static ProblemException accessDenied() {
         return new ProblemException(
                 OperatorProblem.ROLE_MISSING,
                 "your account is limited to some callers, and this concerns others; ask a colleague or your administrator");

@@ -35,7 +35,7 @@ public record ControlsBody(
     private static final double MIN_RATE = 0.001;
     private static final double MAX_RATE = 100_000;
 
-    Change change() {
+    Change toValidChange() {
         if (sendsPaused == null && requestsPerSecond == null) {
             throw StrictJson.invalid("give sends_paused, requests_per_second or both");
         }
@@ -43,26 +43,26 @@ public record ControlsBody(
             throw StrictJson.invalid("requests_per_second must be more than zero and at most 100000;"
                     + " to stop sends, give sends_paused: look-ups must go on");
         }
-        if (adoptsDatabase() && !isResume()) {
+        if (acceptsNewDatabase() && !isResume()) {
             throw StrictJson.invalid("new_database goes with \"sends_paused\": false only");
         }
-        if (hasCheckedTransfers() && !adoptsDatabase()) {
+        if (hasCheckedTransfers() && !acceptsNewDatabase()) {
             throw StrictJson.invalid("transfers_checked goes with \"new_database\": true only");
         }
-        if (notRestoredSince != null && (!isResume() || adoptsDatabase())) {
+        if (notRestoredSince != null && (!isResume() || acceptsNewDatabase())) {
             throw StrictJson.invalid(
                     "not_restored_since goes with \"sends_paused\": false only, and without new_database");
         }
-        return new Change(sendsPaused, requestsPerSecond, changedAtTime());
+        return new Change(sendsPaused, requestsPerSecond, parseChangedAt());
     }
 
     @Nullable
-    Instant changedAtTime() {
+    Instant parseChangedAt() {
         return parseTime("changed_at", changedAt);
     }
 
     @Nullable
-    Instant notRestoredSinceTime() {
+    Instant parseNotRestoredSince() {
         return parseTime("not_restored_since", notRestoredSince);
     }
 
@@ -82,7 +82,7 @@ public record ControlsBody(
         return Boolean.TRUE.equals(sendsPaused) && requestsPerSecond == null;
     }
 
-    boolean adoptsDatabase() {
+    boolean acceptsNewDatabase() {
         return Boolean.TRUE.equals(newDatabase);
     }
 

@@ -25,7 +25,7 @@ import org.springframework.security.oauth2.jwt.JwtTimestampValidator;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 
 /** The client registration and token decoders for the operators' OpenID Connect issuer, built from its discovery document. Thread-safe. */
-record Issuer(ClientRegistration registration, JwtDecoder idTokens, JwtDecoder accessTokens) {
+record Issuer(ClientRegistration registration, JwtDecoder idTokenDecoder, JwtDecoder accessTokenDecoder) {
 
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -34,11 +34,11 @@ record Issuer(ClientRegistration registration, JwtDecoder idTokens, JwtDecoder a
     /** Reads the discovery document (OpenID Connect Discovery, section 4). Throws an unchecked exception if that fails. */
     static Issuer discover(SsoProperties settings) throws MalformedURLException {
         ClientRegistration registration = ClientRegistrations.fromOidcIssuerLocation(settings.issuer())
-                .registrationId(SingleSignOn.REGISTRATION)
+                .registrationId(SingleSignOn.REGISTRATION_ID)
                 .clientId(settings.clientId())
                 .clientSecret(settings.clientSecret())
                 .scope(settings.scopes())
-                .redirectUri("{baseUrl}" + SingleSignOn.CALLBACK)
+                .redirectUri("{baseUrl}" + SingleSignOn.CALLBACK_PATH)
                 .build();
         int millis = (int) TIMEOUT.toMillis();
         // This key source is rate-limited, so tokens with made-up key ids cannot flood the issuer with requests.

@@ -155,7 +155,7 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
      * Counts a single sign-on as a failed login until {@link #signOnSucceeded} undoes that. Returns false if the
      * address has reached its limit.
      */
-    public boolean beginSignOn(String address) {
+    public boolean tryBeginSignOn(String address) {
         return failureBucket(subscriberNetwork(address), MAX_FAILURES_PER_ADDRESS).tryConsume(1);
     }
 

@@ -34,25 +34,25 @@ public final class ProviderService {
     }
 
     public void pause(String provider, String reason, String operator) {
-        change(provider, new ControlsBody(true, null, null, null, null, null, reason), operator);
+        changeControls(provider, new ControlsBody(true, null, null, null, null, null, reason), operator);
     }
 
     /** Resumes sends. Refused if the pause's {@code changedAt} is no longer {@code seen}, or if the database may have lost commits. */
     public void resume(String provider, Instant seen, String reason, String operator) {
-        change(provider, new ControlsBody(false, null, null, null, null, seen.toString(), reason), operator);
+        changeControls(provider, new ControlsBody(false, null, null, null, null, seen.toString(), reason), operator);
     }
 
     /** Records that money was added to our balance at the provider. Refunds that waited for funds are then sent in the background. */
     public void reportTopUp(String provider, @Nullable String reason, String operator) {
-        requireKnown(provider);
+        controlsOrThrow(provider);
         controls.reportTopUp(
                 provider, new ProviderControl.AuditInfo(operator, ResolutionBody.requireText("reason", reason)));
         LOG.info("The balance at {} is topped up", provider);
     }
 
-    public ProviderControl change(String provider, ControlsBody body, String operator) {
-        ProviderControl before = requireKnown(provider);
-        ProviderControl.Change change = body.change();
+    public ProviderControl changeControls(String provider, ControlsBody body, String operator) {
+        ProviderControl before = controlsOrThrow(provider);
+        ProviderControl.Change change = body.toValidChange();
         ProviderControl.AuditInfo by = new ProviderControl.AuditInfo(operator, body.validReason());
         if (body.isResume()) {
             applyDatabaseDecision(before, body, by);
@@ -98,12 +98,12 @@ public final class ProviderService {
     // Runs before a resume. As the body asks, accepts a database that may have lost commits, or confirms that it was not restored. If one
     // of these is needed and the body has neither, refuses the resume, because no send could begin anyway.
     private void applyDatabaseDecision(ProviderControl before, ControlsBody body, ProviderControl.AuditInfo by) {
-        Instant notRestoredSince = body.notRestoredSinceTime();
+        Instant notRestoredSince = body.parseNotRestoredSince();
         // First check that the operator saw the current pause, because both decisions below lift pauses and cannot be undone.
-        if ((body.adoptsDatabase() || notRestoredSince != null) && before.hasUnseenPause(body.changedAtTime())) {
+        if ((body.acceptsNewDatabase() || notRestoredSince != null) && before.hasUnseenPause(body.parseChangedAt())) {
             throw pauseChangedProblem();
         }
-        if (body.adoptsDatabase()) {
+        if (body.acceptsNewDatabase()) {
             acceptPossibleDataLoss(by, body.hasCheckedTransfers());
         } else if (notRestoredSince != null) {
             confirmNotRestored(notRestoredSince, by.reason(), by.operator());
@@ -157,7 +157,7 @@ public final class ProviderService {
 
     // The provider's pause state and rate limit, or a 404. A provider that is no longer configured is found if it has stored controls, so
     // that its pause can still be lifted.
-    public ProviderControl requireKnown(String provider) {
+    public ProviderControl controlsOrThrow(String provider) {
         ProviderControl now = controls.get(provider);
         if (providers.find(provider) == null && now.changedBy() == null) {
             throw new ProblemException(

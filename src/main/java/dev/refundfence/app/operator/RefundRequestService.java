@@ -41,7 +41,7 @@ public final class RefundRequestService {
     /** Requests the refund, which then waits for another operator's approval. A dry run stores nothing. */
     public RequestResult request(OperatorRefund refund, boolean dryRun, String operator) {
         if (!VisibleCallers.isVisible(refund.caller())) {
-            throw CallerAccessInterceptor.refusal();
+            throw CallerAccessInterceptor.accessDenied();
         }
         var refundRequest = new RefundRequest(
                 refund.caller(),

@@ -54,7 +54,7 @@ public record ResolutionBody(
     }
 
     /** Validates the body and converts it. Throws a {@link ProblemException} that names the first missing or malformed field. */
-    public Proposal proposal(Subject subject, String operator) {
+    public Proposal toProposal(Subject subject, String operator) {
         Resolution wanted = parseResolution();
         if (version == null || !version.matches("[0-9a-f]{32}")) {
             throw StrictJson.invalid(

@@ -35,7 +35,7 @@ public final class ReviewService {
     /** {@code status}: {@code applied}, {@code awaiting_approval} or {@code rejected}. */
     public record Outcome(long id, String status) {}
 
-    public ReviewState standing(Subject subject) {
+    public ReviewState reviewStateOrThrow(Subject subject) {
         ReviewState state = resolutions.reviewState(subject);
         if (state == null) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "there is no such refund or payment");
@@ -44,32 +44,32 @@ public final class ReviewService {
     }
 
     public Outcome resolve(Subject subject, ResolutionBody body, String operator) {
-        return outcome(resolutions.propose(body.proposal(subject, operator), mode));
+        return outcomeOrThrow(resolutions.propose(body.toProposal(subject, operator), mode));
     }
 
     /** Approves another operator's proposed decision. {@code effect} must repeat the text, shown to the approver, of what it does. */
     public Outcome approve(long id, String effect, String operator) {
-        return outcome(resolutions.approve(id, effect, operator, mode));
+        return outcomeOrThrow(resolutions.approve(id, effect, operator, mode));
     }
 
     public Outcome reject(long id, @Nullable String reason, String operator) {
-        return outcome(resolutions.reject(id, ResolutionBody.requireText("reason", reason), operator));
+        return outcomeOrThrow(resolutions.reject(id, ResolutionBody.requireText("reason", reason), operator));
     }
 
     /** Converts and logs the store's answer. Throws a {@link ProblemException} for a refusal. */
-    public static Outcome outcome(ResolutionAnswer answer) {
+    public static Outcome outcomeOrThrow(ResolutionAnswer answer) {
         Outcome outcome = switch (answer) {
             case ResolutionAnswer.Applied applied -> new Outcome(applied.id(), "applied");
             case ResolutionAnswer.AwaitingApproval(long id) -> new Outcome(id, "awaiting_approval");
             case ResolutionAnswer.Rejected(long id) -> new Outcome(id, "rejected");
-            case ResolutionAnswer.Refused refused -> throw problem(refused);
+            case ResolutionAnswer.Refused refused -> throw toProblem(refused);
         };
         LOG.info("Resolution {}: {}", outcome.id(), outcome.status());
         return outcome;
     }
 
     /** Converts the store's refusal of a decision into the HTTP problem that the operator sees. */
-    public static ProblemException problem(ResolutionAnswer.Refused refused) {
+    public static ProblemException toProblem(ResolutionAnswer.Refused refused) {
         ProblemCode code = refused.obstacle() == ResolutionAnswer.Obstacle.NOT_FOUND
                 ? RequestProblem.NOT_FOUND
                 : OperatorProblem.valueOf(refused.obstacle().name());

@@ -61,13 +61,13 @@ import org.springframework.web.client.RestTemplate;
  */
 public final class SingleSignOn {
 
-    public static final String REGISTRATION = "sso";
+    public static final String REGISTRATION_ID = "sso";
 
-    /** With a slash and {@link #REGISTRATION} appended, the path that redirects the browser to the issuer. */
-    public static final String AUTHORIZATION = "/desk/login/oauth2";
+    /** With a slash and {@link #REGISTRATION_ID} appended, the path that redirects the browser to the issuer. */
+    public static final String AUTHORIZATION_PATH = "/desk/login/oauth2";
 
     /** The path to which the issuer returns the browser. */
-    public static final String CALLBACK = "/desk/login/back";
+    public static final String CALLBACK_PATH = "/desk/login/back";
 
     private static final Logger LOG = LoggerFactory.getLogger(SingleSignOn.class);
 
@@ -130,10 +130,10 @@ public final class SingleSignOn {
                 && !(token.hasClaim(settings.groupsClaim()) && token.hasClaim(settings.personClaim()));
     }
 
-    /** Points {@code oauth2Login} at the issuer. It also needs a bean that returns {@link #idTokens}. */
+    /** Points {@code oauth2Login} at the issuer. It also needs a bean that returns {@link #idTokenDecoder}. */
     public void configure(OAuth2LoginConfigurer<HttpSecurity> login) {
-        ClientRegistrationRepository registrations = id -> id.equals(REGISTRATION) ? issuer().registration() : null;
-        var resolver = new DefaultOAuth2AuthorizationRequestResolver(registrations, AUTHORIZATION);
+        ClientRegistrationRepository registrations = id -> id.equals(REGISTRATION_ID) ? issuer().registration() : null;
+        var resolver = new DefaultOAuth2AuthorizationRequestResolver(registrations, AUTHORIZATION_PATH);
         resolver.setAuthorizationRequestCustomizer(request ->
                 request.additionalParameters(all -> settings.authorizationParameters().stream()
                         .map(parameter -> parameter.split("=", 2))
@@ -141,7 +141,7 @@ public final class SingleSignOn {
         var tokens = new RestClientAuthorizationCodeTokenResponseClient();
         tokens.setRestClient(tokenEndpoint);
         login.clientRegistrationRepository(registrations)
-                .loginProcessingUrl(CALLBACK)
+                .loginProcessingUrl(CALLBACK_PATH)
                 .authorizationEndpoint(endpoint -> endpoint.authorizationRequestResolver(resolver))
                 .tokenEndpoint(endpoint -> endpoint.accessTokenResponseClient(tokens))
                 .userInfoEndpoint(endpoint -> endpoint.oidcUserService(oidcUserService));
@@ -152,12 +152,12 @@ public final class SingleSignOn {
         return issuer().registration();
     }
 
-    public JwtDecoder idTokens() {
-        return issuer().idTokens();
+    public JwtDecoder idTokenDecoder() {
+        return issuer().idTokenDecoder();
     }
 
     /** Turns a login that Spring Security has verified into what the session keeps. */
-    public Grant grant(OidcUser user, OAuth2AuthorizedClient client) {
+    public Grant toGrant(OidcUser user, OAuth2AuthorizedClient client) {
         OAuth2RefreshToken refresh = client.getRefreshToken();
         if (refresh == null) {
             throw loggedCredentialsInvalid("the issuer gave no refresh token, so your roles could not be checked again; your"
@@ -195,7 +195,7 @@ public final class SingleSignOn {
                     registration(), unsent, new OAuth2RefreshToken(old.refreshToken(), null), old.scopes()));
             // A refresh need not return an ID token (OpenID Connect Core, 12.2). The userinfo endpoint is then asked.
             Map<String, Object> idClaims = response.getAdditionalParameters().get("id_token") instanceof String token
-                    ? decode(idTokens(), token).getClaims()
+                    ? decode(idTokenDecoder(), token).getClaims()
                     : Map.of("sub", old.claims().subject(), "iat", Instant.now().truncatedTo(ChronoUnit.SECONDS));
             OidcUser user = oidcUserService.loadUser(new OidcUserRequest(
                     registration(), response.getAccessToken(), new OidcIdToken("verified", null, null, idClaims)));
@@ -221,7 +221,7 @@ public final class SingleSignOn {
         if (settings.audience().isEmpty()) {
             throw credentialsInvalid("no token is accepted, because refunds.sso.audience is not set; give a name and a password");
         }
-        Jwt verified = decode(issuer().accessTokens(), token);
+        Jwt verified = decode(issuer().accessTokenDecoder(), token);
         Instant issued = Objects.requireNonNull(verified.getIssuedAt());
         if (issued.plus(settings.maxAge()).isBefore(Instant.now())) {
             throw credentialsInvalid("this token is older than " + settings.maxAge().toSeconds()
@@ -231,12 +231,12 @@ public final class SingleSignOn {
     }
 
     /** The operator who sent an access token that {@link #decodeAccessToken} has verified. */
-    public AuthenticatedOperator login(Jwt accessToken) {
-        return login(validClaims(accessToken.getClaims()));
+    public AuthenticatedOperator toOperator(Jwt accessToken) {
+        return toOperator(validClaims(accessToken.getClaims()));
     }
 
     /** The operator with these claims, less any role or caller that a newer token of the account lacks. */
-    public AuthenticatedOperator login(Claims claims) {
+    public AuthenticatedOperator toOperator(Claims claims) {
         List<String> authorities = accounts.rolesStillHeld(claims);
         if (authorities == null) {
             throw credentialsInvalid(
@@ -246,7 +246,7 @@ public final class SingleSignOn {
     }
 
     /** The {@link AuthenticatedOperator#authorities} of all accounts of this person, according to each account's newest token. */
-    public Set<String> rolesOf(String person) {
+    public Set<String> authoritiesOf(String person) {
         return settings.isOn() ? accounts.rolesOf(person) : Set.of();
     }
 
@@ -254,7 +254,7 @@ public final class SingleSignOn {
         String claim = settings.personClaim();
         Object named = token.get(claim);
         String person = named instanceof String || named instanceof Number ? named.toString() : "";
-        if (!person.matches(Operator.NAME)) {
+        if (!person.matches(Operator.NAME_PATTERN)) {
             throw loggedCredentialsInvalid("the token's claim " + claim + " names the person (refunds.sso.person-claim), and "
                     + Operator.NAME_RULE);
         }

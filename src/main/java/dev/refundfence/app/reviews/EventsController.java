@@ -52,7 +52,7 @@ class EventsController {
         List<UndeliveredEvent> items = switch (state) {
             case "dead" -> events.dead(OperatorPage.parseCursor(cursor), pageSize);
             case "waiting" -> events.waiting(OperatorPage.parseCursor(cursor), pageSize);
-            default -> throw OperatorPage.invalid("state must be dead or waiting");
+            default -> throw OperatorPage.invalidParameter("state must be dead or waiting");
         };
         return OperatorPage.of(items, pageSize, last -> cursorOf(last).text());
     }
@@ -60,7 +60,7 @@ class EventsController {
     /** Retries the delivery of dead events, whose retries had run out. Ids that are unknown or not dead are skipped. */
     @PostMapping("/redrive")
     Redriven redriveEvents(@RequestBody(required = true) RedriveBody body, Principal operator) {
-        List<String> wanted = body.events();
+        List<String> wanted = body.validEventIds();
         int redriven = events.redrive(wanted, operator.getName(), ResolutionBody.requireText("reason", body.reason()));
         LOG.info("{} of {} events were redriven", redriven, wanted.size());
         return new Redriven(redriven, wanted.size() - redriven);
@@ -83,7 +83,7 @@ class EventsController {
 
         static final int MAX_EVENTS = 500;
 
-        List<String> events() {
+        List<String> validEventIds() {
             if (eventIds == null || eventIds.isEmpty() || eventIds.size() > MAX_EVENTS) {
                 throw StrictJson.invalid("event_ids must be 1 to " + MAX_EVENTS + " ids of events");
             }

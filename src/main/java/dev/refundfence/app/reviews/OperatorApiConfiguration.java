@@ -66,7 +66,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
 
     /** Spring Security checks every operator's password through this bean, for the web UI too. */
     @Bean
-    PasswordAuthenticator logins(RefundsProperties properties) {
+    PasswordAuthenticator passwordAuthenticator(RefundsProperties properties) {
         return new PasswordAuthenticator(properties.operators(), BCrypt::checkpw, TimeMeter.SYSTEM_NANOTIME);
     }
 
@@ -90,7 +90,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 .oauth2ResourceServer(server -> server.authenticationEntryPoint(OperatorApiConfiguration::refuseLogin)
                         .jwt(jwt -> jwt.decoder(sso::decodeAccessToken)
                                 .jwtAuthenticationConverter(
-                                        token -> sso.login(token).toAuthentication())))
+                                        token -> sso.toOperator(token).toAuthentication())))
                 .addFilterAfter(filterOf(RequestSecurityChecks::checkContentType), AuthorizationFilter.class)
                 .addFilterAfter(perOperatorLimit(bulkhead), AuthorizationFilter.class)
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
@@ -175,7 +175,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
     private static Filter perOperatorLimit(Bulkhead bulkhead) {
         return (received, response, chain) -> {
             HttpServletRequest request = (HttpServletRequest) received;
-            bulkhead.admit(Bulkhead.Principal.operator(request.getRemoteUser()), request);
+            bulkhead.acquireForRequest(Bulkhead.Principal.operator(request.getRemoteUser()), request);
             chain.doFilter(request, response);
         };
     }

@@ -3,7 +3,7 @@ package dev.refundfence.app.reviews;
 import dev.refundfence.app.batch.BatchProblem;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.operator.OperatorProblem;
-import dev.refundfence.http.ApiDocument;
+import dev.refundfence.http.ApiDocumentCustomizer;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.RequestReader;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
@@ -56,13 +56,13 @@ class OperatorMvcConfiguration implements WebMvcConfigurer, HandlerMethodArgumen
     }
 
     @Bean
-    OpenApiMethodFilter operatorMethods() {
+    OpenApiMethodFilter operatorApiMethodFilter() {
         return OperatorMvcConfiguration::isOperatorApi;
     }
 
     @Bean
-    ApiDocument operatorDocument(@Value("${server.servlet.context-path:}") String contextPath) {
-        return new ApiDocument(
+    ApiDocumentCustomizer operatorDocument(@Value("${server.servlet.context-path:}") String contextPath) {
+        return new ApiDocumentCustomizer(
                 "Refunds: the operator API",
                 Stream.<ProblemCode[]>of(OperatorProblem.values(), BatchProblem.values(), Bulkhead.Refusal.values())
                         .flatMap(Stream::of)

@@ -23,7 +23,7 @@ record OperatorPage<T>(List<T> items, @Nullable String nextCursor) {
     static int parseLimit(String text) {
         long limit = parseNumber("limit", text);
         if (limit < 1 || limit > Reviews.MAX_PAGE_SIZE) {
-            throw invalid("limit must be 1 to " + Reviews.MAX_PAGE_SIZE);
+            throw invalidParameter("limit must be 1 to " + Reviews.MAX_PAGE_SIZE);
         }
         return (int) limit;
     }
@@ -32,7 +32,7 @@ record OperatorPage<T>(List<T> items, @Nullable String nextCursor) {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException unreadable) {
-            throw invalid(name + " must be a whole number");
+            throw invalidParameter(name + " must be a whole number");
         }
     }
 
@@ -41,11 +41,11 @@ record OperatorPage<T>(List<T> items, @Nullable String nextCursor) {
         try {
             return cursor == null ? null : PageCursor.parse(cursor);
         } catch (IllegalArgumentException unreadable) {
-            throw invalid("cursor must be the next_cursor of the page before");
+            throw invalidParameter("cursor must be the next_cursor of the page before");
         }
     }
 
-    static ProblemException invalid(String what) {
+    static ProblemException invalidParameter(String what) {
         return new ProblemException(RequestProblem.PARAMETER_INVALID, what);
     }
 }

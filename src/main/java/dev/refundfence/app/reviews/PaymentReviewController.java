@@ -50,7 +50,7 @@ class PaymentReviewController {
     record PaymentResponse(
             Balance payment,
             List<RefundDetails.ResolutionRow> resolutions,
-            @JsonUnwrapped ReviewStateAnswer standing) {}
+            @JsonUnwrapped ReviewStateResponse reviewState) {}
 
     /**
      * A payment's amounts in minor units. Reserved: unfinished refunds. Outside: paid back other than by our refunds, such as chargebacks.
@@ -92,7 +92,7 @@ class PaymentReviewController {
     @GetMapping
     PaymentResponse getPayment(@PathVariable String caller, @PathVariable String paymentId) {
         // Read the version (which a decision must quote) before the details, so that it never covers a change the operator has not seen.
-        ReviewStateAnswer standing = ReviewStateAnswer.of(service.standing(parsePaymentKey(caller, paymentId)));
+        ReviewStateResponse standing = ReviewStateResponse.of(service.reviewStateOrThrow(parsePaymentKey(caller, paymentId)));
         PaymentQueries.Details details =
                 Objects.requireNonNull(payments.details(caller, paymentId), "payments are never deleted");
         return new PaymentResponse(Balance.of(details.stored()), details.resolutions(), standing);

@@ -51,7 +51,7 @@ class ProvidersController {
     /** Shows whether sends to a provider are paused, and its rate limit. */
     @GetMapping
     ControlsResponse getProviderControls(@PathVariable String provider) {
-        return response(service.requireKnown(provider));
+        return response(service.controlsOrThrow(provider));
     }
 
     /**
@@ -62,7 +62,7 @@ class ProvidersController {
     ControlsResponse changeProviderControls(
             @PathVariable String provider, @RequestBody(required = true) ControlsBody body, Authentication operator) {
         requireApproverUnlessPausing(operator, body);
-        return response(service.change(provider, body, operator.getName()));
+        return response(service.changeControls(provider, body, operator.getName()));
     }
 
     // A reviewer may pause. A resume or a new rate limit could allow more calls to the provider, and so needs an approver.

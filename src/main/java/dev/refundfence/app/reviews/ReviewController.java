@@ -65,7 +65,7 @@ class ReviewController {
 
     record RefundResponse(
             @JsonUnwrapped RefundDetails details,
-            @JsonUnwrapped ReviewStateAnswer standing) {}
+            @JsonUnwrapped ReviewStateResponse reviewState) {}
 
     record Dismissed(int dismissed) {}
 
@@ -87,10 +87,10 @@ class ReviewController {
         PageCursor after = OperatorPage.parseCursor(cursor);
         // A decision must quote its item's version. Read the list again after the versions, so that no version covers an unseen change.
         Map<Subject, String> versions = new HashMap<>();
-        workList.decidable(reason, provider, after, pageSize)
+        workList.awaitingDecision(reason, provider, after, pageSize)
                 .forEach(review -> versions.computeIfAbsent(review.subject(), this::currentVersion));
         OperatorPage<OpenReview> page = OperatorPage.of(
-                workList.decidable(reason, provider, after, pageSize),
+                workList.awaitingDecision(reason, provider, after, pageSize),
                 pageSize,
                 last -> new PageCursor(last.since(), last.id()).text());
         List<ListedReview> items = page.items().stream()
@@ -100,15 +100,15 @@ class ReviewController {
     }
 
     private String currentVersion(Subject subject) {
-        return service.standing(subject).version();
+        return service.reviewStateOrThrow(subject).version();
     }
 
     /** Shows everything about a refund. A provider's payload is cut after 4,000 characters. */
     @GetMapping("/refunds/{caller}/{operationKey}")
     RefundResponse getRefund(@PathVariable String caller, @PathVariable String operationKey) {
-        RefundKey key = key(caller, operationKey);
+        RefundKey key = parseRefundKey(caller, operationKey);
         // Read the version (which a decision must quote) before the details, so that it never covers a change the operator has not seen.
-        ReviewStateAnswer standing = ReviewStateAnswer.of(service.standing(new Subject.OfRefund(key)));
+        ReviewStateResponse standing = ReviewStateResponse.of(service.reviewStateOrThrow(new Subject.OfRefund(key)));
         RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
         return new RefundResponse(details, standing);
     }
@@ -159,7 +159,7 @@ class ReviewController {
             @RequestBody(required = true) ResolutionBody body,
             Principal operator) {
         ReviewService.Outcome outcome =
-                service.resolve(new Subject.OfRefund(key(caller, operationKey)), body, operator.getName());
+                service.resolve(new Subject.OfRefund(parseRefundKey(caller, operationKey)), body, operator.getName());
         return Created.at("/operator/v1/refunds/" + caller + "/" + operationKey).body(outcome);
     }
 
@@ -192,7 +192,7 @@ class ReviewController {
     }
 
     /** Parses the key from a path; a malformed one is a 404. Does not check that the refund exists. */
-    static RefundKey key(String caller, String operationKey) {
+    static RefundKey parseRefundKey(String caller, String operationKey) {
         if (!Caller.isValid(caller) || !OperationKey.isValid(operationKey)) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund of this name");
         }

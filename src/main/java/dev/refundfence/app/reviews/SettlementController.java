@@ -78,7 +78,7 @@ class SettlementController {
      */
     @GetMapping("/{id}")
     SettlementFile getSettlementFile(@PathVariable String id) {
-        return settlements.file(OperatorPage.parseNumber("id", id));
+        return settlements.fileOrThrow(OperatorPage.parseNumber("id", id));
     }
 
     /**

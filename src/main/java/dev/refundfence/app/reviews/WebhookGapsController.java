@@ -57,7 +57,7 @@ class WebhookGapsController {
                 ResolutionBody.requireText("evidence", body.evidence()),
                 ResolutionBody.requireText("reason", body.reason()));
         ReviewService.Outcome outcome =
-                ReviewService.outcome(gaps.propose(provider, body.version(), grounds, operator.getName()));
+                ReviewService.outcomeOrThrow(gaps.propose(provider, body.version(), grounds, operator.getName()));
         return Created.at("/operator/v1/webhook-gaps").body(outcome);
     }
 }

@@ -66,7 +66,7 @@ class WorkflowRestartController {
             @RequestBody(required = true) RestartWorkflowBody body,
             Principal operator) {
         String why = ResolutionBody.requireText("reason", body.reason());
-        RefundKey key = ReviewController.key(caller, operationKey);
+        RefundKey key = ReviewController.parseRefundKey(caller, operationKey);
         RefundQueries.RefundWithExtras found = refunds.find(key);
         if (found == null) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);

@@ -85,7 +85,7 @@ record ContractSettings(
                 .with(new AccountTerms(
                         orDefault(onlyRefunder, contract.account().onlyRefunder()),
                         orDefault(onlyRefunderSince, contract.account().onlyRefunderSince()),
-                        noSends == null ? contract.account().noSends() : parseDailyWindow(noSends)));
+                        noSends == null ? contract.account().dailyBatch() : parseDailyWindow(noSends)));
     }
 
     private static AccountTerms.@Nullable DailyWindow parseDailyWindow(String text) {

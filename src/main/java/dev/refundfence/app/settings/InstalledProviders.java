@@ -43,7 +43,7 @@ public final class InstalledProviders {
     }
 
     /** Whether files of this format have a closing row, by which a cut-off file is detected; false if the format is not installed. */
-    public static boolean marksItsEnd(String format) {
+    public static boolean hasEndMarker(String format) {
         return FORMATS.containsKey(format) && FORMATS.get(format).hasEndMarker();
     }
 
@@ -75,7 +75,7 @@ public final class InstalledProviders {
      *     counts as unset
      * @param jar the application's jar; null if it runs without one
      */
-    static @Nullable File folder(@Nullable String configured, @Nullable File jar) {
+    static @Nullable File pluginFolder(@Nullable String configured, @Nullable File jar) {
         if (configured != null && !configured.isBlank()) {
             return new File(configured);
         }
@@ -84,7 +84,7 @@ public final class InstalledProviders {
 
     private static ClassLoader newPluginClassLoader() {
         File folder =
-                folder(System.getenv("REFUNDS_PLUGINS"), new ApplicationHome(InstalledProviders.class).getSource());
+                pluginFolder(System.getenv("REFUNDS_PLUGINS"), new ApplicationHome(InstalledProviders.class).getSource());
         File[] jars = folder == null ? null : folder.listFiles((parent, name) -> name.endsWith(".jar"));
         URL[] addresses = Stream.ofNullable(jars)
                 .flatMap(Stream::of)

@@ -91,7 +91,7 @@ public record ProviderProperties(
                 Objects.requireNonNullElse(requestsPerSecond, usual.httpLimits().requestsPerSecond()));
         ProviderContract agreed = contract.applyTo(usual.with(wire));
         if (webhookSecrets.isEmpty()) {
-            agreed = agreed.with(agreed.timeLimits().withWebhooks(List.of()));
+            agreed = agreed.with(agreed.timeLimits().withWebhookFallbackPolling(List.of()));
         }
         return new ProviderSettings(address, account, agreed, webhookSecrets, values);
     }

@@ -148,7 +148,7 @@ public record RefundsProperties(
                 "refunds.db.url (REFUNDS_DB_URL) must be set, like jdbc:mysql://host:3306/schema (for MariaDB too), with one host"
                         + " that always leads to the primary, such as a router: the driver's own failover does not find it";
 
-        public static boolean isUrl(@Nullable String url) {
+        public static boolean isValidUrl(@Nullable String url) {
             return url != null && url.matches("jdbc:mysql://[^/]*/[^?]+(\\?.*)?") && !hasSeveralHosts(url);
         }
 
@@ -266,7 +266,7 @@ public record RefundsProperties(
      *     all.
      */
     public record Operator(
-            @DefaultValue("") @Pattern(regexp = NAME, message = NAME_RULE)
+            @DefaultValue("") @Pattern(regexp = NAME_PATTERN, message = NAME_RULE)
             String name,
 
             @DefaultValue("") @Pattern(regexp = PASSWORD_PATTERN, message = PASSWORD_RULE)
@@ -275,13 +275,13 @@ public record RefundsProperties(
             @DefaultValue @NotEmpty(message = ROLES_RULE)
             List<@Pattern(regexp = "viewer|reviewer|approver", message = ROLES_RULE) String> roles,
 
-            @DefaultValue("") @Pattern(regexp = "|" + NAME, message = NAME_RULE)
+            @DefaultValue("") @Pattern(regexp = "|" + NAME_PATTERN, message = NAME_RULE)
             String person,
 
             @DefaultValue List<String> callers) {
 
         /** At most 57 characters, so that a proposer's and an approver's name fit into one column together. */
-        public static final String NAME = "[A-Za-z0-9._@+'-]{1,57}";
+        public static final String NAME_PATTERN = "[A-Za-z0-9._@+'-]{1,57}";
 
         public static final String NAME_RULE = "must be 1 to 57 characters of A-Z a-z 0-9 . _ @ + ' -";
 
@@ -356,7 +356,7 @@ public record RefundsProperties(
         /** The receiver; empty if there is none. */
         public Optional<Webhook> receiver() {
             return isSet()
-                    ? Optional.of(Webhook.of(Webhook.address(url), WebhookSecret.decode(secret)))
+                    ? Optional.of(Webhook.of(Webhook.parseAddress(url), WebhookSecret.decode(secret)))
                     : Optional.empty();
         }
 

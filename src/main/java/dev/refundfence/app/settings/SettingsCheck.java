@@ -52,7 +52,7 @@ public final class SettingsCheck implements BindHandler {
     /**
      * Binds and validates one provider's settings. Throws an {@link IllegalArgumentException} that lists all errors.
      */
-    public static ProviderProperties provider(Binder settings, String name) {
+    public static ProviderProperties bindProvider(Binder settings, String name) {
         SettingsCheck check = new SettingsCheck();
         ProviderProperties bound = settings.bind(
                         "refunds.providers", Bindable.mapOf(String.class, ProviderProperties.class), check)

@@ -26,7 +26,7 @@ final class SettingsValidator {
 
     static List<String> validate(RefundsProperties settings) {
         List<String> errors = new ArrayList<>(InstalledProviders.loadErrors());
-        require(errors, RefundsProperties.Db.isUrl(settings.db().url()), RefundsProperties.Db.URL_RULE);
+        require(errors, RefundsProperties.Db.isValidUrl(settings.db().url()), RefundsProperties.Db.URL_RULE);
         try (ValidatorFactory validators = Validation.byDefaultProvider()
                 .configure()
                 .messageInterpolator(new ParameterMessageInterpolator())
@@ -70,7 +70,7 @@ final class SettingsValidator {
                     "refunds.callers." + caller + ".bearer-key-hashes has a key that is already in use");
             RefundsProperties.EventReceiver hook = callerSettings.events();
             if (hook.isSet()) {
-                checkParses(errors, "refunds.callers." + caller + ".events.url", () -> Webhook.address(hook.url()));
+                checkParses(errors, "refunds.callers." + caller + ".events.url", () -> Webhook.parseAddress(hook.url()));
                 checkParses(
                         errors,
                         "refunds.callers." + caller + ".events.secret",

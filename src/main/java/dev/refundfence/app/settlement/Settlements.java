@@ -97,7 +97,7 @@ public final class Settlements {
     /**
      * Validates the whole file, then stores and compares it in the background, even if the client disconnects. Idempotent.
      *
-     * @return the file's state after a short wait; poll {@link #file} for its progress
+     * @return the file's state after a short wait; poll {@link #fileOrThrow} for its progress
      * @throws IOException if the temporary copy cannot be written or read
      */
     public SettlementFile upload(String provider, InputStream bytes, UploadOptions options, String operator)
@@ -115,7 +115,7 @@ public final class Settlements {
                 return known;
             }
             releaseSlot = acquireUploadSlot(operator);
-            FileCheck check = validate(upload, account, options.expectedRefunds());
+            SettlementFileCheck check = validate(upload, account, options.expectedRefunds());
             if (known != null && needsNoStoring) {
                 return known;
             }
@@ -124,7 +124,7 @@ public final class Settlements {
                 throw new ProblemException(OperatorProblem.FILE_DOUBTFUL, "nothing was stored, because " + warning);
             }
             SettlementFile file = files.beginUpload(
-                    check.content(sha256, Truncate.text(options.name(), MAX_NAME_LENGTH), warning), operator);
+                    check.toContent(sha256, Truncate.text(options.name(), MAX_NAME_LENGTH), warning), operator);
             LOG.info(
                     "Settlement file {} of {} has {} refund lines",
                     file.id(),
@@ -137,7 +137,7 @@ public final class Settlements {
                     .name("settlement-" + file.id())
                     .start(() -> storeAndCompare(file, upload, account, whenStored));
             awaitBriefly(storing);
-            return file(file.id());
+            return fileOrThrow(file.id());
         } finally {
             if (storing == null) {
                 releaseSlot.run();
@@ -148,7 +148,7 @@ public final class Settlements {
 
     /** Acquires an upload slot of the operator and one of this instance. Returns the action that releases both. */
     private Runnable acquireUploadSlot(String operator) {
-        Bulkhead.Permit own = bulkhead.acquire(Bulkhead.Principal.operator(operator), Bulkhead.Work.FILE);
+        Bulkhead.Permit own = bulkhead.acquire(Bulkhead.Principal.operator(operator), Bulkhead.Work.UPLOAD);
         if (!uploadSlots.tryAcquire()) {
             own.close();
             throw new ProblemException(
@@ -163,7 +163,7 @@ public final class Settlements {
     }
 
     /** The file with its progress. */
-    public SettlementFile file(long id) {
+    public SettlementFile fileOrThrow(long id) {
         SettlementFile file = files.find(id);
         if (file == null) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "there is no settlement file " + id);
@@ -172,7 +172,7 @@ public final class Settlements {
     }
 
     /** The last hundred files, newest first. */
-    public List<SettlementFile> newest() {
+    public List<SettlementFile> newestFiles() {
         return files.newest(FILES_LISTED);
     }
 
@@ -223,10 +223,10 @@ public final class Settlements {
         }
     }
 
-    private static FileCheck validate(UploadedFile upload, SettlementAccount account, @Nullable Long refunds)
+    private static SettlementFileCheck validate(UploadedFile upload, SettlementAccount account, @Nullable Long refunds)
             throws IOException {
-        try (CsvFile csv = upload.csv()) {
-            FileCheck check = new FileCheck(csv, account);
+        try (CsvFile csv = upload.openCsv()) {
+            SettlementFileCheck check = new SettlementFileCheck(csv, account);
             if (refunds != null && refunds != check.refundCount()) {
                 throw new IllegalArgumentException("it has " + check.refundCount() + " refunds, and you expect "
                         + refunds + " (returns do not count). Download it again");
@@ -238,12 +238,12 @@ public final class Settlements {
         }
     }
 
-    private @Nullable String findWarning(FileCheck check, SettlementAccount account) {
+    private @Nullable String findWarning(SettlementFileCheck check, SettlementAccount account) {
         if (check.warning() == null
-                && check.sample().size() >= MIN_LINES_FOR_ACCOUNT_WARNING
-                && !files.knowsAny(account.provider(), account.account(), check.sample())) {
+                && check.firstLines().size() >= MIN_LINES_FOR_ACCOUNT_WARNING
+                && !files.matchesAnyRecord(account.provider(), account.account(), check.firstLines())) {
             return "it seems to be of another account: our records have none of its first "
-                    + check.sample().size() + " refunds, and none of their payments";
+                    + check.firstLines().size() + " refunds, and none of their payments";
         }
         return check.warning();
     }
@@ -266,7 +266,7 @@ public final class Settlements {
     private void storeLines(SettlementFile file, UploadedFile upload, SettlementAccount account) throws IOException {
         List<SettlementLine> batch = new ArrayList<>();
         AtomicLong read = new AtomicLong();
-        try (CsvFile csv = upload.csv()) {
+        try (CsvFile csv = upload.openCsv()) {
             account.open(csv).readAll(line -> {
                 if (read.incrementAndGet() > file.linesDone()) {
                     batch.add(line);
@@ -290,7 +290,7 @@ public final class Settlements {
     }
 
     private SettlementFile requireDone(long id) {
-        SettlementFile file = file(id);
+        SettlementFile file = fileOrThrow(id);
         if (!file.state().equals(SettlementFile.DONE)) {
             throw new ProblemException(
                     OperatorProblem.FILE_NOT_DONE, "the file has no statement yet: its state is " + file.state());

@@ -53,7 +53,7 @@ public record StatementText(PrintWriter out, JsonNode statement) {
             printLine("  not read " + text(content, "skipped_rows")
                     + ": these rows may be refunds or disputes, so look at them in the file");
         }
-        if (!InstalledProviders.marksItsEnd(text(content, "format"))) {
+        if (!InstalledProviders.hasEndMarker(text(content, "format"))) {
             printLine(
                     "  This kind of file does not show whether it is complete; --refunds N checks it against the provider's summary.");
         }
@@ -78,7 +78,7 @@ public record StatementText(PrintWriter out, JsonNode statement) {
                 row.put(sum, count == 0 ? "-" : amount + " (" + count + ")");
             }
         }
-        TextTables.section(out, "Totals (and number of refunds)", rows, String.join(" ", TOTAL_COLUMNS));
+        TextTables.printSection(out, "Totals (and number of refunds)", rows, String.join(" ", TOTAL_COLUMNS));
         if (statement.path("amounts_not_compared").asLong() > 0) {
             printLine("  The file has " + text(statement, "amounts_not_compared")
                     + " refunds only in the payout's currency, so their"
@@ -132,7 +132,7 @@ public record StatementText(PrintWriter out, JsonNode statement) {
     }
 
     private void printLine(String text) {
-        out.println(TextTables.clean(text));
+        out.println(TextTables.sanitize(text));
     }
 
     private static String formatMoney(JsonNode money) {

@@ -21,11 +21,11 @@ public class DatabaseProblems extends ProblemResponses {
     @ExceptionHandler({DatabaseFailedException.class, CommitUnknownException.class})
     ResponseEntity<Problem> databaseUnavailable(RuntimeException failure) {
         LOG.warn("A request failed on the database: {}", failure.getMessage());
-        String why = failure instanceof DatabaseFailedException failed && failed.isOverload()
+        String why = failure instanceof DatabaseFailedException failed && failed.isPoolExhausted()
                 ? "all database connections are in use, and a part of the request may be done"
                 : "nobody knows whether it was stored";
         return respond(
                 RequestProblem.DATABASE_UNAVAILABLE.toProblem(why + "; send the same request again to learn it"),
-                retryAfter(SOON));
+                retryAfter(SHORT_RETRY_AFTER));
     }
 }

@@ -40,7 +40,7 @@ public final class DatabaseStartup {
         try {
             pool = Databases.pool(login, "refunds", POOL_SIZE);
             DatabaseChecks checks = new DatabaseChecks(new Transactions(pool), login);
-            if (!checks.isRestricted()) {
+            if (!checks.isRestrictedUser()) {
                 LOG.warn("the database user can delete evidence: the append-only tables are not protected from it;"
                         + " create a second user and run ./refunds migrate");
                 Schema.migrate(login, null, List.of());
@@ -54,7 +54,7 @@ public final class DatabaseStartup {
             if (pool != null) {
                 pool.close();
             }
-            throw DatabaseAdvice.APPLICATION.refusal(login.url(), e);
+            throw DatabaseAdvice.APPLICATION.toStartRefusal(login.url(), e);
         }
     }
 
@@ -63,7 +63,7 @@ public final class DatabaseStartup {
         try {
             return new RequestPools(transactions, login, db.requestTimeout());
         } catch (RuntimeException e) {
-            throw DatabaseAdvice.APPLICATION.refusal(login.url(), e);
+            throw DatabaseAdvice.APPLICATION.toStartRefusal(login.url(), e);
         }
     }
 
@@ -81,7 +81,7 @@ public final class DatabaseStartup {
                     user,
                     hostsToGrantTo(new DatabaseLogin(url, user, password)));
         } catch (RuntimeException e) {
-            throw DatabaseAdvice.MIGRATION.refusal(url, e);
+            throw DatabaseAdvice.MIGRATION.toStartRefusal(url, e);
         }
     }
 
@@ -90,12 +90,12 @@ public final class DatabaseStartup {
      *
      * @throws StartRefusedException if the database cannot be read
      */
-    public static <T> T audit(DatabaseLogin login, Function<ConsistencyCheck, T> reading) {
+    public static <T> T runConsistencyCheck(DatabaseLogin login, Function<ConsistencyCheck, T> reading) {
         requireUrl(login.url());
         try (HikariDataSource pool = Databases.forReports(login)) {
             return reading.apply(new ConsistencyCheck(new Transactions(pool)));
         } catch (RuntimeException e) {
-            throw DatabaseAdvice.APPLICATION.refusal(login.url(), e);
+            throw DatabaseAdvice.APPLICATION.toStartRefusal(login.url(), e);
         }
     }
 
@@ -105,7 +105,7 @@ public final class DatabaseStartup {
             return List.of(given.strip().split(" *, *"));
         }
         try {
-            return List.of(Schema.hostOf(application));
+            return List.of(Schema.accountHostOf(application));
         } catch (SQLException noLogin) {
             // The migration does not need that user's password. If "%" is the wrong host, the grant reports it.
             LOG.debug("granting to {}@% after error {}", application.user(), noLogin.getErrorCode());
@@ -114,7 +114,7 @@ public final class DatabaseStartup {
     }
 
     private static void requireUrl(String url) {
-        if (!Db.isUrl(url)) {
+        if (!Db.isValidUrl(url)) {
             throw StartRefusedException.wrongConfiguration(List.of(Db.URL_RULE));
         }
     }
@@ -151,7 +151,7 @@ public final class DatabaseStartup {
             this.missingRightsAdvice = missingRightsAdvice;
         }
 
-        StartRefusedException refusal(String url, RuntimeException failure) {
+        StartRefusedException toStartRefusal(String url, RuntimeException failure) {
             List<Throwable> causes = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
                     .toList()
                     .reversed();

@@ -1,6 +1,6 @@
 package dev.refundfence.app.startup;
 
-import dev.refundfence.activity.CallerSteps;
+import dev.refundfence.activity.SignedRequestHandler;
 import dev.refundfence.activity.OutflowCalls;
 import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.ProviderCall;
@@ -31,7 +31,7 @@ import org.springframework.context.annotation.Import;
 @Configuration(proxyBeanMethods = false)
 @Import({
     PermitBalances.class,
-    CallerSteps.class,
+    SignedRequestHandler.class,
     RefundActivitiesImpl.class,
     PaymentActivityImpl.class,
     Dispatcher.class

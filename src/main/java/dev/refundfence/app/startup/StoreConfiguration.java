@@ -144,24 +144,24 @@ class StoreConfiguration {
                 limits,
                 properties.approval().above(),
                 admissions,
-                dispatcher::startAtOnce);
+                dispatcher::startWorkflowAtOnce);
     }
 
     @Bean
     Claims claims(Transactions transactions, Providers providers, RefundsProperties properties) {
         return new Claims(
                 transactions,
-                new Claims.Holder(workerName(), name -> providers.lease(name, properties.lease())),
+                new Claims.Holder(workerName(), name -> providers.claimDuration(name, properties.lease())),
                 accountByProvider(providers));
     }
 
     @Bean
-    FencedCalls calls(Transactions transactions, Providers providers) {
-        return new FencedCalls(transactions, contractByProvider(providers), accountByProvider(providers), CallLimits.BEGIN_WITHIN);
+    FencedCalls fencedCalls(Transactions transactions, Providers providers) {
+        return new FencedCalls(transactions, contractByProvider(providers), accountByProvider(providers), CallLimits.MAX_DELAY_AFTER_CLAIM);
     }
 
     @Bean
-    FencedWrites writes(Transactions transactions, Providers providers) {
+    FencedWrites fencedWrites(Transactions transactions, Providers providers) {
         return new FencedWrites(transactions, workerName(), contractByProvider(providers));
     }
 
@@ -174,12 +174,12 @@ class StoreConfiguration {
     }
 
     @Bean
-    OperatorPermissions staff(RefundsProperties properties, SingleSignOn sso) {
+    OperatorPermissions operatorPermissions(RefundsProperties properties, SingleSignOn sso) {
         Function<String, Set<OperatorPermissions.Role>> roles = person -> Stream.concat(
                         properties.operators().stream()
                                 .filter(account -> account.recordedName().equalsIgnoreCase(person))
                                 .flatMap(account -> account.roles().stream()),
-                        sso.rolesOf(person).stream())
+                        sso.authoritiesOf(person).stream())
                 .filter(Set.of("reviewer", "approver")::contains)
                 .map(role -> OperatorPermissions.Role.valueOf(role.toUpperCase(Locale.ROOT)))
                 .collect(Collectors.toSet());
@@ -203,7 +203,7 @@ class StoreConfiguration {
     }
 
     @Bean
-    QueuePositions queuePlaces(Transactions transactions, Providers providers) {
+    QueuePositions queuePositions(Transactions transactions, Providers providers) {
         return new QueuePositions(transactions, contractByProvider(providers));
     }
 

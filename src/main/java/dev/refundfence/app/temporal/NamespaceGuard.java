@@ -47,7 +47,7 @@ final class NamespaceGuard implements AutoCloseable {
      *
      * @throws StartRefusedException if another database owns the namespace, Temporal denies access, or the database takes no writes
      */
-    void bindOrRefuse(Duration checkEvery) throws InterruptedException {
+    void bindNamespaceOrRefuseStart(Duration checkEvery) throws InterruptedException {
         for (int checks = 0; checkAtStart(checkEvery) == State.UNADOPTED && checks < CHECKS_PER_LEASE; checks++) {
             LOG.info("waiting to see whether instances run on another copy of this database");
             Thread.sleep(checkEvery);
@@ -97,7 +97,7 @@ final class NamespaceGuard implements AutoCloseable {
             return;
         }
         try {
-            if (!isStillBound()) {
+            if (!mayStillOwnNamespace()) {
                 // A graceful shutdown would keep polling the other database's tasks. A crash loses nothing.
                 Runtime.getRuntime().halt(StartRefusedException.SERVICE_MISSING);
             }
@@ -107,7 +107,7 @@ final class NamespaceGuard implements AutoCloseable {
     }
 
     /** False only if another database is known to own the namespace. */
-    boolean isStillBound() {
+    boolean mayStillOwnNamespace() {
         try {
             check();
         } catch (NamespaceBinding.UnavailableException | DatabaseFailedException | CommitUnknownException e) {
@@ -156,7 +156,7 @@ final class NamespaceGuard implements AutoCloseable {
                 "Give this one a namespace of its own and set TEMPORAL_NAMESPACE."
                         + "\nOnly if it replaces the other for good: stop the other's instances, then run"
                         + "\n  temporal workflow delete --namespace " + namespace + " --workflow-id "
-                        + TemporalBindingStore.ID;
+                        + TemporalBindingStore.WORKFLOW_ID;
             case REPLACED ->
                 "This is an old primary: an operator has adopted the other after a failover. Point REFUNDS_DB_URL at that one."
                         + "\nOnly if the other is gone for good: give this server a new identity (delete auto.cnf in its data"

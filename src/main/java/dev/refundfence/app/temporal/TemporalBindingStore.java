@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TemporalBindingStore implements NamespaceBinding.BindingStore {
 
-    static final String ID = "refund-fence-database";
+    static final String WORKFLOW_ID = "refund-fence-database";
 
     private static final String MEMO_KEY = "owner";
     private static final DataConverter JSON = DefaultDataConverter.STANDARD_INSTANCE;
@@ -119,7 +119,7 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
                 .setNamespace(namespace)
                 .setWorkflowId(workflowId)
                 .setWorkflowType(WorkflowType.newBuilder().setName("DatabaseRecordDoNotDelete"))
-                .setTaskQueue(TaskQueue.newBuilder().setName(ID))
+                .setTaskQueue(TaskQueue.newBuilder().setName(WORKFLOW_ID))
                 .setMemo(Memo.newBuilder().putFields(MEMO_KEY, JSON.toPayload(owner).orElseThrow()))
                 .setRequestId(UUID.randomUUID().toString());
         try {

@@ -63,11 +63,11 @@ class TemporalConfiguration {
 
     /** Adds the API key and TLS settings of Temporal's standard environment variables to those of {@code spring.temporal.connection}. */
     @Bean
-    TemporalOptionsCustomizer<WorkflowServiceStubsOptions.Builder> standardEnvironment() {
-        return spring -> connection(spring, optionsFromEnvironment());
+    TemporalOptionsCustomizer<WorkflowServiceStubsOptions.Builder> connectionFromEnvironment() {
+        return spring -> mergeConnectionOptions(spring, optionsFromEnvironment());
     }
 
-    static WorkflowServiceStubsOptions.Builder connection(
+    static WorkflowServiceStubsOptions.Builder mergeConnectionOptions(
             WorkflowServiceStubsOptions.Builder spring, WorkflowServiceStubsOptions environment) {
         WorkflowServiceStubsOptions given = spring.build();
         if ((hasApiKey(given) && hasApiKey(environment))
@@ -110,13 +110,13 @@ class TemporalConfiguration {
     }
 
     @Bean
-    FailoverMonitor databaseWatch(Transactions transactions, WorkflowClient client, RefundsProperties properties) {
+    FailoverMonitor failoverMonitor(Transactions transactions, WorkflowClient client, RefundsProperties properties) {
         return new FailoverMonitor(
                 transactions,
                 new TemporalBindingStore(
                         client.getWorkflowServiceStubs(),
                         client.getOptions().getNamespace(),
-                        TemporalBindingStore.ID,
+                        TemporalBindingStore.WORKFLOW_ID,
                         // Time out each request to Temporal after half the time for which a successful check allows
                         // sends, so that a hanging Temporal does not hold up the next check.
                         properties.db().checkEvery().multipliedBy(NamespaceGuard.CHECKS_PER_LEASE / 2)),
@@ -139,7 +139,7 @@ class TemporalConfiguration {
         // Check Temporal first, because this check has the better message for an unreachable server.
         check.requireUsable();
         var guard = new NamespaceGuard(failoverMonitor, client.getOptions().getNamespace(), Set.copyOf(providers.names()));
-        guard.bindOrRefuse(properties.db().checkEvery());
+        guard.bindNamespaceOrRefuseStart(properties.db().checkEvery());
         return guard;
     }
 
@@ -183,7 +183,7 @@ class TemporalConfiguration {
     record WorkflowTaskSlots(int count) {}
 
     @Bean
-    WorkflowTaskSlots slots(Providers providers, ProviderControls controls) {
+    WorkflowTaskSlots workflowTaskSlots(Providers providers, ProviderControls controls) {
         return new WorkflowTaskSlots(MAX_CONCURRENT_DATABASE_STEPS
                 + providers.names().stream()
                         .mapToInt(name -> maxCallsInFlight(

@@ -63,13 +63,13 @@ class Workers implements SmartLifecycle {
         int left = awaitEndOfClaims(started);
         factory.shutdown();
         factory.awaitTermination(STOP_TIMEOUT.toNanos() - (System.nanoTime() - started), TimeUnit.NANOSECONDS);
-        while (calls.unstoredResults() > 0 && System.nanoTime() - started < STOP_TIMEOUT.toNanos()) {
+        while (calls.unstoredResultCount() > 0 && System.nanoTime() - started < STOP_TIMEOUT.toNanos()) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
-        if (calls.unstoredResults() > 0) {
+        if (calls.unstoredResultCount() > 0) {
             LOG.warn(
                     "{} replies could not be stored; they are in the log, and will be looked up",
-                    calls.unstoredResults());
+                    calls.unstoredResultCount());
         } else if (factory.isTerminated()) {
             LOG.info("workers have stopped; no call was in flight, and {} claims are left to their lease", left);
         } else {

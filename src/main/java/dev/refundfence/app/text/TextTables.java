@@ -15,15 +15,15 @@ public final class TextTables {
     private TextTables() {}
 
     /** Prints an object with one field per line, omitting nulls. */
-    public static void fields(PrintWriter out, JsonNode object) {
+    public static void printFields(PrintWriter out, JsonNode object) {
         object.properties().stream()
                 .filter(field -> !field.getValue().isNull())
-                .forEach(field -> out.printf("  %-20s %s%n", field.getKey(), clean(asText(field.getValue()))));
+                .forEach(field -> out.printf("  %-20s %s%n", field.getKey(), sanitize(asText(field.getValue()))));
         out.flush();
     }
 
     /** Prints a table with a title, or nothing if there are no rows. */
-    public static void section(PrintWriter out, String title, JsonNode rows, String columns) {
+    public static void printSection(PrintWriter out, String title, JsonNode rows, String columns) {
         if (!rows.isEmpty()) {
             out.println();
             out.println(title);
@@ -55,7 +55,7 @@ public final class TextTables {
     }
 
     private static String cellText(JsonNode value) {
-        String text = value.isNull() || value.isMissingNode() ? "-" : clean(asText(value));
+        String text = value.isNull() || value.isMissingNode() ? "-" : sanitize(asText(value));
         return text.length() <= MAX_CELL_WIDTH ? text : text.substring(0, MAX_CELL_WIDTH - 1) + "…";
     }
 
@@ -64,7 +64,7 @@ public final class TextTables {
     }
 
     /** Replaces control characters, so that text from providers and users cannot control the terminal. */
-    public static String clean(String text) {
+    public static String sanitize(String text) {
         return text.codePoints()
                 .map(point ->
                         Character.isISOControl(point) || Character.getType(point) == Character.FORMAT ? '?' : point)

@@ -56,7 +56,7 @@ public final class UploadedFile implements Closeable {
     }
 
     /** Opens the copy as CSV from its start. Throws {@link IllegalArgumentException} if the header is unreadable. */
-    public CsvFile csv() throws IOException {
+    public CsvFile openCsv() throws IOException {
         return new CsvFile(TextFiles.open(StreamUtils.nonClosing(Channels.newInputStream(copy.position(0)))));
     }
 

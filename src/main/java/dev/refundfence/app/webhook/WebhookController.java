@@ -101,9 +101,9 @@ class WebhookController {
         WebhookMessage message;
         try {
             message =
-                    endpoint.reader().read(headers(request), RequestReader.body(request, WebhookReader.MAX_BODY_BYTES));
+                    endpoint.reader().read(headers(request), RequestReader.readBytes(request, WebhookReader.MAX_BODY_BYTES));
             if (needsDatabase(message)) {
-                bulkhead.admit(Bulkhead.Principal.provider(provider), request);
+                bulkhead.acquireForRequest(Bulkhead.Principal.provider(provider), request);
             }
         } catch (ProblemException refused) {
             LOG.warn("A webhook for {} was refused: {}", provider, refused.getMessage());

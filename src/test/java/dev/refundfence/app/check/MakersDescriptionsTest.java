@@ -95,9 +95,9 @@ class MakersDescriptionsTest {
                 var account = new TestAccount(InstalledProviders.types().get("adyen"), adyen.address(), settings);
                 String body = "{\"notificationItems\":[{\"NotificationRequestItem\":" + vector.path("item") + "}]}";
 
-                assertThat(account.readWebhook(adyen.signed(body).headers(), body))
+                assertThat(account.readWebhook(adyen.signedWebhook(body).headers(), body))
                         .containsExactly(new Ignored());
-                assertThat(account.readWebhook(adyen.signed(body).headers(), body.replace("\"true\"", "\"false\"")))
+                assertThat(account.readWebhook(adyen.signedWebhook(body).headers(), body.replace("\"true\"", "\"false\"")))
                         .doesNotContain(new Ignored());
             }
             List<String> kept = new ArrayList<>();
@@ -123,7 +123,7 @@ class MakersDescriptionsTest {
                 .set("hmacSignature", JSON.readTree(adyen.event(fields)).findValue("hmacSignature"));
         String body = "{\"live\":\"false\",\"notificationItems\":[{\"NotificationRequestItem\":" + item + "}]}";
         WebhookMessage message = account("adyen", adyen)
-                .readWebhook(adyen.signed(body).headers(), body)
+                .readWebhook(adyen.signedWebhook(body).headers(), body)
                 .getFirst();
         assertThat(message).isNotInstanceOf(Forged.class);
         return message;
@@ -171,10 +171,10 @@ class MakersDescriptionsTest {
             ObjectNode event = (ObjectNode) JSON.readTree(
                     text("mollie/event-blueprint.json", "chb_1").replace("{{ TYPE }}", "chargeback.received"));
             event.putObject("_embedded").set("entity", JSON.readTree(text("mollie/chargeback.json", "chb_1")));
-            assertThat(account.readWebhook(mollie.signed("" + event).headers(), "" + event))
+            assertThat(account.readWebhook(mollie.signedWebhook("" + event).headers(), "" + event))
                     .hasOnlyElementsOfType(WebhookMessage.Disputed.class);
             String other = text("mollie/webhook-event.json", "");
-            assertThat(account.readWebhook(mollie.signed(other).headers(), other))
+            assertThat(account.readWebhook(mollie.signedWebhook(other).headers(), other))
                     .containsExactly(new Ignored());
         }
     }

@@ -64,9 +64,9 @@ class ProviderCheckTest {
         "stripe, LISTS_NOTHING, DELAY",
         "paypal, LISTS_NOTHING, DELAY",
         "mollie, LISTS_NOTHING, DELAY",
-        "stripe, FINDS_NO_ID, BY_ID",
-        "paypal, FINDS_NO_ID, BY_ID",
-        "mollie, FINDS_NO_ID, BY_ID",
+        "stripe, FINDS_NO_REFUND_BY_ID, BY_ID",
+        "paypal, FINDS_NO_REFUND_BY_ID, BY_ID",
+        "mollie, FINDS_NO_REFUND_BY_ID, BY_ID",
         "stripe, SIGNS_WRONGLY, WEBHOOK",
         "adyen, SIGNS_WRONGLY, WEBHOOK",
         "paypal, SIGNS_WRONGLY, WEBHOOK",
@@ -101,7 +101,7 @@ class ProviderCheckTest {
             Stream.ofNullable(breach).forEach(fake::violate);
             fake.capture(fake.paymentId(1), 150_000, "TWD");
 
-            List<Finding> findings = new DifferenceCheck(
+            List<Finding> findings = new RefundedTotalCheck(
                             type.open(new ProviderSettings(
                                     usual.baseUrl(), usual.account(), atOnce, List.of(), usual.values())),
                             new ProviderCheck.PaymentUnderTest(name, fake.paymentId(1), null, Duration.ofMinutes(1)),
@@ -165,7 +165,7 @@ class ProviderCheckTest {
             assertThat(command(folder, mollie, key.replace("test_", "live_"), "live"))
                     .contains("not those of a test account")
                     .endsWith("exit 2");
-            assertThat(mollie.moved("tr_1")).containsExactly(1L, 2L);
+            assertThat(mollie.paidOrPendingAmounts("tr_1")).containsExactly(1L, 2L);
         }
     }
 

@@ -36,7 +36,7 @@ class OperatorLoginTest {
 
     @Test
     void what_others_wrote_cannot_steer_the_terminal() {
-        assertThat(TextTables.clean("ok\u001b[2Jgone\u202e")).isEqualTo("ok?[2Jgone?");
+        assertThat(TextTables.sanitize("ok\u001b[2Jgone\u202e")).isEqualTo("ok?[2Jgone?");
     }
 
     @ParameterizedTest

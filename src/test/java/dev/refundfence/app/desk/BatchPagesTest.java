@@ -147,7 +147,7 @@ class BatchPagesTest {
                 providers,
                 Duration.ZERO);
         while (batch().state() == Batch.State.CHECKING) {
-            assertThat(runner.check()).isTrue();
+            assertThat(runner.checkUploadedBatches()).isTrue();
         }
     }
 

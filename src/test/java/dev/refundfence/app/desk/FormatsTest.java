@@ -101,6 +101,6 @@ class FormatsTest {
     }
 
     private static ResolutionBody paid(String amount, String currency) {
-        return new DecisionForm("confirm_succeeded", "v", "e", "r", amount, "", currency, "re_1", "").body("EUR");
+        return new DecisionForm("confirm_succeeded", "v", "e", "r", amount, "", currency, "re_1", "").toResolutionBody("EUR");
     }
 }

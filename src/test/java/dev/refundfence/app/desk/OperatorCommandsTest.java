@@ -149,7 +149,7 @@ class OperatorCommandsTest {
         call("ann", "/refunds", refund);
         assertThat(desk.as("bob").open("/desk/approvals").text()).contains("€15.00", "Ledger · default");
         return new WorkList(store.transactions)
-                .find(RefundViews.key("shop", payment))
+                .find(RefundViews.parseKey("shop", payment))
                 .id();
     }
 

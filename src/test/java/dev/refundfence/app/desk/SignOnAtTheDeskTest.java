@@ -234,7 +234,7 @@ class SignOnAtTheDeskTest {
 
         assertThat(await(page -> page.status() != 200).location()).contains("why=ended");
         assertThat(log).contains("did not send the claim groups");
-        assertThat(desk.context.getBean(SingleSignOn.class).rolesOf(person)).contains("reviewer", "approver");
+        assertThat(desk.context.getBean(SingleSignOn.class).authoritiesOf(person)).contains("reviewer", "approver");
     }
 
     @Test
@@ -244,10 +244,10 @@ class SignOnAtTheDeskTest {
         Bulkhead bulkhead = desk.context.getBean(Bulkhead.class);
         var store = new Bulkhead.Principal("the", "session store");
 
-        Bulkhead.Permit first = bulkhead.acquire(store, Bulkhead.Work.SIGN_ON);
+        Bulkhead.Permit first = bulkhead.acquire(store, Bulkhead.Work.ROLE_REFRESH);
         try (first) {
             assertThat(await(page -> page.status() != 200).status()).isEqualTo(503);
-            Bulkhead.Permit second = bulkhead.acquire(store, Bulkhead.Work.SIGN_ON);
+            Bulkhead.Permit second = bulkhead.acquire(store, Bulkhead.Work.ROLE_REFRESH);
             try (second) {
                 assertThat(ann.get(PAGE).status()).isEqualTo(429);
             }

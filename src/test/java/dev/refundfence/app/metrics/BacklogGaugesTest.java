@@ -53,7 +53,7 @@ class BacklogGaugesTest {
         scene.change(inReview(ReviewReason.OUTCOME_UNKNOWN).jobId(), "created_at = created_at - INTERVAL 7 DAY");
         failed();
 
-        gauges.read();
+        gauges.refresh();
 
         assertThat(value("refund.jobs.open", "provider", "ledger", "state", "ready"))
                 .isEqualTo(2);
@@ -67,12 +67,12 @@ class BacklogGaugesTest {
     @Test
     void refresh_keeps_a_gauge_registered_so_that_a_concurrent_scrape_sees_it_once() {
         scene.accepted();
-        gauges.read();
+        gauges.refresh();
         Gauge ready =
                 scene.registry.get("refund.jobs.open").tag("state", "ready").gauge();
         scene.accepted();
 
-        gauges.read();
+        gauges.refresh();
 
         assertThat(scene.registry.get("refund.jobs.open").tag("state", "ready").gauge())
                 .isSameAs(ready);
@@ -83,7 +83,7 @@ class BacklogGaugesTest {
     void age_is_zero_when_nothing_is_open() {
         failed();
 
-        gauges.read();
+        gauges.refresh();
 
         assertThat(value("refund.oldest.open.age", "provider", "ledger")).isZero();
     }
@@ -99,7 +99,7 @@ class BacklogGaugesTest {
         scene.proven(twice, new Succeeded("pr-1"));
         scene.proven(twice, new Succeeded("pr-2"));
 
-        gauges.read();
+        gauges.refresh();
 
         assertThat(value("refund.review.open", "reason", "outcome_unknown")).isEqualTo(2);
         assertThat(value("refund.review.open", "reason", "succeeded_after_failed"))
@@ -113,7 +113,7 @@ class BacklogGaugesTest {
                         .sum())
                 .as("as many as the desk lists")
                 .isEqualTo(new WorkList(scene.transactions)
-                        .decidable(null, null, null, 100)
+                        .awaitingDecision(null, null, null, 100)
                         .size());
     }
 
@@ -124,7 +124,7 @@ class BacklogGaugesTest {
                 .store(
                         LEDGER,
                         new ProviderEvent("e-1", ProviderEvent.RefundRef.NONE, send -> new Succeeded("pr-1"), HEARD));
-        gauges.read();
+        gauges.refresh();
         assertThat(value("refund.orphans.open")).isEqualTo(1);
         assertThat(value("refund.events.dead")).isZero();
         assertThat(value("refund.provider.paused", "provider", "ledger")).isZero();
@@ -136,7 +136,7 @@ class BacklogGaugesTest {
                 .sql("INSERT INTO provider_controls (provider, sends_paused, changed_by, changed_at)"
                         + " VALUES ('ledger', TRUE, 'ann', UTC_TIMESTAMP(6))")
                 .update();
-        gauges.read();
+        gauges.refresh();
 
         assertThat(value("refund.events.dead")).isEqualTo(1);
         assertThat(value("refund.provider.paused", "provider", "ledger")).isEqualTo(1);
@@ -145,11 +145,11 @@ class BacklogGaugesTest {
     @Test
     void only_database_gauges_disappear_during_an_outage() {
         scene.accepted();
-        gauges.read();
+        gauges.refresh();
         assertThat(value("refund.database.up")).isEqualTo(1);
 
         scene.loseDatabase();
-        gauges.read();
+        gauges.refresh();
 
         assertThat(value("refund.database.up")).isZero();
         assertThat(scene.registry.find("refund.jobs.open").gauges()).isEmpty();

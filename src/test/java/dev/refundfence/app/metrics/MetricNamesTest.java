@@ -92,7 +92,7 @@ class MetricNamesTest {
                                         0,
                                         List.of(new LowBalance("ledger", "EUR", 2, 9_000, Instant.EPOCH)))),
                         REGISTRY)
-                .read();
+                .refresh();
         var example = new RefundKey(new Caller("shop"), new OperationKey("r-1"));
         var report = new Standstills.Report(
                 List.of(new Standstills.Standstill("ledger", Standstills.Cause.PAUSED, example)),

@@ -22,7 +22,7 @@ class ReleaseCommandTest {
 
     @BeforeEach
     void create() throws Exception {
-        assumeTrue(Processes.onPath("git").isPresent(), "needs git");
+        assumeTrue(Processes.findOnPath("git").isPresent(), "needs git");
         Files.copy(
                 Folders.home().resolve(".ci/release"),
                 Files.createDirectory(project.resolve(".ci")).resolve("release"));

@@ -80,9 +80,9 @@ class ApprovalsApiTest {
                 new DailyLimits(Map.of()));
         var body = new ResolutionBody(
                 "confirm_nothing_moved", fixture.as("bob").version(key), "e", "r", null, null, null, null, null, null);
-        var stuck = new Subject.OfRefund(ReviewController.key("desk-shop", key));
+        var stuck = new Subject.OfRefund(ReviewController.parseRefundKey("desk-shop", key));
         long proposal = ((ResolutionAnswer.AwaitingApproval)
-                        before.propose(body.proposal(stuck, author), Resolutions.DecisionMode.SINGLE))
+                        before.propose(body.toProposal(stuck, author), Resolutions.DecisionMode.SINGLE))
                 .id();
 
         assertThat(fixture.as("bob").post(proposal() + "/approve", EFFECT).brief())

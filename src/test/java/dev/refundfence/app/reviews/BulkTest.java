@@ -78,7 +78,7 @@ class BulkTest {
     }
 
     private ReviewService.Outcome propose(String key, String version, String resolution) {
-        var refund = new Subject.OfRefund(ReviewController.key("desk-shop", key));
+        var refund = new Subject.OfRefund(ReviewController.parseRefundKey("desk-shop", key));
         return bulk.resolve(
                 refund, ResolutionBody.withoutDetails(resolution, version, "ticket 7", "it is back"), "ann");
     }

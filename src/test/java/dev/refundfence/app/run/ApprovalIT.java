@@ -56,7 +56,7 @@ class ApprovalIT {
                 .extracting(Refund::state, Refund::failureCode)
                 .containsExactly(State.CANCELLED, "rejected");
         shop.awaitState("yes", "succeeded");
-        assertThat(STRIPE.moved("pi_large")).containsExactly(5_000L, 5_001L);
+        assertThat(STRIPE.paidOrPendingAmounts("pi_large")).containsExactly(5_000L, 5_001L);
         assertThat(shop.differences()).isEmpty();
     }
 

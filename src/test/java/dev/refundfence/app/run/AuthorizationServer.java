@@ -53,7 +53,7 @@ final class AuthorizationServer implements AutoCloseable {
     /** By login name. A test may change it at any time. */
     final Map<String, Account> accounts = new ConcurrentHashMap<>();
 
-    private final int port = Ports.free();
+    private final int port = Ports.reserveFree();
     final String issuer = "http://localhost:" + port;
     private final JWKSource<SecurityContext> keys;
     private final AnnotationConfigServletWebServerApplicationContext context =

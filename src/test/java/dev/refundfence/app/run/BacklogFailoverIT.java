@@ -157,13 +157,13 @@ class BacklogFailoverIT {
     }
 
     private void freezeTemporal(boolean frozen) {
-        scene.temporal.freeze(0, frozen);
-        scene.temporal.freeze(1, frozen);
+        scene.temporal.setSuspended(0, frozen);
+        scene.temporal.setSuspended(1, frozen);
     }
 
     private void judge() {
         List<Integer> timesPaid = names.stream()
-                .map(name -> scene.stripe.moved("pi_" + name).size())
+                .map(name -> scene.stripe.paidOrPendingAmounts("pi_" + name).size())
                 .toList();
         long twice = timesPaid.stream().filter(times -> times > 1).count();
         long lost = timesPaid.stream().filter(times -> times == 0).count();

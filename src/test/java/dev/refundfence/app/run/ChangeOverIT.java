@@ -63,7 +63,7 @@ class ChangeOverIT {
 
         assertThat(reply.path("state").asString()).isEqualTo("succeeded");
         assertThat(reply.path("replayed").asBoolean()).isTrue();
-        assertThat(adyen.moved("V4HZ4RBFJGXXGN82")).containsExactly(3_000L);
+        assertThat(adyen.paidOrPendingAmounts("V4HZ4RBFJGXXGN82")).containsExactly(3_000L);
 
         assertThat(guide.load(List.of(file.get(1).replace("1500", "1600")))).containsExactly("1 422");
         assertThat(folder.resolve("answers/order-1002.json")).content().contains("history_invalid");

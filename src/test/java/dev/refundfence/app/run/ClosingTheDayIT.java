@@ -54,7 +54,7 @@ class ClosingTheDayIT {
                 .containsOnlyOnce("send unknown")
                 .filteredOn(call -> call != null && call.startsWith("send"))
                 .hasSize(1);
-        assertThat(STRIPE.moved("pi_unheard")).containsExactly(1500L);
+        assertThat(STRIPE.paidOrPendingAmounts("pi_unheard")).containsExactly(1500L);
         assertThat(refunds("settlement", "stripe", report))
                 .containsPattern("15.00 EUR \\(1\\)")
                 .endsWith("Nothing is open.\nexit 0");

@@ -106,7 +106,7 @@ final class DeskBrowser implements AutoCloseable {
                 .map(Path::of)
                 // The headless shell has no windows of its own to draw, and needs half the processor time.
                 .or(() -> Stream.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
-                        .flatMap(name -> Processes.onPath(name).stream())
+                        .flatMap(name -> Processes.findOnPath(name).stream())
                         .findFirst());
         String missing = "no chromium on the PATH, and CHROMIUM names none";
         assertThat(found.isPresent() || System.getenv("BROWSER_REQUIRED") == null)

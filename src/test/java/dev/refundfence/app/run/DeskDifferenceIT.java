@@ -70,7 +70,7 @@ class DeskDifferenceIT {
                     .doesNotContain("does not agree");
             assertThat(english.press("Approve: book NT$1,500").text())
                     .contains("approved and applied", "NT$1,500 was refunded");
-            assertThat(ecpay.moved(payment)).containsExactly(150_000L);
+            assertThat(ecpay.paidOrPendingAmounts(payment)).containsExactly(150_000L);
             assertThat(scene.shop.booked(KEY)).isEqualTo("150000, reserved 0");
 
             assertListsAreInChinese(chinese);

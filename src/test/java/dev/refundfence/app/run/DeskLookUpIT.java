@@ -77,7 +77,7 @@ class DeskLookUpIT {
             bob.press("Approve and send €20.00");
         }
         scene.shop.awaitState(key, "succeeded");
-        assertThat(scene.stripe.moved(payment)).containsExactly(3_000L, 2_000L);
+        assertThat(scene.stripe.paidOrPendingAmounts(payment)).containsExactly(3_000L, 2_000L);
         assertThat(ann.open("/desk/audit?action=register_payment").text())
                 .containsOnlyOnce("antiques, stripe " + charge + " Payment lamp-1 €40.00");
     }

@@ -53,7 +53,7 @@ final class DeskScene implements AutoCloseable {
     }
 
     List<Long> moved(String key) {
-        return stripe.moved(atStripe(key));
+        return stripe.paidOrPendingAmounts(atStripe(key));
     }
 
     void ask(String key, Money amount, String reason) {

@@ -39,7 +39,7 @@ class DisputesIT {
         assertThat(refund("fraud-2", "fraud").text("code")).isEqualTo("exceeds_refundable");
 
         assertThat(caller.get("/v1/payments/fraud").text("outside_minor")).isEqualTo("10000");
-        assertThat(STRIPE.moved("pi_fraud")).isEmpty();
+        assertThat(STRIPE.paidOrPendingAmounts("pi_fraud")).isEmpty();
         assertThat(SHOP.observationsOfNoRefund()).isEqualTo(orphans);
     }
 
@@ -65,8 +65,8 @@ class DisputesIT {
         tell("closed", "dispute_won", "won", 3_000);
         SHOP.awaitState("dispute_won", "succeeded");
 
-        assertThat(STRIPE.moved("pi_dispute_won")).containsExactly(3_000L);
-        assertThat(STRIPE.moved("pi_dispute_lost")).isEmpty();
+        assertThat(STRIPE.paidOrPendingAmounts("pi_dispute_won")).containsExactly(3_000L);
+        assertThat(STRIPE.paidOrPendingAmounts("pi_dispute_lost")).isEmpty();
         assertThat(caller.get("/v1/payments/dispute_lost").text("refundable_minor"))
                 .isEqualTo("7000");
         assertThat(SHOP.differences()).isEmpty();

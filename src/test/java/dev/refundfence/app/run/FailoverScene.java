@@ -192,7 +192,7 @@ final class FailoverScene implements AutoCloseable {
     void assertPaid(List<String> names, int times) {
         assertThat(names)
                 .allSatisfy(
-                        name -> assertThat(stripe.moved("pi_" + name)).as(name).hasSize(times));
+                        name -> assertThat(stripe.paidOrPendingAmounts("pi_" + name)).as(name).hasSize(times));
     }
 
     /** A service that is away counts as "not yet". */
@@ -237,7 +237,7 @@ final class FailoverScene implements AutoCloseable {
                 .setTarget(stack.applicationVariables().get("TEMPORAL_ADDRESS"))
                 .build());
         try {
-            for (String id : List.of(TemporalServer.OWNER_WORKFLOW, TemporalServer.OWNER_WORKFLOW + "-adoption")) {
+            for (String id : List.of(TemporalServer.DATABASE_BINDING_WORKFLOW_ID, TemporalServer.DATABASE_BINDING_WORKFLOW_ID + "-adoption")) {
                 await("the deletion of " + id, () -> isDeleted(stubs, id));
             }
         } finally {

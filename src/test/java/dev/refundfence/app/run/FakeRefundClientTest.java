@@ -29,7 +29,7 @@ class FakeRefundClientTest extends RefundClientSuite {
 
     @Override
     List<Long> paid() {
-        return fake.paid().stream().map(refund -> refund.amount().minor()).toList();
+        return fake.paidRefunds().stream().map(refund -> refund.amount().minor()).toList();
     }
 
     @Override
@@ -54,7 +54,7 @@ class FakeRefundClientTest extends RefundClientSuite {
 
     @Override
     void captureAtStripe(Money total) {
-        fake.capture(intent, total);
+        fake.setCapturedTotal(intent, total);
     }
 
     @Override

@@ -109,9 +109,9 @@ class GroupFailoverIT {
     void frozen_primary_needs_no_person() throws Throwable {
         MysqlNode old = scene.primary();
         refundsAround("frozenprimary", () -> {
-            old.freeze(true);
+            old.setSuspended(true);
             group.followElection(scene);
-            old.freeze(false);
+            old.setSuspended(false);
         });
         group.awaitWhole(scene);
     }
@@ -121,9 +121,9 @@ class GroupFailoverIT {
     void primary_that_reaches_no_other_member_needs_no_person() throws Throwable {
         List<MysqlNode> others = group.others(scene.primary());
         refundsAround("loneprimary", () -> {
-            others.forEach(member -> member.freeze(true));
+            others.forEach(member -> member.setSuspended(true));
             FailoverScene.pause(OUTAGE);
-            others.forEach(member -> member.freeze(false));
+            others.forEach(member -> member.setSuspended(false));
         });
         group.awaitWhole(scene);
     }
@@ -142,11 +142,11 @@ class GroupFailoverIT {
     @Order(5)
     void frozen_node_of_temporal_needs_no_person() throws Throwable {
         refundsAround("frozennode", () -> {
-            scene.temporal.freeze(1, true);
+            scene.temporal.setSuspended(1, true);
             scene.balancer.routeTo(scene.temporal.port(0));
             scene.balancer.disconnect();
             FailoverScene.pause(OUTAGE);
-            scene.temporal.freeze(1, false);
+            scene.temporal.setSuspended(1, false);
         });
     }
 

@@ -1,6 +1,6 @@
 package dev.refundfence.app.run;
 
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.RefundTransitions;
 import dev.refundfence.rules.TransitionCause;
@@ -130,7 +130,7 @@ final class Invariants {
         boolean isInTheTable() {
             return RefundTransitions.rows().stream()
                     .anyMatch(row -> row.from() == (from == null ? null : RefundState.of(from))
-                            && row.cause() == Worded.parse(TransitionCause.class, cause)
+                            && row.cause() == LowerCaseEnum.parse(TransitionCause.class, cause)
                             && row.to() == RefundState.of(to));
         }
     }

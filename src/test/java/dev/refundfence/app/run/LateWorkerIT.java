@@ -34,7 +34,7 @@ class LateWorkerIT {
     private static final Money AMOUNT = new Money(3_000, "EUR");
 
     @AutoClose
-    private static final Shop SHOP = Shop.at(SharedStack.STACK, StackCaller.CALLER);
+    private static final Shop SHOP = Shop.at(SharedStack.STACK, StackCaller.NAME);
 
     @AutoClose
     private static final RefundProbe PROBE = new RefundProbe(SharedStack.STACK);
@@ -88,7 +88,7 @@ class LateWorkerIT {
     /** Accepts and claims a new refund. If its workflow claims it first, this tries another. */
     private Held claimed() {
         String name = "late-" + UUID.randomUUID().toString().substring(0, 8);
-        RefundKey key = new RefundKey(new Caller(StackCaller.CALLER), new OperationKey(name));
+        RefundKey key = new RefundKey(new Caller(StackCaller.NAME), new OperationKey(name));
         SHOP.capture(name, 2 * AMOUNT.minor(), AMOUNT.currency());
         intake.accept(new ValidRefundRequest(key, name, AMOUNT, ValidRefundRequest.Extras.NONE));
         Fence fence = claims.claim(key, UUID.randomUUID(), null).fence();

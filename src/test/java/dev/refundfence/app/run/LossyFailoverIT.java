@@ -174,7 +174,7 @@ class LossyFailoverIT {
         scene.awaitState(lost.sent(), "succeeded");
         for (String name : lost.sent()) {
             scene.stripe.hideRefunds("pi_" + name, Integer.MAX_VALUE);
-            scene.stripe.hideTotal("pi_" + name);
+            scene.stripe.hideAmountRefunded("pi_" + name);
         }
     }
 

@@ -192,7 +192,7 @@ final class MovingShop implements AutoCloseable {
         long paidTwice = 0;
         long lost = 0;
         for (String payment : payments) {
-            List<Long> unexplained = new ArrayList<>(fake.moved(payment));
+            List<Long> unexplained = new ArrayList<>(fake.paidOrPendingAmounts(payment));
             for (Long debt : owed.get(payment)) {
                 lost += unexplained.remove(debt) ? 0 : 1;
             }
@@ -279,7 +279,7 @@ final class MovingShop implements AutoCloseable {
         try {
             for (String event : events.subList(deliveredEvents, events.size())) {
                 if (event.contains(idPrefix)) {
-                    assertThat(fake.signed(event).postTo(webhooks, address)).isBetween(200, 204);
+                    assertThat(fake.signedWebhook(event).postTo(webhooks, address)).isBetween(200, 204);
                 }
             }
         } catch (InterruptedException stopped) {

@@ -75,7 +75,7 @@ public class NexusIT {
                     new NewRefund("kept", payment, new Money(3_000, "EUR")).withReason("Miller", Map.of())));
             try {
                 Refund refund = refunds.await("kept", java.time.Duration.ofDays(30));
-                heard.add(refund.state() + " " + refund.moved() + " "
+                heard.add(refund.state() + " " + refund.paidAmount() + " "
                         + refund.request().reason());
             } catch (TimeoutException open) {
                 heard.add(open);

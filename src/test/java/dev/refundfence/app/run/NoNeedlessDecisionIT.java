@@ -101,7 +101,7 @@ class NoNeedlessDecisionIT {
     void goodwill_of_a_month_ago_stops_no_refund_of_another_amount(boolean webhookArrived) throws InterruptedException {
         Duration month = Duration.ofDays(30);
         Purchase purchase = Purchase.at("stripe");
-        STRIPE.refundByHand(purchase.id(), 500, month);
+        STRIPE.refundByOtherSystemAgo(purchase.id(), 500, month);
         if (webhookArrived) {
             purchase.deliver(purchase.lastEvent());
             purchase.rows().awaitNothingScheduled();
@@ -113,7 +113,7 @@ class NoNeedlessDecisionIT {
         assertThat(purchase.awaitDecision("return", Duration.ofMinutes(1)))
                 .withFailMessage(() -> "two operators are asked about 30.00 because of 5.00; " + purchase.summary())
                 .isEqualTo("succeeded");
-        assertThat(STRIPE.moved(purchase.id())).containsExactly(500L, 3_000L);
+        assertThat(STRIPE.paidOrPendingAmounts(purchase.id())).containsExactly(500L, 3_000L);
         assertThat(purchase.openCases()).isEmpty();
     }
 
@@ -150,7 +150,7 @@ class NoNeedlessDecisionIT {
         purchase.deliver(purchase.lastEvent());
 
         assertThat(purchase.awaitDecision("second")).isEqualTo("succeeded");
-        assertThat(purchase.fake().moved(purchase.id())).containsExactly(3_000L, 2_000L);
+        assertThat(purchase.fake().paidOrPendingAmounts(purchase.id())).containsExactly(3_000L, 2_000L);
         assertThat(decisions)
                 .withFailMessage("%d decisions of two people each: %s", decisions.size(), decisions)
                 .hasSize(1);

@@ -59,7 +59,7 @@ class OptionalProviderDataIT {
         SHOP.awaitState(same, "manual_review");
         assertThat(SHOP.stateAndReason(same)).endsWith("refunded_outside");
         assertThat(outsideOutflows(sale)).containsExactly("refund confirmed 3000");
-        assertThat(PAYPAL.moved(sale)).containsExactly(1_000L, 3_000L);
+        assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(1_000L, 3_000L);
     }
 
     @Test
@@ -70,7 +70,7 @@ class OptionalProviderDataIT {
             SHOP.awaitState(ask(sale, minor), "succeeded");
         }
 
-        assertThat(PAYPAL.moved(sale)).containsExactly(1_000L, 3_000L, 500L);
+        assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(1_000L, 3_000L, 500L);
         assertThat(outsideOutflows(sale)).isEmpty();
     }
 
@@ -85,7 +85,7 @@ class OptionalProviderDataIT {
 
         refunds.forEach(refund -> SHOP.awaitState(refund, "succeeded"));
         assertThat(paymentAtTheOperatorApi(sale)).doesNotContain("hint_unproven");
-        assertThat(PAYPAL.moved(sale)).containsExactlyInAnyOrder(100L, 200L, 300L, 400L);
+        assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactlyInAnyOrder(100L, 200L, 300L, 400L);
     }
 
     @Test
@@ -119,7 +119,7 @@ class OptionalProviderDataIT {
 
         SHOP.awaitState(sale, "succeeded");
         assertThat(lookUpNotes(sale)).singleElement().asString().contains("the capture has no order");
-        assertThat(PAYPAL.moved(sale)).containsExactly(3_000L);
+        assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(3_000L);
     }
 
     @Test
@@ -131,7 +131,7 @@ class OptionalProviderDataIT {
 
         SHOP.awaitState(refund, "succeeded");
         assertThat(lookUpNotes(refund)).singleElement().asString().contains("the capture has no order");
-        assertThat(PAYPAL.moved(sale)).containsExactly(3_000L);
+        assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(3_000L);
     }
 
     @Test
@@ -147,7 +147,7 @@ class OptionalProviderDataIT {
         SHOP.refunds().request(new NewRefund("no-gwsr", "no-gwsr", new Money(30_000, "TWD")));
 
         SHOP.awaitState("no-gwsr", "succeeded");
-        assertThat(ecpay.moved(id)).containsExactly(30_000L);
+        assertThat(ecpay.paidOrPendingAmounts(id)).containsExactly(30_000L);
     }
 
     /** A payment of 90.00 EUR without an order, registered under PayPal's id. */
@@ -177,7 +177,7 @@ class OptionalProviderDataIT {
     }
 
     private static int deliver(String event) throws InterruptedException {
-        return PAYPAL.signed(event).postTo(HTTP, URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/paypal"));
+        return PAYPAL.signedWebhook(event).postTo(HTTP, URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/paypal"));
     }
 
     private static String paymentAtTheOperatorApi(String sale) {

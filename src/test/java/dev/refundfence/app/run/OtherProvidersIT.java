@@ -68,7 +68,7 @@ class OtherProvidersIT {
         }
 
         void tell(String event) throws InterruptedException {
-            assertThat(post(fake().signed(event))).isBetween(200, 204);
+            assertThat(post(fake().signedWebhook(event))).isBetween(200, 204);
         }
 
         int post(Webhook webhook) throws InterruptedException {
@@ -118,7 +118,7 @@ class OtherProvidersIT {
 
         shop.awaitState(scene.name, "succeeded");
         assertThat(shop.attempts(scene.name)).startsWith("send unknown");
-        assertThat(scene.fake().moved(scene.id)).containsExactly(3_000L);
+        assertThat(scene.fake().paidOrPendingAmounts(scene.id)).containsExactly(3_000L);
     }
 
     @ParameterizedTest
@@ -172,7 +172,7 @@ class OtherProvidersIT {
         assertThat(scene.outflows()).containsExactlyInAnyOrder("refund reversed", "refund confirmed");
         awaitCaseOfTheRead(scene);
         shop.await("its cancellation", "fixed-2", () -> shop.refunds().cancel("fixed-2") == Cancellation.CANCELLED);
-        assertThat(scene.fake().moved(scene.id)).isEmpty();
+        assertThat(scene.fake().paidOrPendingAmounts(scene.id)).isEmpty();
     }
 
     @Test
@@ -320,7 +320,7 @@ class OtherProvidersIT {
         scene.fake().setInitialStatus(scene.id, "PENDING");
         scene.ask(scene.name);
         shop.awaitAttempt(scene.name, "send pending");
-        Webhook genuine = scene.fake().signed(scene.lastEvent());
+        Webhook genuine = scene.fake().signedWebhook(scene.lastEvent());
         String paid = genuine.body().replace("PENDING", "COMPLETED");
 
         for (String lie : List.of(paid, paid.replace("COMPLETED", "FAILED"))) {
@@ -378,7 +378,7 @@ class OtherProvidersIT {
         shop.awaitState(scene.name, "manual_review");
         assertThat(shop.stateAndReason(scene.name)).endsWith("no_resend_guarantee");
         assertThat(shop.attempts(scene.name)).containsOnly("send unknown", "reconcile not_found");
-        assertThat(mollie.moved(scene.id)).hasSize(fault == FakeProvider.Fault.REPLY_IS_LOST ? 1 : 0);
+        assertThat(mollie.paidOrPendingAmounts(scene.id)).hasSize(fault == FakeProvider.Fault.REPLY_IS_LOST ? 1 : 0);
     }
 
     @Test
@@ -403,6 +403,6 @@ class OtherProvidersIT {
                 .param(CALLER)
                 .update();
         shop.awaitState("equal-2", "succeeded");
-        assertThat(scene.fake().moved(scene.id)).containsExactly(3_000L, 3_000L);
+        assertThat(scene.fake().paidOrPendingAmounts(scene.id)).containsExactly(3_000L, 3_000L);
     }
 }

@@ -42,14 +42,14 @@ class OutsideRefundsIT {
 
         IntakeClient.Response same = caller.get("/v1/refunds/same");
         JsonNode outside = payment("dashboard").at("/outside/0");
-        System.out.println(same.text("pending_reason") + "; " + outside + "; moved " + STRIPE.moved("pi_dashboard"));
+        System.out.println(same.text("pending_reason") + "; " + outside + "; moved " + STRIPE.paidOrPendingAmounts("pi_dashboard"));
         assertThat(same.text("review_reason")).isEqualTo("refunded_outside");
         assertThat(same.text("pending_reason"))
                 .contains("30.00 EUR", outside.path("reference").asString());
         assertThat(outside.path("state").asString() + " from "
                         + outside.path("source").asString())
                 .isEqualTo("confirmed from event");
-        assertThat(STRIPE.moved("pi_dashboard")).containsExactly(3_000L);
+        assertThat(STRIPE.paidOrPendingAmounts("pi_dashboard")).containsExactly(3_000L);
 
         STRIPE.setStatus("pi_dashboard", "failed");
         tell("refund.failed", "dashboard");
@@ -73,7 +73,7 @@ class OutsideRefundsIT {
         SHOP.awaitState("listed", "manual_review");
         assertThat(SHOP.stateAndReason("listed")).isEqualTo("manual_review refunded_outside");
         assertThat(payment("listed").at("/outside/0/source").asString()).isEqualTo("lookup");
-        assertThat(STRIPE.moved("pi_listed")).containsExactly(2_000L);
+        assertThat(STRIPE.paidOrPendingAmounts("pi_listed")).containsExactly(2_000L);
     }
 
     private JsonNode payment(String payment) {

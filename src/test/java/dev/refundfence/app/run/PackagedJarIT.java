@@ -54,9 +54,9 @@ class PackagedJarIT {
 
     @Test
     void a_plugins_refunds_are_paid_once_despite_lost_replies_and_one_webhook_returns_them_both() {
-        try (Shop shop = Shop.at(stack, StackCaller.CALLER)) {
+        try (Shop shop = Shop.at(stack, StackCaller.NAME)) {
             var caller = new IntakeClient(
-                    stack.applicationUrl(), StackCaller.CALLER, stack.caller().secret());
+                    stack.applicationUrl(), StackCaller.NAME, stack.caller().secret());
             for (String key : KEYS) {
                 shop.register(key, new Payment.ProviderRef("paper", "default", key), new Money(5_000, "EUR"));
                 caller.post("/v1/refunds", key, IntakeClient.refundBody(key, 1_500, "EUR"));
@@ -96,7 +96,7 @@ class PackagedJarIT {
 
     @Test
     void event_that_was_on_its_way_when_the_application_was_killed_comes_again_before_the_next_one() {
-        try (Shop shop = Shop.at(stack, StackCaller.CALLER)) {
+        try (Shop shop = Shop.at(stack, StackCaller.NAME)) {
             shop.awaitZero("events that wait", shop::waitingEvents);
             CompletableFuture<Void> killed = new CompletableFuture<>();
             receiver.behaviour = Receiver.after(killed);

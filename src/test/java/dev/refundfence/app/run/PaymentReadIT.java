@@ -101,7 +101,7 @@ class PaymentReadIT {
                 "the hold",
                 "quarrel",
                 () -> caller.get("/v1/refunds/quarrel").body().toString().contains("held: the payment is disputed"));
-        assertThat(STRIPE.moved("pi_quarrel")).isEmpty();
+        assertThat(STRIPE.paidOrPendingAmounts("pi_quarrel")).isEmpty();
         // Later tests wait until the stack has no open refund.
         assertThat(SHOP.refunds().cancel("quarrel")).isEqualTo(Cancellation.CANCELLED);
     }
@@ -115,7 +115,7 @@ class PaymentReadIT {
         STRIPE.setInitialStatus("pi_forty", "pending");
 
         keys.parallelStream().forEach(key -> refund(key, "forty", 250, "EUR"));
-        SHOP.awaitZero("unsent refunds", () -> 40 - STRIPE.moved("pi_forty").size());
+        SHOP.awaitZero("unsent refunds", () -> 40 - STRIPE.paidOrPendingAmounts("pi_forty").size());
         STRIPE.setStatus("pi_forty", "succeeded");
         // In place of a wait for the next poll.
         SHOP.updates
@@ -123,7 +123,7 @@ class PaymentReadIT {
                 .update();
         keys.forEach(key -> SHOP.awaitState(key, "succeeded"));
 
-        assertThat(STRIPE.moved("pi_forty")).hasSize(40).containsOnly(250L);
+        assertThat(STRIPE.paidOrPendingAmounts("pi_forty")).hasSize(40).containsOnly(250L);
         assertThat(caller.get("/v1/payments/forty").body().path("outside")).isEmpty();
     }
 
@@ -148,6 +148,6 @@ class PaymentReadIT {
 
     private static String end(String name, String state) {
         SHOP.awaitState(name, state);
-        return SHOP.stateAndReason(name) + ", moved " + STRIPE.moved("pi_" + name);
+        return SHOP.stateAndReason(name) + ", moved " + STRIPE.paidOrPendingAmounts("pi_" + name);
     }
 }

@@ -133,7 +133,7 @@ record PaymentScene(Shop shop, String caller, String name, Money captured) {
         Response payment = client().get("/v1/payments/" + name);
         return "Stripe moved %s, refunded %s, outside %s, refundable %s"
                 .formatted(
-                        STRIPE.moved(atStripe()),
+                        STRIPE.paidOrPendingAmounts(atStripe()),
                         payment.text("refunded_minor"),
                         payment.text("outside_minor"),
                         payment.text("refundable_minor"));

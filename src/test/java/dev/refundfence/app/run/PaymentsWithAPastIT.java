@@ -103,7 +103,7 @@ class PaymentsWithAPastIT {
                 deliverLastWebhook();
             }
             SHOP.await("a decision", key(refund), () -> isDecided(refund));
-            return SHOP.stateAndReason(key(refund)) + ", paid " + fake().moved(id);
+            return SHOP.stateAndReason(key(refund)) + ", paid " + fake().paidOrPendingAmounts(id);
         }
 
         private boolean isDecided(String refund) {
@@ -116,7 +116,7 @@ class PaymentsWithAPastIT {
                     .toList()
                     .getLast();
             URI address = URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/" + provider);
-            assertThat(fake().signed(event).postTo(HTTP, address)).isBetween(200, 204);
+            assertThat(fake().signedWebhook(event).postTo(HTTP, address)).isBetween(200, 204);
         }
     }
 
@@ -141,7 +141,7 @@ class PaymentsWithAPastIT {
         assertThat(repeat.brief()).isEqualTo("200 succeeded");
         assertThat(repeat.text("provider_refund_id")).isEqualTo(refundId);
         assertThat(order.request("old", 2_000).brief()).isEqualTo("422 operation_key_conflict");
-        assertThat(order.fake().moved(order.id)).containsExactly(3_000L);
+        assertThat(order.fake().paidOrPendingAmounts(order.id)).containsExactly(3_000L);
         assertThat(SHOP.events(order.key("old"))).isEmpty();
     }
 
@@ -164,7 +164,7 @@ class PaymentsWithAPastIT {
         String payment = order.body(10_000, earlier(3_000, order.refundedDaysAgo(3, 3_000), order.key("old")));
 
         assertThat(requestWith(CLIENT, order.key("old"), payment).brief()).isEqualTo("200 succeeded");
-        assertThat(order.fake().moved(order.id)).containsExactly(3_000L);
+        assertThat(order.fake().paidOrPendingAmounts(order.id)).containsExactly(3_000L);
     }
 
     @ParameterizedTest
@@ -262,7 +262,7 @@ class PaymentsWithAPastIT {
         assertThat(order.correct(order.body(10_000)).status()).isEqualTo(200);
 
         assertThat(order.refund("return", 3_000)).isEqualTo("succeeded, paid [3000]");
-        assertThat(other.fake().moved(other.id)).isEmpty();
+        assertThat(other.fake().paidOrPendingAmounts(other.id)).isEmpty();
         assertThat(order.correct(other.body(10_000)).brief()).isEqualTo("409 payment_conflict");
         assertThat(order.correct(order.body(2_999)).brief()).isEqualTo("422 amount_invalid");
         assertThat(order.correct(order.body(3_000)).text("refundable_minor")).isEqualTo("0");

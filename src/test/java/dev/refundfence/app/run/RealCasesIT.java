@@ -53,7 +53,7 @@ class RealCasesIT {
 
         SHOP.awaitState("poor", "succeeded");
         assertThat(SHOP.attempts("poor")).containsExactly("send declined", "send declined", "send succeeded");
-        assertThat(STRIPE.moved("pi_poor")).containsExactly(1500L);
+        assertThat(STRIPE.paidOrPendingAmounts("pi_poor")).containsExactly(1500L);
     }
 
     @Test
@@ -131,7 +131,7 @@ class RealCasesIT {
                         .getLastEvent()
                         .getWorkflowExecutionTerminatedEventAttributes()
                         .getReason())
-                .isEqualTo(RefundStarts.CANCEL_REFUSED);
+                .isEqualTo(RefundStarts.CANCEL_REFUSED_MESSAGE);
     }
 
     @Test
@@ -194,7 +194,7 @@ class RealCasesIT {
     @Test
     void application_has_recorded_its_database_in_the_namespace() {
         assertThat(SHOP.temporal
-                        .newUntypedWorkflowStub(TemporalServer.OWNER_WORKFLOW)
+                        .newUntypedWorkflowStub(TemporalServer.DATABASE_BINDING_WORKFLOW_ID)
                         .describe()
                         .getWorkflowExecutionInfo()
                         .getMemo()

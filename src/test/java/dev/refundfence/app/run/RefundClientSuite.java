@@ -128,7 +128,7 @@ abstract class RefundClientSuite {
         assertThat(refunds.register(right)).isEqualTo(new Registration.AlreadyRegistered());
 
         assertThat(refunds.await(id, PATIENCE))
-                .extracting(Refund::state, Refund::moved)
+                .extracting(Refund::state, Refund::paidAmount)
                 .containsExactly(State.SUCCEEDED, euros(30));
         assertThat(refusal(new NewRefund(id + 2, old, euros(71)))).isEqualTo("exceeds_refundable");
         refunds.request(new NewRefund(id + 3, old, euros(70)));
@@ -185,7 +185,7 @@ abstract class RefundClientSuite {
         comeBack(id);
 
         assertThat(refunds.status(id).orElseThrow())
-                .extracting(Refund::state, Refund::moved)
+                .extracting(Refund::state, Refund::paidAmount)
                 .containsExactly(State.RETURNED, null);
         assertThat(refusal(more)).isEqualTo("exceeds_refundable");
         assertThat(refunds.await(more.key(), PATIENCE))

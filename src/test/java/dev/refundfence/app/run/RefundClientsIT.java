@@ -68,7 +68,7 @@ class RefundClientsIT {
 
         @Override
         List<Long> paidAtStripe() {
-            return SharedStack.STRIPE.moved(intent).stream()
+            return SharedStack.STRIPE.paidOrPendingAmounts(intent).stream()
                     .skip(refundsElsewhere)
                     .toList();
         }

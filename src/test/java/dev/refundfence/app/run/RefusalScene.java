@@ -73,7 +73,7 @@ record RefusalScene(Shop shop, String provider, String name, String id, long min
     }
 
     void deliver(String event) throws InterruptedException {
-        assertThat(fake().signed(event).postTo(HTTP, URI.create(STACK.applicationUrl() + "/webhooks/" + provider)))
+        assertThat(fake().signedWebhook(event).postTo(HTTP, URI.create(STACK.applicationUrl() + "/webhooks/" + provider)))
                 .isBetween(200, 204);
     }
 
@@ -103,6 +103,6 @@ record RefusalScene(Shop shop, String provider, String name, String id, long min
 
     /** What the provider has paid or is paying. */
     List<Long> moved() {
-        return fake().moved(id);
+        return fake().paidOrPendingAmounts(id);
     }
 }

@@ -3,7 +3,7 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.app.cli.SignedRequests;
+import dev.refundfence.app.cli.SigningInterceptor;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
@@ -61,7 +61,7 @@ final class Shop implements AutoCloseable {
         updates = JdbcClient.create(new DriverManagerDataSource(access.url(), access.user(), access.password()));
         ledger = RestClient.builder()
                 .baseUrl(stack.ledger().url())
-                .requestInterceptor(new SignedRequests(new Signer("refunds", SigningSecret.of(stack.ledgerSecret()))))
+                .requestInterceptor(new SigningInterceptor(new Signer("refunds", SigningSecret.of(stack.ledgerSecret()))))
                 .build();
         application = RestClient.create(stack.applicationUrl());
         stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()

@@ -86,12 +86,12 @@ class SilentProviderIT {
         assertThat(hanging.await(2, TimeUnit.MINUTES)).as("all calls hang").isTrue();
         asks("other", OTHERS);
         IntStream.range(0, OTHERS).forEach(i -> shop.awaitState("other-" + i, "succeeded"));
-        assertThat(stripe.moved("pi_silent")).isEmpty();
+        assertThat(stripe.paidOrPendingAmounts("pi_silent")).isEmpty();
 
         speaks.countDown();
         shop.awaitIdle();
         assertThat(shop.count("succeeded")).isEqualTo(SILENT + OTHERS);
-        assertThat(stripe.moved("pi_silent")).hasSize(SILENT);
+        assertThat(stripe.paidOrPendingAmounts("pi_silent")).hasSize(SILENT);
     }
 
     /** Holds each call to the silent provider just before its first byte, where no time-out ends it. */

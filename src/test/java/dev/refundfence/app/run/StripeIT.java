@@ -76,7 +76,7 @@ class StripeIT {
         }
         System.out.println("asked " + keys.size() + " x 1500, moved "
                 + keys.stream()
-                        .flatMap(key -> stripe.moved("pi_" + key).stream())
+                        .flatMap(key -> stripe.paidOrPendingAmounts("pi_" + key).stream())
                         .toList() + ", differences "
                 + shop.differences());
     }
@@ -119,7 +119,7 @@ class StripeIT {
     // Otherwise the read before the resend would find the refund.
     private void forgetsKeyAndTotal(String payment) {
         stripe.forgetKeys();
-        stripe.hideTotal(payment);
+        stripe.hideAmountRefunded(payment);
     }
 
     @Test
@@ -253,7 +253,7 @@ class StripeIT {
 
     private static String standing(String key) {
         String standing =
-                shop.stateAndReason(key) + ", moved " + stripe.moved("pi_" + key) + ", booked " + shop.booked(key);
+                shop.stateAndReason(key) + ", moved " + stripe.paidOrPendingAmounts("pi_" + key) + ", booked " + shop.booked(key);
         System.out.println(key + ": " + standing + " after " + shop.attempts(key) + ", told " + shop.evidence(key));
         return standing;
     }

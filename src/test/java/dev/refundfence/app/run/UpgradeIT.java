@@ -70,7 +70,7 @@ class UpgradeIT {
         Files.copy(Folders.home().resolve("src/target/refunds-exec.jar"), folder.resolve(OLD));
         buildNewVersion();
         instances.add(scene.stack.application());
-        instances.add(start(OLD, Ports.free(), Ports.free()));
+        instances.add(start(OLD, Ports.reserveFree(), Ports.reserveFree()));
     }
 
     @AfterEach
@@ -159,7 +159,7 @@ class UpgradeIT {
             scene.request(scene.http, name);
             scene.await(
                     "the send of " + name,
-                    () -> !scene.stripe.moved("pi_" + name).isEmpty());
+                    () -> !scene.stripe.paidOrPendingAmounts("pi_" + name).isEmpty());
         }
         return names;
     }

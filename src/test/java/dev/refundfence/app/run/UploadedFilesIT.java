@@ -63,9 +63,9 @@ class UploadedFilesIT {
                 .contains("finished: 1 paid, 2 skipped", "every line is paid")
                 .endsWith("exit 0");
 
-        assertThat(SharedStack.STRIPE.moved("pi_upload_1")).containsExactly(4_500L);
-        assertThat(SharedStack.STRIPE.moved("pi_upload_2")).containsExactly(1_250L);
-        assertThat(SharedStack.STRIPE.moved("pi_upload_3")).containsExactly(150L);
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_upload_1")).containsExactly(4_500L);
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_upload_2")).containsExactly(1_250L);
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_upload_3")).containsExactly(150L);
         var caller =
                 new IntakeClient(STACK.applicationUrl(), CALLER, STACK.caller().secret());
         assertThat(caller.get("/v1/refunds?batch_id=" + id(paid)).raw().body())
@@ -81,10 +81,10 @@ class UploadedFilesIT {
         Files.writeString(file, Files.readString(file).replace("\nexported;", "\nexported_again;"));
 
         assertThat(refunds("submit", "--yes", file)).contains("--pay-repeats").endsWith("exit 4");
-        assertThat(SharedStack.STRIPE.moved("pi_exported")).containsExactly(500L);
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_exported")).containsExactly(500L);
 
         assertThat(refunds("submit", "--yes", "--pay-repeats", file)).endsWith("exit 0");
-        assertThat(SharedStack.STRIPE.moved("pi_exported")).containsExactly(500L, 500L);
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_exported")).containsExactly(500L, 500L);
     }
 
     @Test
@@ -109,14 +109,14 @@ class UploadedFilesIT {
         assertThat(refunds("submit", "--caller", "nobody", file))
                 .contains("caller_unknown")
                 .endsWith("exit 2");
-        assertThat(SharedStack.STRIPE.moved("pi_by_operator")).isEmpty();
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_by_operator")).isEmpty();
 
         assertThat(operators
                         .post(STACK.operators().second(), path + "/start", digest)
                         .status())
                 .isEqualTo(200);
         assertThat(refunds("submit", "--caller", CALLER, file)).endsWith("exit 0");
-        assertThat(SharedStack.STRIPE.moved("pi_by_operator")).containsExactly(500L);
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_by_operator")).containsExactly(500L);
     }
 
     @Test
@@ -147,9 +147,9 @@ class UploadedFilesIT {
         shop.awaitZero("open batches", () -> done(batches.status(id)).hasEnded() ? 0 : 1);
 
         Path result = folder.resolve("result.csv");
-        assertThat(done(batches.saveResult(id, result, timeout)).outcomes()).containsEntry("cancelled", 1L);
+        assertThat(done(batches.downloadResult(id, result, timeout)).linesByOutcome()).containsEntry("cancelled", 1L);
         assertThat(Files.readString(result)).contains(";EUR;cancelled;");
-        assertThat(SharedStack.STRIPE.moved("pi_by_client")).isEmpty();
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_by_client")).isEmpty();
     }
 
     private static Batch done(BatchClient.Result answer) {

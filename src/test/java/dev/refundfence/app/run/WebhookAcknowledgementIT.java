@@ -57,7 +57,7 @@ class WebhookAcknowledgementIT {
             """)
     void adyens_webhook_in_another_format_is_refused_so_that_adyen_repeats_it(String type, String body, String cause)
             throws Exception {
-        Map<String, String> headers = new HashMap<>(ADYEN.signed(body).headers());
+        Map<String, String> headers = new HashMap<>(ADYEN.signedWebhook(body).headers());
         headers.put("content-type", type);
 
         assertThat(post("adyen", new Webhook(headers, body))).isEqualTo(400);
@@ -72,7 +72,7 @@ class WebhookAcknowledgementIT {
             paypal | {"id":"WH-odd","event_type":"PAYMENT.CAPTURE.REFUNDED","resource":{"total":"5.00"}}
             """)
     void an_event_that_is_not_understood_is_stored_whole(String provider, String event) throws Exception {
-        assertThat(post(provider, fake(provider).signed(event))).isBetween(200, 204);
+        assertThat(post(provider, fake(provider).signedWebhook(event))).isBetween(200, 204);
 
         assertThat(shop.updates
                         .sql("SELECT payload FROM provider_observations WHERE provider = ? AND job_id IS NULL")
@@ -89,7 +89,7 @@ class WebhookAcknowledgementIT {
         String report = """
                 {"NotificationRequestItem":{"eventCode":"REPORT_AVAILABLE","merchantAccountCode":"ShopECOM"}},""";
 
-        assertThat(post("adyen", ADYEN.signed(refund.replace("[", "[" + report))))
+        assertThat(post("adyen", ADYEN.signedWebhook(refund.replace("[", "[" + report))))
                 .isEqualTo(200);
         assertThat(refundable(payment)).isEqualTo("8000");
     }
@@ -98,7 +98,7 @@ class WebhookAcknowledgementIT {
     void a_large_event_that_we_ignore_is_acknowledged() throws Exception {
         String invoice = "{\"id\":\"evt_large\",\"type\":\"invoice.paid\",\"lines\":\"" + "x".repeat(400_000) + "\"}";
 
-        assertThat(post("stripe", SharedStack.STRIPE.signed(invoice))).isEqualTo(204);
+        assertThat(post("stripe", SharedStack.STRIPE.signedWebhook(invoice))).isEqualTo(204);
     }
 
     @Test
@@ -121,7 +121,7 @@ class WebhookAcknowledgementIT {
             throws Exception {
         String payment = register(10_000);
 
-        assertThat(post("adyen", ADYEN.signed(event(payment, code, success, minor))))
+        assertThat(post("adyen", ADYEN.signedWebhook(event(payment, code, success, minor))))
                 .isEqualTo(200);
 
         assertThat(refundable(payment)).isEqualTo("0");
@@ -132,7 +132,7 @@ class WebhookAcknowledgementIT {
     @Test
     void a_cancellation_from_before_the_registration_counts_too_and_the_desk_names_it() throws Exception {
         String payment = ADYEN.paymentId(PAYMENTS.incrementAndGet());
-        post("adyen", ADYEN.signed(event(payment, "CANCELLATION", "true", 10_000)));
+        post("adyen", ADYEN.signedWebhook(event(payment, "CANCELLATION", "true", 10_000)));
 
         register(payment, 10_000);
 
@@ -148,16 +148,16 @@ class WebhookAcknowledgementIT {
     @Test
     void the_end_of_what_a_partial_capture_left_over_stops_no_refund() throws Exception {
         String payment = ADYEN.paymentId(PAYMENTS.incrementAndGet());
-        post("adyen", ADYEN.signed(event(payment, "CANCELLATION", "true", 4_000)));
+        post("adyen", ADYEN.signedWebhook(event(payment, "CANCELLATION", "true", 4_000)));
         register(payment, 6_000);
-        post("adyen", ADYEN.signed(event(payment, "EXPIRE", "true", 10_000)));
+        post("adyen", ADYEN.signedWebhook(event(payment, "EXPIRE", "true", 10_000)));
 
         shop.refunds().request(new NewRefund(payment, payment, new Money(6_000, "EUR")));
         shop.awaitAttempt(payment, "send pending");
-        post("adyen", ADYEN.signed(ADYEN.events().getLast()));
+        post("adyen", ADYEN.signedWebhook(ADYEN.events().getLast()));
 
         shop.awaitState(payment, "succeeded");
-        assertThat(ADYEN.moved(payment)).containsExactly(6_000L);
+        assertThat(ADYEN.paidOrPendingAmounts(payment)).containsExactly(6_000L);
     }
 
     @ParameterizedTest
@@ -176,8 +176,8 @@ class WebhookAcknowledgementIT {
         String capture =
                 event(payment, "CAPTURE", "true", minor).replace("\"reason\":\"\"", "\"reason\":\"" + reason + "\"");
 
-        post("adyen", ADYEN.signed(event(payment, "CAPTURE_FAILED", "true", 10_000)));
-        assertThat(post("adyen", ADYEN.signed(capture))).isEqualTo(200);
+        post("adyen", ADYEN.signedWebhook(event(payment, "CAPTURE_FAILED", "true", 10_000)));
+        assertThat(post("adyen", ADYEN.signedWebhook(capture))).isEqualTo(200);
 
         if (!registeredFirst) {
             register(payment, 10_000);

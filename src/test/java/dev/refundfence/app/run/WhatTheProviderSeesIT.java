@@ -64,13 +64,13 @@ class WhatTheProviderSeesIT {
         shop.awaitAttempt(payment, "send unknown");
         if (provider.equals("adyen")) {
             try (HttpClient http = HttpClient.newHttpClient()) {
-                fake.signed(fake.events().getLast())
+                fake.signedWebhook(fake.events().getLast())
                         .postTo(http, URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/adyen"));
             }
         }
 
         shop.awaitState(payment, "succeeded");
-        assertThat(fake.moved(payment)).containsExactly(3_000L);
+        assertThat(fake.paidOrPendingAmounts(payment)).containsExactly(3_000L);
         assertThat(requests.getFirst()).contains(orderNumber, reason);
     }
 

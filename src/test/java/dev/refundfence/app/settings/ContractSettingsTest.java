@@ -48,7 +48,7 @@ class ContractSettingsTest {
                 .isEqualTo(new AccountTerms(
                         false,
                         new AccountTerms.DailyWindow(LocalTime.of(1, 0), LocalTime.of(1, 30), ZoneId.of("UTC"))));
-        assertThat(with("no-sends", "none").noSends()).isNull();
+        assertThat(with("no-sends", "none").dailyBatch()).isNull();
     }
 
     @ParameterizedTest

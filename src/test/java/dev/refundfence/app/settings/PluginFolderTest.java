@@ -14,8 +14,8 @@ class PluginFolderTest {
     @NullAndEmptySource
     @ValueSource(strings = " ")
     void an_empty_variable_counts_as_unset(String configured) {
-        assertThat(InstalledProviders.folder(configured, new File("/app/refunds.jar")))
+        assertThat(InstalledProviders.pluginFolder(configured, new File("/app/refunds.jar")))
                 .isEqualTo(new File("/app/plugins"));
-        assertThat(InstalledProviders.folder(configured, null)).isNull();
+        assertThat(InstalledProviders.pluginFolder(configured, null)).isNull();
     }
 }

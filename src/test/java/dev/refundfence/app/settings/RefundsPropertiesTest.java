@@ -415,7 +415,7 @@ class RefundsPropertiesTest {
         assertThat(faults(slow)).isEmpty();
         assertThat(new ProcessingConfiguration()
                         .providers(bind(slow), new PermitBalances(), new ProviderCallObserver(ObservationRegistry.NOOP))
-                        .lease("ledger", bind(slow).lease()))
+                        .claimDuration("ledger", bind(slow).lease()))
                 .isEqualTo(lease);
     }
 

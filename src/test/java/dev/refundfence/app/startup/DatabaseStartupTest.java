@@ -30,7 +30,7 @@ class DatabaseStartupTest {
         String url = "jdbc:mysql://h/refunds?password=hidden";
         var failure = new IllegalStateException(new SQLException("refused at " + url, "HY000", error));
 
-        assertThat(DatabaseAdvice.APPLICATION.refusal(url, failure).getMessage())
+        assertThat(DatabaseAdvice.APPLICATION.toStartRefusal(url, failure).getMessage())
                 .contains("refused at", fix)
                 .doesNotContain("Start it", "hidden");
     }

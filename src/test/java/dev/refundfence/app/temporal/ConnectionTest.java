@@ -20,7 +20,7 @@ class ConnectionTest {
     private static String sent(
             WorkflowServiceStubsOptions.Builder spring, WorkflowServiceStubsOptions.Builder environment) {
         var options =
-                TemporalConfiguration.connection(spring, environment.build()).validateAndBuildWithDefaults();
+                TemporalConfiguration.mergeConnectionOptions(spring, environment.build()).validateAndBuildWithDefaults();
         return "TLS " + options.getEnableHttps() + " "
                 + options.getGrpcMetadataProviders().stream()
                         .map(provider -> provider.getMetadata())

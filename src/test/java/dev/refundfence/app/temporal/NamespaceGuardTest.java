@@ -48,7 +48,7 @@ class NamespaceGuardTest {
         var times = new FailoverMonitor.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false);
         var owner = new NamespaceGuard(
                 new FailoverMonitor(new Transactions(database.pool), temporal, times), "default", Set.of("ledger"));
-        owner.bindOrRefuse(Duration.ZERO);
+        owner.bindNamespaceOrRefuseStart(Duration.ZERO);
         return owner;
     }
 
@@ -62,7 +62,7 @@ class NamespaceGuardTest {
             record.empty();
             started(staging);
 
-            assertThat(running.isStillBound()).isFalse();
+            assertThat(running.mayStillOwnNamespace()).isFalse();
         }
     }
 
@@ -71,7 +71,7 @@ class NamespaceGuardTest {
         started(production);
         production.rows.execute("UPDATE database_identity SET server = 'the old primary'");
 
-        assertThat(started(production).isStillBound()).isTrue();
+        assertThat(started(production).mayStillOwnNamespace()).isTrue();
 
         assertThat(new ProviderControls(production.transactions).get("ledger").pauseReason())
                 .isEqualTo("database_changed");

@@ -2,7 +2,7 @@ package dev.refundfence.app.temporal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.activity.CallerSteps;
+import dev.refundfence.activity.SignedRequestHandler;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundActivitiesImpl;
@@ -60,7 +60,7 @@ class WorkersTest {
     // It needs no provider, because a claim whose task was lost is too old to begin its call.
     private final ProviderCall calls = new ProviderCall(
             new FencedCalls(
-                    transactions, provider -> LedgerContract.DEFAULT, provider -> "default", CallLimits.BEGIN_WITHIN),
+                    transactions, provider -> LedgerContract.DEFAULT, provider -> "default", CallLimits.MAX_DELAY_AFTER_CLAIM),
             new Providers(Map.of()),
             new ProviderControls(transactions),
             new EvidenceInbox(transactions),
@@ -145,7 +145,7 @@ class WorkersTest {
 
     private RefundActivitiesImpl activities() {
         return new RefundActivitiesImpl(
-                new CallerSteps(
+                new SignedRequestHandler(
                         new RequestVerifier(Map.of(), false),
                         new RefundRequests(
                                 StoreFixture.intake(transactions, provider -> LedgerContract.DEFAULT),

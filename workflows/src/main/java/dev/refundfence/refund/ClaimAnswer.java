@@ -1,6 +1,6 @@
 package dev.refundfence.refund;
 
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +17,7 @@ public record ClaimAnswer(
         @Nullable Permits permits) {
 
     /** Whether the refund was claimed, or why not. */
-    public enum Result implements Worded {
+    public enum Result implements LowerCaseEnum {
         /** This claim holds the refund. */
         CLAIMED,
         /** A retry of a claim that has already ended: its claim id cannot be used again. */

@@ -1,10 +1,10 @@
 package dev.refundfence.refund;
 
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import java.util.Locale;
 
 /** The state of a refund. {@code RefundTransitions} lists every change between the states. */
-public enum RefundState implements Worded {
+public enum RefundState implements LowerCaseEnum {
     /** Waits for its next send or look-up. Left when a worker claims the refund, or by a cancel. */
     READY,
     /** A worker has claimed it for one provider call. Left when it writes the result, or another worker takes the expired claim over. */

@@ -1,10 +1,10 @@
 package dev.refundfence.refund;
 
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import java.util.Locale;
 
 /** Why a request for a refund, or the registration of a payment, is refused. Only two refusals are {@linkplain #isStored stored}. */
-public enum RefusalCode implements Worded {
+public enum RefusalCode implements LowerCaseEnum {
     /** The caller's name or the operation key is malformed. */
     IDEMPOTENCY_KEY_INVALID,
     /** A field of the request is malformed. */

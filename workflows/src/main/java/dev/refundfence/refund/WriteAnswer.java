@@ -1,6 +1,6 @@
 package dev.refundfence.refund;
 
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +16,7 @@ public record WriteAnswer(Result result, @Nullable RefundStatus refund, String d
             new WriteAnswer(Result.SUPERSEDED, null, "nothing: the claim was superseded");
 
     /** Whether the decision was written. */
-    public enum Result implements Worded {
+    public enum Result implements LowerCaseEnum {
         /** The decision was written. */
         APPLIED,
         /** The decision was already written by an earlier try of this step. */

@@ -22,13 +22,13 @@ public final class AwaitWorkflowImpl implements AwaitWorkflow {
         if (request == null) {
             return null;
         }
-        StatusActivity statusActivity = Workflow.newLocalActivityStub(StatusActivity.class, RefundSteps.stepOptions("status"));
+        StatusActivity statusActivity = Workflow.newLocalActivityStub(StatusActivity.class, RefundSteps.localStepOptions("status"));
         long start = Workflow.currentTimeMillis();
         while (true) {
             String summary = statusActivity.summary(request);
             long waited = Workflow.currentTimeMillis() - start;
             long left = Math.min(Math.max(0, request.waitMs()), MAX_WAIT_MS) - waited;
-            String document = summary == null ? "" : RequestSigner.documentOf(summary);
+            String document = summary == null ? "" : RequestSigner.jsonOfSignedAnswer(summary);
             if (document.isEmpty()
                     || left <= 0
                     || Refund.fromJson(document).state().isClosed()) {

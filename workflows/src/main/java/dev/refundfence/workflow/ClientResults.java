@@ -57,7 +57,7 @@ public final class ClientResults {
     }
 
     /** Whether the workflow may go on to call the provider; false if the refund has ended, is on hold or is in review. */
-    static boolean callMayFollow(AcceptAnswer answer) {
+    static boolean providerCallMayFollow(AcceptAnswer answer) {
         if (answer instanceof AcceptAnswer.Refused refused) {
             return !refused.code().isStored();
         }
@@ -65,7 +65,7 @@ public final class ClientResults {
         return refund == null || refund.dueIn() != null;
     }
 
-    static boolean callMayFollow(CancelAnswer answer) {
+    static boolean providerCallMayFollow(CancelAnswer answer) {
         RefundStatus refund = statusOrNull(answer);
         return refund == null ? !(answer instanceof CancelAnswer.NotFound) : refund.dueIn() != null;
     }

@@ -77,7 +77,7 @@ final class OperatorView {
         return "attempt " + current.attempt() + " heard " + lastOutcome;
     }
 
-    void decided(WriteAnswer written) {
+    void showDecision(WriteAnswer written) {
         lastDecision = written.decision();
         if (written.refund() != null) {
             update(written.refund(), "claim");
@@ -137,7 +137,7 @@ final class OperatorView {
     Map<String, Object> memo() {
         String line = current.state() + ", attempt " + current.attempt() + "; asked: " + lastCall + "; heard: "
                 + lastOutcome + "; decided: " + lastDecision + "; next: " + nextStepText;
-        return RefundStarts.memo(title, cancelRefused ? RefundStarts.CANCEL_REFUSED + " Now " + line : line);
+        return RefundStarts.memo(title, cancelRefused ? RefundStarts.CANCEL_REFUSED_MESSAGE + " Now " + line : line);
     }
 
     void update(RefundStatus status, String nextStep) {
@@ -151,7 +151,7 @@ final class OperatorView {
     private void setCurrentDetails() {
         Workflow.setCurrentDetails(String.join(
                 "\n",
-                cancelRefused ? "**" + RefundStarts.CANCEL_REFUSED + "**\n\n" + title : title,
+                cancelRefused ? "**" + RefundStarts.CANCEL_REFUSED_MESSAGE + "**\n\n" + title : title,
                 "",
                 "**" + current.state() + "**, attempt " + current.attempt()
                         + (refund == null ? "" : ", " + refund.provider()),

@@ -19,14 +19,14 @@ public final class PaymentWorkflowImpl implements PaymentWorkflow {
                     RefusalCode.BODY_INVALID,
                     "the request must be a JSON object with the fields and types of PaymentRequest");
         }
-        ActivityOptions.Builder options = RefundSteps.options("register " + request.paymentId());
+        ActivityOptions.Builder options = RefundSteps.regularStepOptions("register " + request.paymentId());
         // If the request has no amount, or declares refunds that were already made, the activity asks the provider,
         // which may be slow. Other registrations keep the short time-out, because Temporal retries a dead worker's
         // activity only after it.
         if (request.capturedMinor() == null
                 || (request.earlierRefunds() != null
                         && !request.earlierRefunds().isEmpty())) {
-            options.setStartToCloseTimeout(RefundSteps.INTAKE_TIMEOUT);
+            options.setStartToCloseTimeout(RefundSteps.PAYMENT_READ_TIMEOUT);
         }
         return Workflow.newActivityStub(PaymentActivity.class, options.build()).register(request);
     }

@@ -22,7 +22,7 @@ final class RefundSteps {
      * time-out. With a shorter one, the step would be repeated for as long as the provider is slow, and could store a
      * refund after its caller was told that there is none.
      */
-    static final Duration INTAKE_TIMEOUT = Duration.ofMinutes(5);
+    static final Duration PAYMENT_READ_TIMEOUT = Duration.ofMinutes(5);
     // A longer wait between retries becomes a durable timer, which does not occupy a worker.
     private static final Duration LOCAL_RETRY_THRESHOLD = Duration.ofMillis(500);
     private static final RetryOptions RETRY_FOREVER = RetryOptions.newBuilder()
@@ -38,28 +38,28 @@ final class RefundSteps {
 
     /** A local activity for a database step, retried without limit. */
     static RefundActivities localStep(String summary) {
-        return Workflow.newLocalActivityStub(RefundActivities.class, stepOptions(summary));
+        return Workflow.newLocalActivityStub(RefundActivities.class, localStepOptions(summary));
     }
 
     /** Like {@link #localStep}, with the long time-out. A dead worker is still noticed by the workflow task's time-out. */
     static RefundActivities acceptStep(String summary) {
-        return Workflow.newLocalActivityStub(RefundActivities.class, localOptions(summary, INTAKE_TIMEOUT, RETRY_FOREVER));
+        return Workflow.newLocalActivityStub(RefundActivities.class, localOptions(summary, PAYMENT_READ_TIMEOUT, RETRY_FOREVER));
     }
 
-    static LocalActivityOptions stepOptions(String summary) {
+    static LocalActivityOptions localStepOptions(String summary) {
         return localOptions(summary, STEP_TIMEOUT, RETRY_FOREVER);
     }
 
     /** Like {@link #localStep}, but a regular activity, so that the current workflow task ends before it runs. */
     static RefundActivities regularStep(String summary) {
-        return Workflow.newActivityStub(RefundActivities.class, options(summary).build());
+        return Workflow.newActivityStub(RefundActivities.class, regularStepOptions(summary).build());
     }
 
     /**
      * Runs a provider call (a send or a look-up) once, without retry. If the activity fails, the next step finds out from the database how
      * far it got. {@code lease}: how long the worker's claim on the refund lasts.
      */
-    static CallReport call(String summary, Duration lease, Function<RefundActivities, CallReport> call) {
+    static CallReport callProviderOnce(String summary, Duration lease, Function<RefundActivities, CallReport> call) {
         try {
             return call.apply(Workflow.newLocalActivityStub(
                     RefundActivities.class, localOptions(summary, CallLimits.startToClose(lease), NO_RETRY)));
@@ -69,7 +69,7 @@ final class RefundSteps {
     }
 
     /** The options of a regular (not local) activity for a database step, retried without limit. */
-    static ActivityOptions.Builder options(String summary) {
+    static ActivityOptions.Builder regularStepOptions(String summary) {
         return ActivityOptions.newBuilder()
                 .setStartToCloseTimeout(STEP_TIMEOUT)
                 .setRetryOptions(RETRY_FOREVER)

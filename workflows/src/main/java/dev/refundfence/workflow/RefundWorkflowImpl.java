@@ -1,6 +1,6 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.RefundSteps.call;
+import static dev.refundfence.workflow.RefundSteps.callProviderOnce;
 import static dev.refundfence.workflow.RefundSteps.localStep;
 import static dev.refundfence.workflow.RefundSteps.regularStep;
 
@@ -54,7 +54,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     /** Temporal calls this with the run's input before any update handler, so the handlers find the fields set. */
     @WorkflowInit
     public RefundWorkflowImpl(RefundRequest request) {
-        RefundRequest input = RunMessages.orUnreadable(request);
+        RefundRequest input = RunMessages.replaceIfUnreadable(request);
         this.view = new OperatorView(input);
         this.messages = new RunMessages(input, view);
     }
@@ -87,7 +87,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         boolean send = refund.nextAction() == NextAction.SEND;
         // Right after a claim, dueIn is the time until that claim expires.
         Duration lease = Objects.requireNonNullElse(refund.dueIn(), Duration.ZERO);
-        CallReport report = call(
+        CallReport report = callProviderOnce(
                 view.showCall(refund),
                 lease,
                 steps -> send ? steps.send(fence, permits) : steps.reconcile(fence, permits));
@@ -99,7 +99,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
             case MANUAL_REVIEW -> steps.manualReview(fence);
             case SUPERSEDED -> WriteAnswer.SUPERSEDED;
         };
-        view.decided(written);
+        view.showDecision(written);
         if (written.refund() == null) {
             // A newer claim has replaced ours, and the refund's state is unknown here. Claim again at once to learn it.
             messages.wake();
@@ -142,7 +142,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     }
 
     private RefundResult acceptAndProcess() {
-        RefundResult refused = messages.acceptOwnRequest();
+        RefundResult refused = messages.acceptRunInput();
         return refused == null
                 ? processUntilClosed(
                         Objects.requireNonNull(RefundRequestValidator.keyIfKeyOnly(messages.keyOnlyRequest())))
@@ -151,7 +151,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
 
     @Override
     public AcceptResult accept(RefundRequest request) {
-        return ClientResults.toClient(messages.accept(RunMessages.orUnreadable(request)));
+        return ClientResults.toClient(messages.accept(RunMessages.replaceIfUnreadable(request)));
     }
 
     @Override

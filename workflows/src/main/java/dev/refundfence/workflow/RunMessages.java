@@ -42,7 +42,7 @@ final class RunMessages {
     /**
      * Replaces null (missing or malformed input) by a request that is refused. Throwing would block the run for ever.
      */
-    static RefundRequest orUnreadable(@Nullable RefundRequest request) {
+    static RefundRequest replaceIfUnreadable(@Nullable RefundRequest request) {
         return Objects.requireNonNullElse(request, UNREADABLE_REQUEST);
     }
 
@@ -53,7 +53,7 @@ final class RunMessages {
 
     /** Stores the request that started the run, if any. Returns the run's final result if there is no refund to process; else null. */
     @Nullable
-    RefundResult acceptOwnRequest() {
+    RefundResult acceptRunInput() {
         if (inputAcceptance == null) {
             return null;
         }
@@ -71,7 +71,7 @@ final class RunMessages {
         AcceptAnswer answer = inputAcceptance != null && !inputAcceptance.isCompleted() && request.equals(input)
                 ? reportAcceptedOnlyOnce(inputAcceptance.get())
                 : store(request);
-        callerAwaitsResponse |= ClientResults.callMayFollow(answer);
+        callerAwaitsResponse |= ClientResults.providerCallMayFollow(answer);
         return answer;
     }
 
@@ -111,7 +111,7 @@ final class RunMessages {
             view.update(done.status(), "claim");
             woken = true;
         }
-        callerAwaitsResponse = ClientResults.callMayFollow(answer);
+        callerAwaitsResponse = ClientResults.providerCallMayFollow(answer);
         return answer;
     }
 

@@ -11,7 +11,7 @@ public final class StatusWorkflowImpl implements StatusWorkflow {
     public @Nullable String status(@Nullable StatusRequest request) {
         return request == null
                 ? null
-                : Workflow.newLocalActivityStub(StatusActivity.class, RefundSteps.stepOptions("status"))
+                : Workflow.newLocalActivityStub(StatusActivity.class, RefundSteps.localStepOptions("status"))
                         .status(request);
     }
 }

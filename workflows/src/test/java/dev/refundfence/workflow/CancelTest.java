@@ -120,7 +120,7 @@ class CancelTest {
         fixture.awaitIdle();
 
         fixture.newest().cancel();
-        until(() -> fixture.memo("now").startsWith(RefundStarts.CANCEL_REFUSED));
+        until(() -> fixture.memo("now").startsWith(RefundStarts.CANCEL_REFUSED_MESSAGE));
         assertThat(script.steps()).containsExactly("accept", "claim");
         fixture.wake();
 
@@ -138,7 +138,7 @@ class CancelTest {
         fixture.newest().cancel();
         script.release("send");
 
-        until(() -> fixture.memo("now").startsWith(RefundStarts.CANCEL_REFUSED + " Now manual_review"));
+        until(() -> fixture.memo("now").startsWith(RefundStarts.CANCEL_REFUSED_MESSAGE + " Now manual_review"));
         assertThat(fixture.newest().describe().getCloseTime()).isNull();
     }
 }

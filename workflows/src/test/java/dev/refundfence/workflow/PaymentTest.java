@@ -81,7 +81,7 @@ class PaymentTest {
         assertThat(fixture.refunds.request(new NewRefund(fixture.key, unpriced, payment.captured())))
                 .isEqualTo(new Acceptance.Deferred("provider_unavailable", "no answer"));
 
-        assertThat(limits).hasSizeGreaterThan(1).containsOnly(RefundSteps.INTAKE_TIMEOUT);
+        assertThat(limits).hasSizeGreaterThan(1).containsOnly(RefundSteps.PAYMENT_READ_TIMEOUT);
     }
 
     @Test

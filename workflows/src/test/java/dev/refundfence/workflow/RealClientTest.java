@@ -102,7 +102,7 @@ class RealClientTest {
 
     @Test
     void a_request_that_is_made_while_temporal_is_away_is_answered_when_it_is_back() throws Exception {
-        int port = Ports.free();
+        int port = Ports.reserveFree();
         WorkflowServiceStubs server = WorkflowFixture.connect("127.0.0.1:" + port);
         RefundClient shop = WorkflowFixture.shop(WorkflowClient.newInstance(server, fixture.client.getOptions()));
         var request =

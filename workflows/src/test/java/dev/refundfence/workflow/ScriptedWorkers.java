@@ -50,7 +50,7 @@ final class ScriptedWorkers {
             case "accept" -> script().answer(step, arguments.get(0, RefundRequest.class));
             case "status", "summary" -> script().answer(step, arguments.get(0, StatusRequest.class));
             case "replaceRun" -> {
-                RefundStarts.replaceCancelled(
+                RefundStarts.replaceCancelledRun(
                         context.getWorkflowClient(),
                         context.getInfo().getWorkflowId(),
                         context.getInfo().getWorkflowRunId());

@@ -1,7 +1,7 @@
 package dev.refundfence.store.batch;
 
 import dev.refundfence.core.Caller;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.schema.tables.records.BatchesRecord;
 import java.time.Instant;
 import java.util.List;
@@ -50,7 +50,7 @@ public record Batch(
         Instant changedAt,
         @Nullable Instant endedAt) {
     /** The states of a batch, in their usual order. A batch can be cancelled from its check until it has finished. */
-    public enum State implements Worded {
+    public enum State implements LowerCaseEnum {
         /** Lines are being stored. No list shows the batch yet. */
         UPLOADING,
         /** The lines are checked in the background. No payment is registered yet, and no amount is reserved. */
@@ -68,7 +68,7 @@ public record Batch(
     }
 
     /** Why a batch is paused. A resume ends any pause, and some pauses also end by themselves. */
-    public enum PauseReason implements Worded {
+    public enum PauseReason implements LowerCaseEnum {
         /** An operator paused it, and only an operator can resume it. */
         OPERATOR,
         /** Its caller paused it. */
@@ -95,7 +95,7 @@ public record Batch(
                 List.of(BatchRows.parse(row.getHeader(), String[].class)),
                 row.getFormat(),
                 BatchRows.state(row),
-                BatchRows.pause(row),
+                BatchRows.pauseReason(row),
                 row.getNote(),
                 row.getLineCount(),
                 row.getCheckedLines(),

@@ -49,7 +49,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                         batch.getCaller(),
                         payable.stream()
                                 .filter(line -> line.checked().getCapturedMinor() != null)
-                                .map(line -> CheckedLine.payment(batch.getCaller(), line.checked()))
+                                .map(line -> CheckedLine.paymentToRegister(batch.getCaller(), line.checked()))
                                 .toList());
         if (batch.getUploadedBy() == null) {
             recordRefusedRequests(batch.getCaller(), lines);
@@ -93,7 +93,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
 
     private static List<CheckedLine> readChunk(DSLContext sql, BatchesRecord batch) {
         // While the daily limit pauses the batch, trying one line is enough to learn whether there is room again.
-        int limit = BatchRows.pause(batch) == Batch.PauseReason.DAILY_LIMIT ? 1 : LINES_PER_CHUNK;
+        int limit = BatchRows.pauseReason(batch) == Batch.PauseReason.DAILY_LIMIT ? 1 : LINES_PER_CHUNK;
         List<CheckedLine> lines = CheckedLine.page(sql, batch.getId(), null, batch.getAcceptedLines(), limit);
         int end = 0;
         for (int payable = 0;
@@ -188,7 +188,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
             DSLContext sql, BatchesRecord row, AcceptAnswer.@Nullable Refused overLimit) {
         if (overLimit != null && BatchRows.state(row) == Batch.State.RUNNING) {
             BatchRows.changeToPaused(sql, row, Batch.PauseReason.DAILY_LIMIT, Transitions.SYSTEM_ACTOR, null);
-        } else if (overLimit == null && BatchRows.pause(row) == Batch.PauseReason.DAILY_LIMIT) {
+        } else if (overLimit == null && BatchRows.pauseReason(row) == Batch.PauseReason.DAILY_LIMIT) {
             BatchRows.changeState(sql, row, Batch.State.RUNNING, Transitions.SYSTEM_ACTOR, null);
         } else {
             row.update();

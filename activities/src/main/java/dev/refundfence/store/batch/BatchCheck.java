@@ -221,7 +221,7 @@ final class BatchCheck {
     private @Nullable Long resolveAmountAll(Entry payment, BatchVerdictsRecord verdict) {
         if (payment.books == null) {
             Optional<StoredPayment> shown =
-                    paymentOrRefuse(providers.previewBalance(PaymentTables.toPayment(payment.row)), verdict);
+                    paymentOrRefuse(providers.previewRefundedAmount(PaymentTables.toPayment(payment.row)), verdict);
             if (shown.isEmpty()) {
                 return null;
             }
@@ -286,7 +286,7 @@ final class BatchCheck {
                         row.getCaller(),
                         row.getSha256(),
                         sums,
-                        BatchReports.verdicts(sql, row.getId()),
+                        BatchReports.countByVerdict(sql, row.getId()),
                         needsApproval))));
                 BatchRows.changeState(sql, row, Batch.State.CHECKED, Transitions.SYSTEM_ACTOR, null);
             } else {

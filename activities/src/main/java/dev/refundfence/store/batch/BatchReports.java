@@ -6,7 +6,7 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.schema.tables.records.BatchVerdictsRecord;
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 public record BatchReports(Transactions transactions, DailyLimits limits) {
     private static final int LINES_PER_PAGE = 1_000;
     private static final Duration PACE_WINDOW = Duration.ofMinutes(1);
-    static final List<String> CLOSED = Stream.of(RefundState.values())
+    static final List<String> CLOSED_STATES = Stream.of(RefundState.values())
             .filter(RefundState::isClosed)
             .map(RefundState::word)
             .toList();
@@ -101,7 +101,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     public Preview preview(long id) {
         return transactions.read(sql -> {
             BatchesRecord row = row(sql, id);
-            Map<LineVerdict, Integer> lines = verdicts(sql, id);
+            Map<LineVerdict, Integer> lines = countByVerdict(sql, id);
             return new Preview(Batch.of(row), BatchRows.totals(row), lines, minSendingTime(row), dailyLimitLeft(sql, row));
         });
     }
@@ -134,7 +134,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 .groupBy(REFUND_JOBS.BATCH_STATUS)
                 .fetch(Records.mapping(CauseCount::new));
         groups.forEach(group -> lines.merge(LineResult.Outcome.of(group.cause()), group.lines(), Integer::sum));
-        verdicts(sql, row.getId()).forEach((verdict, count) -> {
+        countByVerdict(sql, row.getId()).forEach((verdict, count) -> {
             if (!verdict.isPayable()) {
                 lines.merge(outcome(verdict), count, Integer::sum);
             }
@@ -171,7 +171,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
      * The progress chart: {@code steps} + 1 evenly spaced points from the batch's start until now, or until its end.
      * Empty before the start.
      */
-    public List<ChartPoint> series(long id, int steps) {
+    public List<ChartPoint> chartPoints(long id, int steps) {
         return transactions.read(sql -> {
             BatchesRecord row = row(sql, id);
             Instant start = row.getStartedAt();
@@ -227,7 +227,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return sql.fetchExists(
                 REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
                 DSL.or(
-                        REFUND_JOBS.BATCH_ID.eq(id).and(REFUND_JOBS.BATCH_STATUS.notIn(CLOSED)),
+                        REFUND_JOBS.BATCH_ID.eq(id).and(REFUND_JOBS.BATCH_STATUS.notIn(CLOSED_STATES)),
                         isClosedRefundOf(id).and(REFUND_JOBS.CLOSED_AT.gt(since))));
     }
 
@@ -334,17 +334,17 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     }
 
     private static Condition isClosedRefundOf(long id) {
-        return REFUND_JOBS.BATCH_ID.eq(id).and(REFUND_JOBS.BATCH_STATUS.in(CLOSED));
+        return REFUND_JOBS.BATCH_ID.eq(id).and(REFUND_JOBS.BATCH_STATUS.in(CLOSED_STATES));
     }
 
-    static Map<LineVerdict, Integer> verdicts(DSLContext sql, long id) {
+    static Map<LineVerdict, Integer> countByVerdict(DSLContext sql, long id) {
         Map<LineVerdict, Integer> lines = new EnumMap<>(LineVerdict.class);
         Stream.of(LineVerdict.values()).forEach(verdict -> lines.put(verdict, 0));
         sql.select(BATCH_VERDICTS.VERDICT, DSL.count())
                 .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_verdict"))
                 .where(BATCH_VERDICTS.BATCH_ID.eq(id))
                 .groupBy(BATCH_VERDICTS.VERDICT)
-                .forEach(group -> lines.put(Worded.parse(LineVerdict.class, group.value1()), group.value2()));
+                .forEach(group -> lines.put(LowerCaseEnum.parse(LineVerdict.class, group.value1()), group.value2()));
         return lines;
     }
 

@@ -5,7 +5,7 @@ import static dev.refundfence.schema.Tables.BATCHES;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.refundfence.core.Truncate;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.schema.tables.records.BatchesRecord;
 import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
 import dev.refundfence.store.database.DatabaseClock;
@@ -29,16 +29,16 @@ final class BatchRows {
     }
 
     static Batch.State state(BatchesRecord row) {
-        return Worded.parse(Batch.State.class, row.getState());
+        return LowerCaseEnum.parse(Batch.State.class, row.getState());
     }
 
-    static Batch.@Nullable PauseReason pause(BatchesRecord row) {
-        return row.getPause() == null ? null : Worded.parse(Batch.PauseReason.class, row.getPause());
+    static Batch.@Nullable PauseReason pauseReason(BatchesRecord row) {
+        return row.getPause() == null ? null : LowerCaseEnum.parse(Batch.PauseReason.class, row.getPause());
     }
 
     /** Whether the batch's refunds may be sent. The daily limit stops only the acceptance of further lines. */
     static boolean maySend(BatchesRecord row) {
-        return state(row) == Batch.State.RUNNING || pause(row) == Batch.PauseReason.DAILY_LIMIT;
+        return state(row) == Batch.State.RUNNING || pauseReason(row) == Batch.PauseReason.DAILY_LIMIT;
     }
 
     /** Whether some lines still have to be turned into refunds or, in a cancelled batch, to be cancelled. */

@@ -54,7 +54,7 @@ public final class BatchRunner {
      * Returns whether any batch made progress, so that the next call should follow at once. Throws only if the batches
      * cannot be listed.
      */
-    public boolean check() {
+    public boolean checkUploadedBatches() {
         return stepEachBatch(
                 List.of(Batch.State.UPLOADING, Batch.State.CHECKING),
                 batch -> BatchRows.state(batch) == Batch.State.CHECKING
@@ -66,7 +66,7 @@ public final class BatchRunner {
      * Advances each started or cancelled batch by one step: changes its state if that is due, or else accepts or
      * cancels a chunk of its lines. Calls no provider. Returns whether any batch made progress.
      */
-    public boolean run() {
+    public boolean advanceStartedBatches() {
         return stepEachBatch(List.of(Batch.State.RUNNING, Batch.State.PAUSED, Batch.State.CANCELLED), this::advanceStartedBatch);
     }
 
@@ -101,7 +101,7 @@ public final class BatchRunner {
         }
         boolean changed = transactions.run(sql -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
-            return new BatchStateMonitor(sql, row).update(database == null ? 0 : database.getEpoch())
+            return new BatchStateMonitor(sql, row).applyDueChange(database == null ? 0 : database.getEpoch())
                     ? TransactionResult.commit(true)
                     : TransactionResult.rollBack(false);
         });

@@ -40,7 +40,7 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
      * @param epoch how often operators have accepted a database that may have lost commits. If that number has risen since the batch's
      *     start or resume, a pause or a cancel may be lost, so the batch is paused
      */
-    boolean update(long epoch) {
+    boolean applyDueChange(long epoch) {
         if (row.getEndedAt() != null) {
             return false;
         }
@@ -48,7 +48,7 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
             endAndPublishEvent();
             return true;
         }
-        Batch.PauseReason pause = BatchRows.pause(row);
+        Batch.PauseReason pause = BatchRows.pauseReason(row);
         if (BatchRows.state(row) == Batch.State.CANCELLED
                 || pause == Batch.PauseReason.OPERATOR
                 || pause == Batch.PauseReason.FAILOVER) {
@@ -128,7 +128,7 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
                 && !sql.fetchExists(
                         REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
                         REFUND_JOBS.BATCH_ID.eq(row.getId()),
-                        REFUND_JOBS.BATCH_STATUS.notIn(BatchReports.CLOSED));
+                        REFUND_JOBS.BATCH_STATUS.notIn(BatchReports.CLOSED_STATES));
     }
 
     private void endAndPublishEvent() {

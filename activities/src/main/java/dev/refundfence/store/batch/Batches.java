@@ -4,7 +4,7 @@ import static dev.refundfence.schema.Tables.BATCHES;
 import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 
 import dev.refundfence.core.Caller;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.schema.tables.records.BatchesRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.store.database.DatabaseClock;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Finds batches, and carries out what people and callers decide about them. Each command is one write to the batch's row, however many
  * lines it has, and is idempotent, also after a {@link CommitUnknownException}. Thread-safe.
  */
-public record Batches(Transactions transactions, OperatorPermissions staff) {
+public record Batches(Transactions transactions, OperatorPermissions permissions) {
     private static final Condition UPLOAD_IS_COMPLETE = BATCHES.STATE.ne(Batch.State.UPLOADING.word());
 
     /** Who gives a command: an operator, or a caller if {@code operator} is null. A caller sees only its batches. */
@@ -52,7 +52,7 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
     }
 
     /** Why a command is refused. */
-    public enum RefusalReason implements Worded {
+    public enum RefusalReason implements LowerCaseEnum {
         /** There is no such batch, or it is another caller's. */
         NOT_FOUND,
         /** The operator lacks the role, or only an operator may do this. */
@@ -113,7 +113,7 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
     public Answer start(long id, Actor actor, String digest) {
         return runCommand(id, actor, (sql, row) -> {
             String operator = actor.operator();
-            if (operator != null && !staff.hasRole(operator, OperatorPermissions.Role.APPROVER)) {
+            if (operator != null && !permissions.hasRole(operator, OperatorPermissions.Role.APPROVER)) {
                 return refuse(RefusalReason.NOT_ALLOWED, "approving a batch needs the role approver");
             }
             if (operator != null && operator.equalsIgnoreCase(row.getUploadedBy())) {
@@ -134,7 +134,7 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
                 return refuse(
                         RefusalReason.APPROVAL_REQUIRED, "an operator with the role approver must approve this batch");
             }
-            if (row.getUploadedBy() != null && !staff.hasRole(row.getUploadedBy(), OperatorPermissions.Role.REVIEWER)) {
+            if (row.getUploadedBy() != null && !permissions.hasRole(row.getUploadedBy(), OperatorPermissions.Role.REVIEWER)) {
                 return refuse(
                         RefusalReason.AUTHOR_REMOVED,
                         row.getUploadedBy()
@@ -157,7 +157,7 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
             }
             Batch.PauseReason pause = actor.operator() == null ? Batch.PauseReason.CALLER : Batch.PauseReason.OPERATOR;
             // A caller must not replace a pause that only an operator can end, or it could then resume the batch.
-            if (BatchRows.pause(row) != pause && (actor.operator() != null || !onlyOperatorMayResume(row))) {
+            if (BatchRows.pauseReason(row) != pause && (actor.operator() != null || !onlyOperatorMayResume(row))) {
                 BatchRows.changeToPaused(sql, row, pause, actor.name(), reason);
                 audit(sql, row, actor.operator(), OperatorActions.Kind.PAUSE_BATCH, reason);
             }
@@ -219,7 +219,7 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
     // Runs a command under the row's lock. A repeated command commits too, although it changes nothing. The first try's COMMIT may have
     // gone unconfirmed, and only after a confirmed commit can this instance notice that a failover has lost the command.
     private Answer runCommand(long id, Actor actor, Command command) {
-        if (actor.operator() != null && !staff.mayReject(actor.operator())) {
+        if (actor.operator() != null && !permissions.mayReject(actor.operator())) {
             return refuse(RefusalReason.NOT_ALLOWED, "changing a batch needs the role reviewer or approver");
         }
         return transactions.write(sql -> {
@@ -239,7 +239,7 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
     }
 
     private static boolean onlyOperatorMayResume(BatchesRecord row) {
-        Batch.PauseReason pause = BatchRows.pause(row);
+        Batch.PauseReason pause = BatchRows.pauseReason(row);
         return pause == Batch.PauseReason.OPERATOR
                 || pause == Batch.PauseReason.FAILOVER
                 || (pause == Batch.PauseReason.EARLY_FAILURES && row.getUploadedBy() != null);

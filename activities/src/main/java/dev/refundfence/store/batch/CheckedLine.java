@@ -48,7 +48,7 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
     }
 
     /** The payment to register for this line. Call it only if {@code checked} has a captured amount. */
-    static Payment payment(String caller, BatchVerdictsRecord checked) {
+    static Payment paymentToRegister(String caller, BatchVerdictsRecord checked) {
         var captured = new Money(checked.getCapturedMinor(), checked.getCurrency());
         return new Payment(new Caller(caller), checked.getPaymentId(), providerPayment(checked), captured);
     }

@@ -91,7 +91,7 @@ final class CheckedPayments implements KnownPayments {
                                     && (refund.isReportedAsPaid()
                                             || !refund.state().isClosed()))
                     || books.outflows().stream()
-                            .anyMatch(outflow -> outflow.counts() && books.countedMinor(outflow) == amountMinor);
+                            .anyMatch(outflow -> outflow.lowersBalance() && books.countedMinor(outflow) == amountMinor);
         }
     }
 
@@ -212,7 +212,7 @@ final class CheckedPayments implements KnownPayments {
                 .where(isPayableLineOfThisBatch(), BATCH_VERDICTS.PAYMENT_ID.in(ids))
                 .groupBy(paymentColumns)
                 .forEach(group -> {
-                    Payment carried = CheckedLine.payment(caller, group.into(BATCH_VERDICTS));
+                    Payment carried = CheckedLine.paymentToRegister(caller, group.into(BATCH_VERDICTS));
                     Entry entry = entries.getOrDefault(
                                     carried.paymentId(), new Entry(PaymentTables.newRow(carried), null))
                             .withCapturedAtLeast(carried.captured().minor());

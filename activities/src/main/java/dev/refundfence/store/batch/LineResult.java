@@ -1,7 +1,7 @@
 package dev.refundfence.store.batch;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.rules.HoldReason;
@@ -43,7 +43,7 @@ public record LineResult(
     public static final String KEY_CONFLICT = "operation_key_conflict";
 
     /** Each line has exactly one outcome. */
-    public enum Outcome implements Worded {
+    public enum Outcome implements LowerCaseEnum {
         /** The line's refund was created by this batch, and has succeeded. */
         PAID,
         /** The line is not accepted yet, or its refund is queued or in progress. */

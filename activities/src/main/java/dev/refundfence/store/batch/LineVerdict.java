@@ -1,13 +1,13 @@
 package dev.refundfence.store.batch;
 
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.schema.tables.records.BatchVerdictsRecord;
 
 /**
  * The result of checking one line. A payable line can still become {@code KNOWN} or {@code REFUSED} later, when it is
  * turned into a refund.
  */
-public enum LineVerdict implements Worded {
+public enum LineVerdict implements LowerCaseEnum {
     /** The line will be paid. */
     READY,
     /**
@@ -28,6 +28,6 @@ public enum LineVerdict implements Worded {
     }
 
     static LineVerdict of(BatchVerdictsRecord row) {
-        return Worded.parse(LineVerdict.class, row.getVerdict());
+        return LowerCaseEnum.parse(LineVerdict.class, row.getVerdict());
     }
 }

@@ -20,7 +20,7 @@ public interface ProviderAccess {
      * Asks the provider how much of an unregistered payment it has refunded already, and returns that as the payment's
      * {@code outsideMinor}, the money that left without our refunds. The amount is zero if the provider does not show that.
      */
-    RegisterAnswer previewBalance(Payment unregistered);
+    RegisterAnswer previewRefundedAmount(Payment unregistered);
 
     /** What the merchant has available at the provider, in minor units; null if the provider does not show that. */
     @Nullable

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class DatabaseChecks {
 
     /** Selects the session settings that {@link #sessionErrors} checks. The zone's offset and the lock wait are in seconds. */
-    static final String SESSION_SETTINGS = """
+    static final String SESSION_SETTINGS_SQL = """
             SELECT @@read_only AS read_only, @@transaction_isolation AS isolation_level, @@session.time_zone AS zone,
                 TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(), CURRENT_TIMESTAMP()) AS zone_offset,
                 @@innodb_lock_wait_timeout AS lock_wait""";
@@ -52,7 +52,7 @@ public final class DatabaseChecks {
      * @throws IllegalStateException if a required setting or feature is missing; lists all such errors, each with its fix
      */
     public List<String> run() {
-        List<String> errors = sessionErrors(transactions.read(sql -> sql.fetchSingle(SESSION_SETTINGS)));
+        List<String> errors = sessionErrors(transactions.read(sql -> sql.fetchSingle(SESSION_SETTINGS_SQL)));
         String schema = schemaError();
         if (schema != null) {
             errors.add(schema);
@@ -72,7 +72,7 @@ public final class DatabaseChecks {
     /**
      * Whether the database user may not delete providers' stored replies. A user that may is taken to own the schema, and can migrate it.
      */
-    public boolean isRestricted() {
+    public boolean isRestrictedUser() {
         return isDenied(DSL.deleteFrom(PROVIDER_OBSERVATIONS).where(DSL.falseCondition()));
     }
 
@@ -128,7 +128,7 @@ public final class DatabaseChecks {
         return warnings;
     }
 
-    /** The wrong settings in a row of {@link #SESSION_SETTINGS}, each with its fix. */
+    /** The wrong settings in a row of {@link #SESSION_SETTINGS_SQL}, each with its fix. */
     static List<String> sessionErrors(Record session) {
         List<String> errors = new ArrayList<>();
         if (session.get("read_only", Boolean.class)) {

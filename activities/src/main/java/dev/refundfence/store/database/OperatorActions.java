@@ -5,7 +5,7 @@ import static dev.refundfence.schema.Tables.OPERATOR_ACTIONS;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Truncate;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -21,7 +21,7 @@ public final class OperatorActions {
     }
 
     /** The values of {@code operator_actions.action}. */
-    public enum Kind implements Worded {
+    public enum Kind implements LowerCaseEnum {
         /** An operator requested a refund. */
         REQUEST_REFUND,
         /** A caller corrected a payment's registration. The log names that caller in place of an operator. */

@@ -64,7 +64,7 @@ public final class PlainSql {
     }
 
     /** {@code count} question marks, separated by commas, for an IN or VALUES list. */
-    public static String parameters(int count) {
+    public static String placeholders(int count) {
         return String.join(", ", Collections.nCopies(count, "?"));
     }
 
@@ -79,7 +79,7 @@ public final class PlainSql {
                 .toArray();
         String names =
                 IntStream.of(columns).mapToObj(i -> first.field(i).getName()).collect(Collectors.joining(", "));
-        String tuples = String.join(", ", Collections.nCopies(rows.size(), "(" + parameters(columns.length) + ")"));
+        String tuples = String.join(", ", Collections.nCopies(rows.size(), "(" + placeholders(columns.length) + ")"));
         execute(
                 sql,
                 "INSERT INTO " + first.getTable().getName() + " (" + names + ") VALUES " + tuples,

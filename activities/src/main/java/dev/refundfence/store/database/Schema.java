@@ -42,7 +42,7 @@ public final class Schema {
             String accounts = hosts.stream()
                     .map(host -> quoteIdentifier(applicationUser) + "@" + quoteIdentifier(host))
                     .collect(Collectors.joining(", "));
-            flyway.placeholders(Map.of("accounts", accounts, "schema", name(migrating.url())));
+            flyway.placeholders(Map.of("accounts", accounts, "schema", schemaNameIn(migrating.url())));
         }
         loadAcceptingNewerMinorVersions(flyway.locations(locations.toArray(String[]::new)))
                 .migrate();
@@ -56,7 +56,7 @@ public final class Schema {
      * The host part of the {@code 'user'@'host'} account that this login matches from this machine. It logs in to find out, because the
      * migrating user may lack the right to list accounts.
      */
-    public static String hostOf(DatabaseLogin login) throws SQLException {
+    public static String accountHostOf(DatabaseLogin login) throws SQLException {
         // Connect without the schema's name, because a new user has no privileges on the schema yet.
         String server = login.url().replaceFirst("(//[^/]*/)[^?]*", "$1");
         try (Connection connection = DriverManager.getConnection(server, login.user(), login.password());
@@ -95,7 +95,7 @@ public final class Schema {
     }
 
     /** The schema's name in a JDBC address. */
-    static String name(String url) {
+    static String schemaNameIn(String url) {
         String path = url.substring(url.indexOf('/', url.indexOf("//") + 2) + 1);
         int query = path.indexOf('?');
         String name = query < 0 ? path : path.substring(0, query);

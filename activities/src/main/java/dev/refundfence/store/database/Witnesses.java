@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * time for which the instance may send and cancel refunds.
  *
  * <p>By default a transaction raises this process's heartbeat, a counter in the table {@code heartbeats}, before it commits. That costs two
- * statements, so the transactions that every refund needs use a row that they write anyway: {@link #witnessTransition} and
- * {@link #witnessSend}. Thread-safe.
+ * statements, so the transactions that every refund needs use a row that they write anyway: {@link #rememberTransitionOnCommit} and
+ * {@link #rememberSendOnCommit}. Thread-safe.
  */
 public final class Witnesses {
 
@@ -30,16 +30,16 @@ public final class Witnesses {
     private static final int REMEMBERED_SENDS = 4;
 
     /** The name of the server in SQL. MariaDB has no UUID and skips the versioned comment. */
-    public static final String SERVER = "COALESCE(/*!80000 @@server_uuid, */ CONCAT('server_id ', @@server_id))";
+    public static final String SERVER_NAME_SQL = "COALESCE(/*!80000 @@server_uuid, */ CONCAT('server_id ', @@server_id))";
 
     /** When the server started, in seconds since 1970. Both engines build this number from it, and reading it needs no grant. */
-    public static final String SERVER_START = "((UUID_SHORT() >> 24) & 0xFFFFFFFF)";
+    public static final String SERVER_START_SQL = "((UUID_SHORT() >> 24) & 0xFFFFFFFF)";
 
     /**
      * SQL that is true if the database still has the remembered heartbeat and sends, or is in a later epoch, whose losses an operator has
-     * accepted. {@code i} is {@code database_identity}, and the parameters are {@link #presenceParameters}.
+     * accepted. {@code i} is {@code database_identity}, and the parameters are {@link #noCommitLostParameters}.
      */
-    public static final String ARE_PRESENT = """
+    public static final String NO_COMMIT_LOST_SQL = """
             (i.epoch > ? OR (i.epoch = ? AND COALESCE((SELECT beat FROM heartbeats WHERE instance = ?), 0) >= ?
                 AND (SELECT COUNT(called_at) FROM refund_attempts WHERE claim_id IN (?, ?, ?, ?)) = ?))""";
 
@@ -78,7 +78,7 @@ public final class Witnesses {
     /**
      * Remembers this row of {@code refund_transitions} once {@code sql} commits, instead of a heartbeat. The next check looks for the row.
      */
-    public static void witnessTransition(DSLContext sql, long id, Instant at) {
+    public static void rememberTransitionOnCommit(DSLContext sql, long id, Instant at) {
         Witnesses witnesses = Transactions.of(sql).witnesses();
         Transactions.skipHeartbeat(sql);
         Transactions.afterCommit(sql, () -> witnesses.rememberTransition(id, at));
@@ -87,7 +87,7 @@ public final class Witnesses {
     /**
      * Remembers this send's row of {@code refund_attempts} once {@code sql} commits, instead of a heartbeat. Later sends look for the row.
      */
-    public static void witnessSend(DSLContext sql, long inEpoch, UUID claimId) {
+    public static void rememberSendOnCommit(DSLContext sql, long inEpoch, UUID claimId) {
         Witnesses witnesses = Transactions.of(sql).witnesses();
         Transactions.skipHeartbeat(sql);
         Transactions.afterCommit(sql, () -> witnesses.rememberSend(inEpoch, claimId));
@@ -135,8 +135,8 @@ public final class Witnesses {
         return epoch;
     }
 
-    /** The parameters of {@link #ARE_PRESENT}. */
-    public synchronized List<Object> presenceParameters() {
+    /** The parameters of {@link #NO_COMMIT_LOST_SQL}. */
+    public synchronized List<Object> noCommitLostParameters() {
         List<Object> values = new ArrayList<>(List.of(epoch, epoch, instance, confirmedBeat));
         Stream.concat(sendClaimIds.stream(), Stream.generate(() -> ""))
                 .limit(REMEMBERED_SENDS)
@@ -154,7 +154,7 @@ public final class Witnesses {
      * Remembers the heartbeat that a check has committed, and forgets the transitions before it. A database loses its newest commits first,
      * so it cannot lose those transitions and keep the heartbeat.
      */
-    public synchronized void confirm(Heartbeat heartbeat, long inEpoch) {
+    public synchronized void rememberCommitted(Heartbeat heartbeat, long inEpoch) {
         heartbeat.transitions().forEach(transitions::remove);
         rememberBeat(inEpoch, heartbeat.beat());
     }
@@ -221,12 +221,12 @@ public final class Witnesses {
      * Stores in Temporal how many bank transfers to customers the operators have recorded, so that a failover cannot lose one unnoticed.
      * Throws {@code CommitUnknownException} if it cannot.
      */
-    public void publishTransfers() {
+    public void publishTransferCount() {
         transferPublisher.run();
     }
 
-    /** From now on this process may send only after {@link #renewLease}. {@code publisher} implements {@link #publishTransfers}. */
-    public synchronized void requireLease(Runnable publisher) {
+    /** From now on this process may send only after {@link #renewLease}. {@code publisher} implements {@link #publishTransferCount}. */
+    public synchronized void startRequiringLease(Runnable publisher) {
         transferPublisher = publisher;
         if (leaseEndNanos == null) {
             leaseEndNanos = System.nanoTime();

@@ -101,7 +101,7 @@ public final class ObservationLog {
                                 + " currency, bank_reference, payload) SELECT provider, provider_account, provider_key, id,"
                                 + " attempt, 'send', TRUE, UTC_TIMESTAMP(6), ?, ?, ?, ?, ?, ?, ?, ? FROM refund_jobs"
                                 + " WHERE id = ? AND claim_id = ? FOR UPDATE",
-                        replyKey("send", result.fence().claimId().toString()),
+                        replyDedupKey("send", result.fence().claimId().toString()),
                         result.outcome().word(),
                         result.outcome().namedRefundId(),
                         Truncate.text(reply.statusWord(), MAX_STATUS_WORD_LENGTH),
@@ -118,7 +118,7 @@ public final class ObservationLog {
      * The {@code dedup_key} of the reply to the one provider call that was made under this claim id. {@code kind}: {@code send} or
      * {@code lookup}.
      */
-    public static String replyKey(String kind, String claimId) {
+    public static String replyDedupKey(String kind, String claimId) {
         return kind + "/" + claimId;
     }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class OutcomeColumns {
 
     /** The length of the column {@code detail}, in characters. */
-    public static final int DETAIL_LENGTH = 500;
+    public static final int MAX_DETAIL_LENGTH = 500;
 
     private OutcomeColumns() {}
 
@@ -84,7 +84,7 @@ public final class OutcomeColumns {
     }
 
     private static String truncate(String text) {
-        return Truncate.text(text, DETAIL_LENGTH);
+        return Truncate.text(text, MAX_DETAIL_LENGTH);
     }
 
     // Whole ids only: a truncated id could be that of another refund.
@@ -93,7 +93,7 @@ public final class OutcomeColumns {
         int length = 0;
         for (String candidate : candidates) {
             length += candidate.length() + 1;
-            if (length > DETAIL_LENGTH) {
+            if (length > MAX_DETAIL_LENGTH) {
                 break;
             }
             fitting.add(candidate);

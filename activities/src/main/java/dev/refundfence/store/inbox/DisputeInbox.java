@@ -43,7 +43,7 @@ public final class DisputeInbox {
      * the updated payment; empty if this caller has no such payment.
      */
     public Optional<StoredPayment> setDisputed(Caller caller, String paymentId, boolean disputed) {
-        return change(caller, paymentId, payment -> Disputes.setCallerMark(payment, disputed));
+        return change(caller, paymentId, payment -> Disputes.setDisputedByCaller(payment, disputed));
     }
 
     /**
@@ -60,7 +60,7 @@ public final class DisputeInbox {
         return change(caller, paymentId, payment -> {
             var lost = new Money(
                     Objects.requireNonNullElse(lostMinor, payment.row.getCapturedMinor()), payment.row.getCurrency());
-            if (Disputes.storeCallersLoss(payment, disputeId, lost) || disputed) {
+            if (Disputes.storeCallerReportedLoss(payment, disputeId, lost) || disputed) {
                 payment.row.setMarkedDisputed(disputed);
             }
         });
@@ -70,7 +70,7 @@ public final class DisputeInbox {
         return transactions.write(sql -> Optional.ofNullable(LockedPayment.lock(sql, caller.value(), paymentId))
                 .map(payment -> {
                     change.accept(payment);
-                    Holds.update(payment);
+                    Holds.setOrLift(payment);
                     return payment.snapshot();
                 }));
     }
@@ -100,7 +100,7 @@ public final class DisputeInbox {
                 applied |= store(sql, provider, account, kept);
             }
             if (applied) {
-                LockedPayment.lock(sql, provider, account, ids).forEach(Holds::update);
+                LockedPayment.lock(sql, provider, account, ids).forEach(Holds::setOrLift);
             }
             return applied;
         });
@@ -124,10 +124,10 @@ public final class DisputeInbox {
             boolean applied = false;
             for (String id : new TreeSet<>(shown.providerPaymentIds())) {
                 var at = new Payment.ProviderRef(provider, account, id);
-                applied |= !Disputes.readAgainIfOvertaken(sql, at, shown, took) && Disputes.store(sql, at, shown, true);
+                applied |= !Disputes.readAgainIfOutdated(sql, at, shown, took) && Disputes.store(sql, at, shown, true);
             }
             LockedPayment.lock(sql, provider, account, shown.providerPaymentIds())
-                    .forEach(Holds::update);
+                    .forEach(Holds::setOrLift);
             return applied;
         });
     }
@@ -146,7 +146,7 @@ public final class DisputeInbox {
             boolean isReversal = chargeback.status() == ReportedRefund.Status.FAILED;
             // Operators have dismissed this dispute. The settlement comparison never passes on a line that they
             // dismissed, so this line is a further chargeback, which lowers the balance again.
-            if (outflow.row().getOverruled() && !outflow.outflow().counts() && !isReversal) {
+            if (outflow.row().getOverruled() && !outflow.outflow().lowersBalance() && !isReversal) {
                 outflow.setStatus(OutflowStatus.NONE);
             }
             Disputes.applySettlementLine(sql, outflow, origin, chargeback);
@@ -154,10 +154,10 @@ public final class DisputeInbox {
             boolean saved = EvidenceApplier.saveOutflow(sql, null, outflow, "failed");
             LockedPayment payment = outflow.payment();
             if ((saved || isReversal) && payment != null) {
-                Outflows.questionCallerReportedLosses(payment);
+                Outflows.flagCallerReportedLosses(payment);
                 // The file reverses a chargeback that does not lower our balance: we may have missed the loss, or the
                 // id is wrong. Fetch the payment from the provider to find out.
-                if (isReversal && !outflow.outflow().counts()) {
+                if (isReversal && !outflow.outflow().lowersBalance()) {
                     PaymentReads.request(payment);
                 }
             }

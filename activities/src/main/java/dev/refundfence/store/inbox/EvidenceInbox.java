@@ -174,7 +174,7 @@ public final class EvidenceInbox {
     }
 
     /**
-     * Handles a payment whose listed refunds do not explain its refunded total: see {@link ListedRefunds#followUp}. Idempotent.
+     * Handles a payment whose listed refunds do not explain its refunded total: see {@link ListedRefunds#handleIncompleteList}. Idempotent.
      *
      * @param total null if it is unknown, or not above the list
      */
@@ -182,7 +182,7 @@ public final class EvidenceInbox {
             Origin origin, PaymentQuery query, List<ProviderEvent> listed, @Nullable PaymentHint total) {
         transactions.write(sql -> {
             LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()))
-                    .forEach(payment -> ListedRefunds.followUp(payment, origin, listed, total));
+                    .forEach(payment -> ListedRefunds.handleIncompleteList(payment, origin, listed, total));
             return true;
         });
     }
@@ -208,7 +208,7 @@ public final class EvidenceInbox {
      */
     public void store(Origin origin, WebhookMessage.Uncollected event) {
         transactions.write(sql -> {
-            Outflows.countUncollected(sql, origin.with(Origin.Grade.HINT), event);
+            Outflows.recordUncollected(sql, origin.with(Origin.Grade.HINT), event);
             return true;
         });
     }
@@ -295,7 +295,7 @@ public final class EvidenceInbox {
             answer = ours ? new InboxAnswer.OutsideRefund(id) : new InboxAnswer.Unmatched(id);
         } else {
             ProviderOutcome outcome = event.outcomeFor().apply(refund.sendRequest());
-            answer = apply(refund, origin, dedupKey, event);
+            answer = storeMatched(refund, origin, dedupKey, event);
             if (reported == null) {
                 EvidenceApplier.applyReport(refund, outcome, event.reply(), origin);
             } else {
@@ -330,7 +330,7 @@ public final class EvidenceInbox {
             DSLContext sql, Origin origin, ProviderEvent.RefundRef about) {
         String id = about.providerRefundId();
         OutflowsRecord row = id == null ? null : Outflows.findRefund(sql, origin.provider(), origin.account(), id);
-        return row != null && Outflows.toOutflow(row).counts()
+        return row != null && Outflows.toOutflow(row).lowersBalance()
                 ? new ReportedRefund(row.getReference(), List.of(), null, ReportedRefund.Status.UNKNOWN)
                 : null;
     }
@@ -342,7 +342,7 @@ public final class EvidenceInbox {
         return appendObservation(sql, origin, dedupKey, event, null, event.refundRef().providerKey(), outcome);
     }
 
-    static InboxAnswer.Matched apply(LockedRefund refund, Origin origin, String dedupKey, ProviderEvent event) {
+    static InboxAnswer.Matched storeMatched(LockedRefund refund, Origin origin, String dedupKey, ProviderEvent event) {
         ProviderOutcome outcome = event.outcomeFor().apply(refund.sendRequest());
         long id = appendObservation(refund.sql, origin, dedupKey, event, refund.row.getId(), refund.row.getProviderKey(), outcome);
         if (!refund.state().isClosed()) {
@@ -387,7 +387,7 @@ public final class EvidenceInbox {
             // This provider refund was said to pay our refund, but we did not send it: for example, the caller's old
             // system paid the same request. Its failure must then not be taken for the failure of our own send.
             boolean wasSentByAnotherSystem = outflow.getAssigned() && outflow.getBookedAt() == null;
-            return Outflows.isLinkTrusted(outflow) && !wasSentByAnotherSystem ? outflow.getJobId() : null;
+            return Outflows.isRefundLinkTrusted(outflow) && !wasSentByAnotherSystem ? outflow.getJobId() : null;
         }
         return sql.fetchValue(
                 REFUND_JOBS.ID,

@@ -36,13 +36,13 @@ final class ListedRefunds {
      * Handles a list that does not explain the provider's refunded total. Starts polling the confirmed refunds that the list lacks, and
      * lowers the payment's balance by the part of the total that our records lack.
      */
-    static void followUp(
+    static void handleIncompleteList(
             LockedPayment payment, Origin origin, List<ProviderEvent> listed, @Nullable PaymentHint total) {
         Set<String> ids = listed.stream()
                 .map(event -> event.refundRef().providerRefundId())
                 .collect(Collectors.toSet());
         Cases.pollOutflows(payment, it -> it.kind() == Outflow.Kind.REFUND && !ids.contains(it.reference()));
-        if (total == null || payment.books().isExcessDecided(total.refunded())) {
+        if (total == null || payment.books().isUnexplainedAmountDecided(total.refunded())) {
             // Operators may already have confirmed or dismissed this total. Recording it again each time the payment is
             // fetched would block the refund for ever.
             return;
@@ -52,7 +52,7 @@ final class ListedRefunds {
             // Our records explain the total, so only fetch the payment again in the background. The incomplete list
             // already stops the send, in a way that operators can overrule. PaymentReads.request would stop it anew
             // with each fetch, whatever they decide.
-            PaymentReads.schedule(payment);
+            PaymentReads.scheduleInBackground(payment);
         } else {
             Outflows.applyPaymentHint(payment, origin, total);
         }

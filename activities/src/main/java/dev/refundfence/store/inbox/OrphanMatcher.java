@@ -4,7 +4,7 @@ import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
@@ -114,7 +114,7 @@ public final class OrphanMatcher {
         OutflowsRecord outflow = Outflows.findRefund(refund.sql, job.getProvider(), job.getProviderAccount(), id);
         if (outflow == null || !job.getId().equals(outflow.getJobId())) {
             Origin origin =
-                    refund.payment.origin(Worded.parse(Outflow.Source.class, orphan.kind()), Origin.Grade.HINT, true);
+                    refund.payment.origin(LowerCaseEnum.parse(Outflow.Source.class, orphan.kind()), Origin.Grade.HINT, true);
             var changed = new ReportedRefund(id, List.of(), null, ReportedRefund.Status.UNKNOWN);
             EvidenceApplier.applyReport(refund.sql, refund, changed, origin, changed.outcome());
         }

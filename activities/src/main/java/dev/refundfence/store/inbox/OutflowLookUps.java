@@ -100,7 +100,7 @@ public final class OutflowLookUps {
             boolean polled = job != null
                     && Jobs.dueAt(job) != null
                     && !locked.outflow().status().hasContradictingHint();
-            locked.claim(
+            locked.claimLookUp(
                     polled
                             ? contract.timeLimits().polling().getLast()
                             : Collections.max(List.of(lease, contract.longestCall())));
@@ -164,7 +164,7 @@ public final class OutflowLookUps {
             // time.
             String dedupKey = "outflow/" + UUID.randomUUID();
             if (refund != null && changed) {
-                EvidenceInbox.apply(refund, origin, dedupKey, shown);
+                EvidenceInbox.storeMatched(refund, origin, dedupKey, shown);
                 if (reported.status() == Status.FAILED
                         && contract.capabilities().readsPayment()) {
                     // Somebody may now pay the customer another way. First read the payment, because the refund may
@@ -194,11 +194,11 @@ public final class OutflowLookUps {
         boolean mayReplaceAnother = outsideRefundChanged
                 && books.outflows().stream()
                         .anyMatch(other -> other.id() == outflowId
-                                ? !other.counts()
+                                ? !other.lowersBalance()
                                 : other.kind() == Outflow.Kind.REFUND && other.isConfirmed());
         if (mayReplaceAnother
                 || (total != null
-                        && (total.minor() < books.refundedAtProvider() || books.unexplainedMinor(total.minor()) > 0))) {
+                        && (total.minor() < books.confirmedRefundedMinor() || books.unexplainedMinor(total.minor()) > 0))) {
             PaymentReads.request(payment);
         }
     }
@@ -269,7 +269,7 @@ public final class OutflowLookUps {
         Outflow outflow = locked.outflow();
         OutflowStatus status = outflow.status();
         long booked = DifferenceRules.expectedTotal(books);
-        boolean isTotalStable = !books.isTurnTaken() && !total.pending();
+        boolean isTotalStable = !books.hasRefundInFlightWithoutKey() && !total.pending();
         if (total.listed().containsKey(outflow.reference())
                 || (isTotalStable && outflow.isConfirmed() && total.minor() >= booked)) {
             return status.afterFound(Status.SUCCEEDED, true, contract, locked.now());
@@ -291,7 +291,7 @@ public final class OutflowLookUps {
     }
 
     /** Ends a look-up that has not shown the outflow. Only {@code NotFound} is evidence that the outflow does not exist. */
-    public void storeNotShown(Claim claim, ProviderOutcome outcome) {
+    public void storeUnsuccessfulLookUp(Claim claim, ProviderOutcome outcome) {
         ProviderContract contract = claim.contract();
         storeIfNewestClaim(claim, outcome, locked -> {
             Outflow outflow = locked.outflow();
@@ -354,7 +354,7 @@ public final class OutflowLookUps {
         boolean givenUp = !status.needsLookUp()
                 && !unanswered
                 && (outflow.outflow().kind() != Outflow.Kind.UNEXPLAINED
-                        || !outflow.outflow().counts())
+                        || !outflow.outflow().lowersBalance())
                 && outflow.now().isAfter(countedAt.plus(contract.timeLimits().pendingFor()));
         outflow.lookUpAgainAfter(
                 pointless || staysOrphan || givenUp

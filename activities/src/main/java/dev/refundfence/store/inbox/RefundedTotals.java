@@ -46,7 +46,7 @@ public final class RefundedTotals {
             LockedPayment payment = found.getFirst();
             PaymentBooks books = payment.allBooks();
             long rise = total.minor() - DifferenceRules.expectedTotal(books);
-            if (rise <= 0 || total.pending() || books.isTurnTaken()) {
+            if (rise <= 0 || total.pending() || books.hasRefundInFlightWithoutKey()) {
                 return TransactionResult.rollBack(rise == 0 && !total.pending());
             }
             Map<String, Long> named = DifferenceRules.unknownRefunds(total, books);
@@ -66,7 +66,7 @@ public final class RefundedTotals {
     // A refund that was dismissed or has come back would ignore the same report under its old id, and not lower the
     // balance. So the rise of the total is then stored under a new id.
     private static boolean isReversed(PaymentBooks books, String id) {
-        return books.outflows().stream().anyMatch(outflow -> outflow.reference().equals(id) && !outflow.counts());
+        return books.outflows().stream().anyMatch(outflow -> outflow.reference().equals(id) && !outflow.lowersBalance());
     }
 
     private static void addOutsideRefund(

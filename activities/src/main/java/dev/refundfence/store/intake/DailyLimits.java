@@ -31,7 +31,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
     }
 
     /** Adds the refund to today's total, whose row must be the transaction's last lock. Returns null if it fits; if not, roll back. */
-    public AcceptAnswer.@Nullable Refused tryCount(DSLContext sql, ValidRefundRequest request, Instant now) {
+    public AcceptAnswer.@Nullable Refused tryAddToDailyTotal(DSLContext sql, ValidRefundRequest request, Instant now) {
         return refusal(request, () -> addToTodaysTotal(sql, request.key().caller().value(), request.amount(), now));
     }
 
@@ -39,13 +39,13 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
      * Adds many refunds of one caller to the day's total in one transaction. That total stays locked from the first refund until the
      * commit.
      */
-    final class Allowance {
+    final class BatchTally {
         private final DSLContext sql;
         private final Instant now;
         private final Map<String, Long> before = new HashMap<>();
         private final Map<String, Long> taken = new HashMap<>();
 
-        Allowance(DSLContext sql, String caller) {
+        BatchTally(DSLContext sql, String caller) {
             this.sql = sql;
             this.now = DatabaseClock.read(sql);
             Transactions.beforeCommit(
@@ -53,7 +53,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
         }
 
         /** Counts the refund and returns null if it fits. A refused refund is not counted, so the transaction may continue. */
-        AcceptAnswer.@Nullable Refused tryCount(ValidRefundRequest request) {
+        AcceptAnswer.@Nullable Refused tryAdd(ValidRefundRequest request) {
             String caller = request.key().caller().value();
             String currency = request.amount().currency();
             long addedWithThisRefund = taken.getOrDefault(currency, 0L) + request.amount().minor();
@@ -76,7 +76,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
     }
 
     /** Refuses a refund that alone exceeds the daily limit; null otherwise. Counts nothing. */
-    AcceptAnswer.@Nullable Refused checkAmountAlone(ValidRefundRequest request) {
+    AcceptAnswer.@Nullable Refused refuseIfAloneOverLimit(ValidRefundRequest request) {
         return refusal(request, () -> request.amount().minor());
     }
 

@@ -137,7 +137,7 @@ public final class PaymentIntake {
             return transactions.write(work);
         } catch (DuplicateKeyException taken) {
             // A concurrent request has stored one of the earlier refunds, or its key, for another payment.
-            if (taken.isOn("uk_refund_jobs_provider_refund_id") || taken.isOn("uk_refund_jobs_caller_operation_key")) {
+            if (taken.violatesKey("uk_refund_jobs_provider_refund_id") || taken.violatesKey("uk_refund_jobs_caller_operation_key")) {
                 throw new RefusedException(
                         RefusalCode.HISTORY_INVALID,
                         "earlier_refunds: an operation_key or a provider_refund_id belongs to another refund; check both");
@@ -157,7 +157,7 @@ public final class PaymentIntake {
         if (changed) {
             locked.replaceRegistration(payment);
         }
-        changed |= history != null && EarlierRefunds.declare(locked, history);
+        changed |= history != null && EarlierRefundImporter.importDeclared(locked, history);
         if (changed) {
             recheckUnsentRefundsInReview(locked);
         }
@@ -166,14 +166,14 @@ public final class PaymentIntake {
 
     /** Whether the stored payment has all of these refunds already, so that its provider need not be asked about them again. */
     public boolean hasEarlierRefunds(Payment stored, List<EarlierRefund> refunds) {
-        return refunds.isEmpty() || transactions.read(sql -> EarlierRefunds.areDeclared(lock(sql, stored), refunds));
+        return refunds.isEmpty() || transactions.read(sql -> EarlierRefundImporter.areImported(lock(sql, stored), refunds));
     }
 
     /** Throws a {@link RefusedException} if one of the payment's two ids is registered for another payment. */
     public static void requireNoConflict(KnownPayments payments, Payment payment) {
         payments.find(payment.caller(), payment.paymentId())
                 .ifPresent(stored -> requireSameExceptAmount(stored.payment(), payment));
-        requireOwner(payments, payment);
+        requireProviderIdNotTaken(payments, payment);
     }
 
     private static void requireSameExceptAmount(Payment stored, Payment payment) {
@@ -189,7 +189,7 @@ public final class PaymentIntake {
     }
 
     /** Throws a {@link RefusedException} if the provider's id is registered for another payment. The refusal names the other payment only to its own caller. */
-    public static void requireOwner(KnownPayments payments, Payment payment) {
+    public static void requireProviderIdNotTaken(KnownPayments payments, Payment payment) {
         Payment owner =
                 payments.find(payment.providerRef()).map(StoredPayment::payment).orElse(payment);
         if (!owner.caller().equals(payment.caller())) {
@@ -208,7 +208,7 @@ public final class PaymentIntake {
                 return transactions.write(
                         sql -> new RegisterAnswer.AlreadyRegistered(correct(lock(sql, right), right)));
             } catch (DuplicateKeyException taken) {
-                requireOwner(payments, right);
+                requireProviderIdNotTaken(payments, right);
                 throw taken;
             }
         });
@@ -226,7 +226,7 @@ public final class PaymentIntake {
             requireNoRefundByProviderId(locked);
         }
         locked.replaceRegistration(right);
-        long missing = locked.row.getExcessMinor() - locked.allBooks().unsentMinor();
+        long missing = locked.row.getExcessMinor() - locked.allBooks().reservedUnsentMinor();
         if (onlyAmountChanges
                 && missing > 0
                 && right.captured().minor() < wrong.captured().minor()) {
@@ -236,12 +236,12 @@ public final class PaymentIntake {
                             + " too low");
         }
         if (!wrong.providerRef().equals(right.providerRef())) {
-            lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(LostCommits::reopenDoubt);
+            lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(LostCommits::unmarkNoSendLost);
         }
         recheckUnsentRefundsInReview(locked);
         // Decide again which open refunds must wait, because approvals and disputes are tied to the provider's payment
         // id.
-        lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(Holds::update);
+        lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(Holds::setOrLift);
         OperatorActions.record(
                 locked.sql,
                 new OperatorActions.Action(
@@ -271,7 +271,7 @@ public final class PaymentIntake {
     }
 
     private static void requireNothingSent(LockedPayment locked) {
-        if (locked.allBooks().hasSent()) {
+        if (locked.allBooks().hasSentAnyRefund()) {
             throw conflict(
                     "a refund of this payment was sent, so only captured_minor can be corrected; register the right"
                             + " payment under another payment_id");
@@ -289,7 +289,7 @@ public final class PaymentIntake {
         Set<Outflow.Source> onlyInOurRecords = Set.of(Outflow.Source.HISTORY, Outflow.Source.CALLER, Outflow.Source.OPERATOR);
         if (!wrong.providerRef().equals(right.providerRef())
                 && books.outflows().stream()
-                        .filter(Outflow::counts)
+                        .filter(Outflow::lowersBalance)
                         .anyMatch(outflow -> outflow.assigned() || onlyInOurRecords.contains(outflow.source()))) {
             throw conflict(
                     "earlier refunds, a lost dispute or a transfer are recorded for this provider_payment_id; register the"

@@ -208,7 +208,7 @@ public final class RefundIntake {
      *
      * @param operator the operator who uploaded it; null if the caller did
      * @param isApproved whether an approver has approved the batch, and with it each of its refunds
-     * @param mayHaveRun whether its lines may have been accepted and sent before, in commits that a failover has lost
+     * @param mayHaveRunBeforeFailover whether its lines may have been accepted and sent before, in commits that a failover has lost
      * @param isCancelled whether the batch is cancelled. Its lines are then accepted only to ask the provider whether they were sent before
      *     a failover, so the daily limit does not apply
      */
@@ -218,7 +218,7 @@ public final class RefundIntake {
             Instant uploadedAt,
             @Nullable String operator,
             boolean isApproved,
-            boolean mayHaveRun,
+            boolean mayHaveRunBeforeFailover,
             boolean isCancelled) {}
 
     /**
@@ -227,7 +227,7 @@ public final class RefundIntake {
     public record BatchRequest(
             ValidRefundRequest request, Payment.ProviderRef providerRef, long newestRefundIdAtCheck) {}
 
-    private record BatchContext(BatchTerms terms, BatchRequest line, DailyLimits.Allowance allowance) {}
+    private record BatchContext(BatchTerms terms, BatchRequest line, DailyLimits.BatchTally allowance) {}
 
     /**
      * Accepts a batch's lines in order, in the given transaction. A refusal is not stored, so that a corrected file can use the same key.
@@ -252,7 +252,7 @@ public final class RefundIntake {
                         .map(request -> request.key().operationKey().value())
                         .toList());
         PlainSql.deferInserts(sql);
-        DailyLimits.Allowance allowance = limits.new Allowance(sql, batch.caller());
+        DailyLimits.BatchTally allowance = limits.new BatchTally(sql, batch.caller());
         List<AcceptAnswer> answers = new ArrayList<>();
         for (BatchRequest line : lines) {
             ValidRefundRequest request = line.request();
@@ -294,11 +294,11 @@ public final class RefundIntake {
         if (invalid != null || payment == null) {
             return invalid;
         }
-        RefusalCode refusal = refusal(
+        RefusalCode refusal = balanceOrDisputeRefusal(
                 payment,
                 earlierMinor + request.amount().minor(),
                 () -> transactions.read(sql -> undecidedMinor(sql, payment, PaymentTables.readBooks(sql, payment))));
-        return refusal == null ? limits.checkAmountAlone(request) : batchLineRefusal(refusal, payment, earlierMinor);
+        return refusal == null ? limits.refuseIfAloneOverLimit(request) : batchLineRefusal(refusal, payment, earlierMinor);
     }
 
     /** Whether a caller's further refunds of this sum would need an approval. The payment need not be registered yet. */
@@ -378,7 +378,7 @@ public final class RefundIntake {
      * Why the payment cannot take the amount; null if it can. A refusal is final only if the amount would not fit even without the money
      * that awaits an approval or is reported but not confirmed.
      */
-    private static @Nullable RefusalCode refusal(PaymentsRecord row, long amountMinor, LongSupplier undecided) {
+    private static @Nullable RefusalCode balanceOrDisputeRefusal(PaymentsRecord row, long amountMinor, LongSupplier undecided) {
         if (Disputes.isDisputed(row)) {
             return RefusalCode.PAYMENT_DISPUTED;
         }
@@ -404,7 +404,7 @@ public final class RefundIntake {
             LockedPayment payment, long amountMinor, @Nullable String operator, @Nullable BatchContext batch) {
         PaymentsRecord row = payment.row;
         return row.getReservedMinor() + row.getRefundedMinor() + amountMinor <= row.getCapturedMinor()
-                && ((batch != null && batch.terms().mayHaveRun())
+                && ((batch != null && batch.terms().mayHaveRunBeforeFailover())
                         || (operator == null && LostCommits.mayHaveLostRequest(payment.sql, payment.lockedAt)));
     }
 
@@ -430,7 +430,7 @@ public final class RefundIntake {
             return refuseWithoutStoring(sql, request, new Refused(RefusalCode.PAYMENT_CONFLICT, message));
         }
         RefusalCode refusal =
-                refusal(payment.row, request.amount().minor(), () -> undecidedMinor(sql, payment.row, payment.books()));
+                balanceOrDisputeRefusal(payment.row, request.amount().minor(), () -> undecidedMinor(sql, payment.row, payment.books()));
         boolean mayBeLost =
                 refusal != null && mayBeLostRequest(payment, request.amount().minor(), operator, batch);
         if (mayBeLost) {
@@ -446,8 +446,8 @@ public final class RefundIntake {
         Refused tooLarge = refusal != null || (batch != null && batch.terms().isCancelled())
                 ? null
                 : batch == null
-                        ? limits.checkAmountAlone(request)
-                        : batch.allowance().tryCount(request);
+                        ? limits.refuseIfAloneOverLimit(request)
+                        : batch.allowance().tryAdd(request);
         if (tooLarge != null) {
             return refuseWithoutStoring(sql, request, tooLarge);
         }
@@ -485,13 +485,13 @@ public final class RefundIntake {
         }
         Transitions.insert(payment, row, TransitionCause.ACCEPTED);
         if (awaitsApproval) {
-            Holds.proposeSend(payment, row);
+            Holds.requestSendApproval(payment, row);
         }
 
         // An operator's request is added to the daily total only when it is approved, so that one operator alone cannot
         // use up a caller's daily limit.
         Refused overLimit =
-                operator == null && batch == null ? limits.tryCount(sql, request, row.getCreatedAt()) : null;
+                operator == null && batch == null ? limits.tryAddToDailyTotal(sql, request, row.getCreatedAt()) : null;
         return overLimit == null
                 ? TransactionResult.commit(
                         new Accepted(Jobs.status(row, row.getCreatedAt()), row.getProviderKey(), row.getCreatedAt()))

@@ -94,7 +94,7 @@ public final class Admissions {
      * @param attempt how often workers have claimed the refund; after the first claim, its workflow is probably running
      * @param previousAdmissionExpired whether its previous admission ran out unclaimed, so that its workflow may be stuck
      */
-    public record Refund(
+    public record AdmittedRefund(
             long jobId, ValidRefundRequest request, Permits permits, long attempt, boolean previousAdmissionExpired)
             implements Work {}
 
@@ -257,7 +257,7 @@ public final class Admissions {
             if (queue.isOutflowQueue()) {
                 return isOfConfiguredAccount(queue) && System.nanoTime() - provider.lookUpsPausedUntilNanos >= 0;
             }
-            return sendsAllowed || !queue.lane().sends();
+            return sendsAllowed || !queue.lane().isSendLane();
         }
 
         private boolean isOfConfiguredAccount(WorkQueue queue) {
@@ -292,11 +292,11 @@ public final class Admissions {
             boolean needsNoRebalancing = dueQueues.isEmpty()
                     ? heldPermits >= 0
                             && heldPermits <= 2 * reserve
-                            && (heldPermits >= reserve * 3 / 4 || !shared.hasRoom())
+                            && (heldPermits >= reserve * 3 / 4 || !shared.allowsAnotherCall())
                     : heldPermits == 0;
             // TokenBucket reads an overdrawn rate limit as at most about ten seconds of waiting. Store that capped value: a stored wait of
             // an hour would otherwise be read as ten seconds again and again, and block the provider for the whole hour.
-            if (!needsNoRebalancing || !selection.queuesWithRoom().isEmpty() || shared.isAtLongestDebt()) {
+            if (!needsNoRebalancing || !selection.queuesWithRoom().isEmpty() || shared.isAtDebtCap()) {
                 selection = transactions.run(sql -> admit(sql, shared, heldPermits, reserve));
             }
             boolean maySkipQueue = sendsAllowed
@@ -341,7 +341,7 @@ public final class Admissions {
         private void markAdmitted(DSLContext sql, List<Work> admitted) {
             Map<Integer, List<Long>> byPermits = new HashMap<>();
             for (Work work : admitted) {
-                if (work instanceof Refund refund) {
+                if (work instanceof AdmittedRefund refund) {
                     if (refund.previousAdmissionExpired()) {
                         Transactions.reportAfterCommit(sql, new MetricEvent.AdmissionExpired());
                     }
@@ -379,7 +379,7 @@ public final class Admissions {
                     return unclaimed.count() < MAX_UNCLAIMED;
                 }
                 // The look-up of an outflow has no workflow, so a slow Temporal does not delay it.
-                return bucket.hasRoom()
+                return bucket.allowsAnotherCall()
                         && (queue.isOutflowQueue()
                                 ? outflowLookUps < MAX_LOOK_UPS_IN_FLIGHT
                                 : unclaimed.hasRoomForAnother(bucket));
@@ -403,7 +403,7 @@ public final class Admissions {
                 admitted.add(work);
                 bucket = bucket.minus(work.permits().count());
                 switch (work) {
-                    case Refund refund -> unclaimed = unclaimed.plus(refund.permits());
+                    case AdmittedRefund refund -> unclaimed = unclaimed.plus(refund.permits());
                     case LookUp lookUp -> outflowLookUps++;
                 }
             }
@@ -447,7 +447,7 @@ public final class Admissions {
                                         provider.account.contract(), row.get(PAYMENT_HAS_REFUNDED_MONEY), waited);
                             case ADMITTED -> job.getPermits();
                         };
-                        return new Refund(
+                        return new AdmittedRefund(
                                 job.getId(),
                                 Jobs.request(job),
                                 new Permits(name, permits),
@@ -494,7 +494,7 @@ public final class Admissions {
     }
 
     /** Whether the refund is still admitted, and no worker has claimed it since that admission. Reads the database. */
-    public boolean isUnclaimed(Refund refund) {
+    public boolean isUnclaimed(AdmittedRefund refund) {
         return transactions.read(sql -> sql.fetchExists(
                 REFUND_JOBS,
                 REFUND_JOBS.ID.eq(refund.jobId()),

@@ -1,9 +1,9 @@
 package dev.refundfence.store.job;
 
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 
 /** Whether a refund's batch lets the refund be sent. Checked when a refund is scheduled, when it is claimed, and just before its send. */
-public enum BatchGate implements Worded {
+public enum BatchGate implements LowerCaseEnum {
     /** The refund has no batch, or its batch lets it be sent. */
     OPEN,
     /**
@@ -17,6 +17,6 @@ public enum BatchGate implements Worded {
     /**
      * SQL that yields the lower-case name of a batch's gate, where {@code b} is {@code batches} and {@code i} is {@code database_identity}.
      */
-    static final String SQL = "CASE WHEN b.state = 'cancelled' THEN 'cancelled'"
+    static final String STATE_SQL = "CASE WHEN b.state = 'cancelled' THEN 'cancelled'"
             + " WHEN b.pause <> 'daily_limit' OR (b.state <> 'finished' AND i.epoch > b.epoch) THEN 'paused' ELSE 'open' END";
 }

@@ -157,13 +157,13 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     /** Appends the call's reply to the log of provider reports, and returns the new row's id. */
     private static long appendReply(
             DSLContext sql, Origin origin, ObservationLog.RefundReference about, CallResult result) {
-        String key = ObservationLog.replyKey(
+        String key = ObservationLog.replyDedupKey(
                 origin.source().word(), result.fence().claimId().toString());
         return ObservationLog.append(sql, origin, key, about, result.outcome(), Objects.requireNonNull(result.reply()));
     }
 
     /** Stores the reply for a refund whose row a failover has lost, as an unconfirmed report on its payment. Returns the log row's id. */
-    static long storeOrphan(DSLContext sql, String account, SendRequest send, CallResult result) {
+    static long storeReplyOfLostRefund(DSLContext sql, String account, SendRequest send, CallResult result) {
         var origin = new Origin(send.provider(), account, source(result), Origin.Grade.HINT, true);
         ReportedRefund reported = ReportedRefund.of(result.outcome(), send.amount());
         if (reported != null) {
@@ -212,7 +212,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         }
         Money total = hint == null ? null : hint.refunded();
         if (total != null && (succeeded || result.outcome() instanceof ProviderOutcome.Pending)) {
-            Outflows.compareTotal(refund.payment, origin, total);
+            Outflows.escalateUnexplainedTotal(refund.payment, origin, total);
         } else if (hint != null) {
             Outflows.applyPaymentHint(refund.payment, origin, hint);
         }

@@ -52,7 +52,7 @@ public final class CancelRule {
             return false;
         }
         refund.row.setCancelRequested(true);
-        if (!Holds.update(refund)) {
+        if (!Holds.setOrLift(refund)) {
             refund.update();
         }
         return true;

@@ -91,7 +91,7 @@ public final class Claims {
         }
         boolean wasAdmitted = refund.isAdmitted();
         refund.acknowledgeWakeUp();
-        boolean changed = CancelRule.completeRequestedCancel(refund) || Holds.update(refund);
+        boolean changed = CancelRule.completeRequestedCancel(refund) || Holds.setOrLift(refund);
         ClaimAnswer refusal = findRefusal(refund, claimId, hasAdmission);
         if (refusal == null) {
             return TransactionResult.commit(grant(refund, claimId));
@@ -101,7 +101,7 @@ public final class Claims {
             // this same worker again.
             refund.row.setWakeAt(refund.now().plus(DELAY_AFTER_UNUSED_ADMISSION));
         }
-        return changed || refund.updateQueue()
+        return changed || refund.saveWakeUpIfChanged()
                 ? TransactionResult.commit(refusal)
                 : TransactionResult.rollBack(refusal);
     }
@@ -113,7 +113,7 @@ public final class Claims {
         if (history.claims().stream().anyMatch(claim -> claim.claimId().equals(claimId.toString()))) {
             return refused(Result.SPENT, refund, status);
         }
-        if (Waits.hold(refund.row) != null) {
+        if (Waits.holdReason(refund.row) != null) {
             return refused(Result.HELD, refund, status);
         }
         if (status.dueIn() == null) {

@@ -146,7 +146,7 @@ public final class EvidenceApplier {
         if (refund.state() == RefundState.SUCCEEDED
                 && booked != null
                 && !booked.equals(returnId)
-                && !refund.history().failedUnderEarlierKeys().contains(returnId)) {
+                && !refund.history().refundIdsFailedUnderEarlierKeys().contains(returnId)) {
             var returned = new ReportedRefund(booked, List.of(), null, ReportedRefund.Status.FAILED);
             applyReport(refund.sql, null, returned, origin, returned.outcome());
         }
@@ -191,22 +191,22 @@ public final class EvidenceApplier {
         boolean changed = outflow.save();
         Long paidRefundId = outflow.outflow().paysRefundId();
         if (paidRefundId != null && outflow.isNewlyReversed()) {
-            returnIfUnpaid(
+            markReturnedIfUnpaid(
                     locked != null && paidRefundId.equals(locked.row.getId()) ? locked : LockedRefund.lock(sql, paidRefundId), code);
         }
         // Refunds that wait for this dispute to end are re-evaluated, so that they fail if it is lost.
         LockedPayment disputed = changed && outflow.outflow().kind() == Outflow.Kind.DISPUTE ? outflow.payment() : null;
         if (disputed != null) {
-            Holds.update(disputed);
+            Holds.setOrLift(disputed);
         }
         return changed;
     }
 
-    static void returnIfUnpaid(LockedRefund refund, String code) {
+    static void markReturnedIfUnpaid(LockedRefund refund, String code) {
         RefundJobsRecord row = refund.row;
         if (refund.state() == RefundState.SUCCEEDED
                 && refund.outflows().stream().noneMatch(Outflow::isConfirmed)) {
-            row.setFailureCode(FencedWrites.failureCode(code));
+            row.setFailureCode(FencedWrites.toStoredFailureCode(code));
             replaceUnconfirmedProviderRefundId(refund);
             Transitions.apply(refund, TransitionCause.RETURNED, Transitions.SYSTEM_ACTOR, code);
             // The runbook finds this line by its first word.
@@ -230,7 +230,7 @@ public final class EvidenceApplier {
         }
     }
 
-    static void markRead(LockedRefund refund) {
+    static void clearUnreadEvidence(LockedRefund refund) {
         if (!refund.history().unread().isEmpty()) {
             refund.sql
                     .deleteFrom(UNREAD_EVIDENCE)
@@ -278,7 +278,7 @@ public final class EvidenceApplier {
         }
         row.setNextAction(NextAction.RECONCILE.word());
         // A hold, such as a missing approval, blocks only sends, so lift it for the look-up. The claim after the look-up sets it again.
-        if (Waits.hold(row) != null) {
+        if (Waits.holdReason(row) != null) {
             Waits.waitForProviderOnly(row);
         }
     }

@@ -113,12 +113,12 @@ public final class FencedCalls {
             refund.claim.setCalledAt(refusal == null ? refund.now() : null);
             refund.claim.setStopReason(refusal == null ? null : refusal.reason().word());
             refund.claim.setDetail(
-                    refusal == null ? null : Truncate.text(refusal.note(), OutcomeColumns.DETAIL_LENGTH));
+                    refusal == null ? null : Truncate.text(refusal.note(), OutcomeColumns.MAX_DETAIL_LENGTH));
             var unanswered = read instanceof PaymentRead.NoAnswer missing ? missing.notSent() : null;
             refund.claim.setRetryAfterMs(Backoff.retryAfter(unanswered).toMillis());
             refund.update();
             if (refusal == null && kind == NextAction.SEND) {
-                Witnesses.witnessSend(sql, refund.history().lostCommits().epoch(), fence.claimId());
+                Witnesses.rememberSendOnCommit(sql, refund.history().lostCommits().epoch(), fence.claimId());
             } else {
                 Transactions.skipHeartbeat(sql);
             }
@@ -156,7 +156,7 @@ public final class FencedCalls {
     }
 
     /** What to ask a provider without idempotency keys, where a look-up fetches the whole payment; null if the claim has ended. */
-    public @Nullable PaymentQuery paymentToRead(Fence fence) {
+    public @Nullable PaymentQuery lookUpQuery(Fence fence) {
         return transactions
                 .read(sql -> Optional.ofNullable(LockedRefund.lock(sql, fence))
                         .map(refund -> SendFactsReader.paymentQuery(refund, SendFacts.RefundWithoutPayment.NONE)))
@@ -199,7 +199,7 @@ public final class FencedCalls {
         LATE,
         /** The same result was stored before. */
         DUPLICATE,
-        /** The database has lost the refund: see {@link #storeOrphan}. */
+        /** The database has lost the refund: see {@link #storeReplyOfLostRefund}. */
         REFUND_LOST
     }
 
@@ -226,13 +226,13 @@ public final class FencedCalls {
     /**
      * Stores the reply for a refund that a failover has lost. It is matched to the refund if the caller repeats its request. Idempotent.
      */
-    public void storeOrphan(SendRequest send, CallResult result) {
+    public void storeReplyOfLostRefund(SendRequest send, CallResult result) {
         if (result.reply() == null) {
             return;
         }
         String account = Objects.requireNonNull(accountByProvider.apply(send.provider()));
         try {
-            transactions.write(sql -> CallResults.storeOrphan(sql, account, send, result));
+            transactions.write(sql -> CallResults.storeReplyOfLostRefund(sql, account, send, result));
         } catch (DuplicateKeyException duplicate) {
             LOG.debug("the call result of {} was already stored", result.key());
         }

@@ -78,7 +78,7 @@ public final class FencedWrites {
         try {
             answer = transactions.run(sql -> write(sql, fence, policy));
         } catch (DuplicateKeyException | OutflowOfAnotherRefundException taken) {
-            if (taken instanceof DuplicateKeyException key && !key.isOn("uk_refund_jobs_provider_refund_id")) {
+            if (taken instanceof DuplicateKeyException key && !key.violatesKey("uk_refund_jobs_provider_refund_id")) {
                 throw taken;
             }
             Decision review = new Decision.ManualReview(
@@ -103,8 +103,8 @@ public final class FencedWrites {
         ProviderContract contract = contract(refund);
         refund.row.setNotBefore(earliestLookUpAt(refund, contract));
         Decision decision = policy.decide(refund, contract);
-        if (RefundPolicy.endsDoubt(refund.facts(), contract)) {
-            refund.history().lostCommits().clearDoubt(refund.row);
+        if (RefundPolicy.areLostCommitsRuledOut(refund.facts(), contract)) {
+            refund.history().lostCommits().markNoSendLost(refund.row);
         }
         String decided = apply(refund, decision, contract);
         return TransactionResult.commit(new WriteAnswer(WriteAnswer.Result.APPLIED, refund.status(), decided));
@@ -206,7 +206,7 @@ public final class FencedWrites {
                 Transitions.apply(refund, TransitionCause.RESCHEDULED, worker, next.word() + ": " + why.text());
             }
             case Decision.Fail(String code) -> {
-                row.setFailureCode(failureCode(code));
+                row.setFailureCode(toStoredFailureCode(code));
                 Transitions.apply(refund, TransitionCause.FAILED, worker, code);
             }
             case Decision.ManualReview(ReviewReason reason, Decision.Explanation why) -> {
@@ -242,7 +242,7 @@ public final class FencedWrites {
         row.setProviderRefundId(providerRefundId);
         row.setMovedMinor(row.getAmountMinor());
         Origin origin = origin(refund, Origin.Grade.LATEST_PROOF, contract.isFailureFinal());
-        if (contract.looksUpByDifference() && !refund.history().hasAnsweredSend()) {
+        if (contract.looksUpByDifference() && !refund.history().hasAcceptedSend()) {
             origin = refund.payment.origin(Outflow.Source.INFERRED, origin.grade(), true);
         }
         // A provider without idempotency keys sends no webhooks either. So the outflow is polled after its success: only a later query
@@ -252,7 +252,7 @@ public final class FencedWrites {
         if (!mayBeReplayed
                 && !needsPolling
                 && refund.outflows().isEmpty()
-                && LockedOutflow.tryInsertBooked(refund.payment, row, origin.source(), refund.now())) {
+                && LockedOutflow.tryInsertSucceededRefund(refund.payment, row, origin.source(), refund.now())) {
             Transitions.apply(refund, TransitionCause.COMPLETED, worker, providerRefundId);
             return;
         }
@@ -270,14 +270,14 @@ public final class FencedWrites {
         if (needsPolling) {
             outflow.startPolling();
         }
-        outflow.bookAs(row, refund.now());
+        outflow.recordAsPayoutOf(row, refund.now());
         outflow.save();
 
         Transitions.apply(refund, TransitionCause.COMPLETED, worker, providerRefundId);
 
         // The provider may have proven this refund's failure before its success reached us. The refund then goes straight on to the state
         // RETURNED.
-        EvidenceApplier.returnIfUnpaid(refund, "failed");
+        EvidenceApplier.markReturnedIfUnpaid(refund, "failed");
     }
 
     /**
@@ -318,7 +318,7 @@ public final class FencedWrites {
     /**
      * The provider's failure code as it is stored. {@code paid_another_way} gets a prefix, because that code means an operator's decision.
      */
-    static String failureCode(String code) {
+    static String toStoredFailureCode(String code) {
         return Truncate.text(
                 code.equals(TransitionCause.PAID_ANOTHER_WAY.word()) ? "provider_" + code : code, MAX_FAILURE_CODE_LENGTH);
     }

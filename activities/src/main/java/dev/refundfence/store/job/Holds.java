@@ -83,7 +83,7 @@ public final class Holds {
     }
 
     /** Stores a request to approve the send of this refund, for an operator to accept or reject, unless the same one is already waiting. */
-    public static void proposeSend(LockedPayment payment, RefundJobsRecord refund) {
+    public static void requestSendApproval(LockedPayment payment, RefundJobsRecord refund) {
         String providerPaymentId = payment.row.getProviderPaymentId();
         String digest = approvalDigest(refund, providerPaymentId);
         if (payment.sql.fetchExists(
@@ -112,16 +112,16 @@ public final class Holds {
     }
 
     /** Sets or lifts the hold of a ready refund, as it and its payment stand now. Returns whether the row changed. */
-    public static boolean update(LockedRefund refund) {
+    public static boolean setOrLift(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
         if (refund.state() != RefundState.READY) {
             return false;
         }
         HoldReason hold = requiredHold(refund);
         if (hold == HoldReason.APPROVAL) {
-            proposeSend(refund.payment, row);
+            requestSendApproval(refund.payment, row);
         }
-        if (hold == Waits.hold(row)) {
+        if (hold == Waits.holdReason(row)) {
             return false;
         }
         if (hold == null) {
@@ -165,7 +165,7 @@ public final class Holds {
      * Sets or lifts the holds of the payment's ready refunds. Call it in the transaction that changes the payment's disputes, or that ends
      * a send at a provider without idempotency keys, where a payment's refunds are sent one at a time.
      */
-    public static void update(LockedPayment payment) {
+    public static void setOrLift(LockedPayment payment) {
         DSLContext sql = payment.sql;
         sql.select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
@@ -176,7 +176,7 @@ public final class Holds {
                 .and(Disputes.isDisputed(payment.row) ? DSL.noCondition() : REFUND_JOBS.NEXT_RUN_AT.isNull())
                 .orderBy(REFUND_JOBS.ID)
                 .fetch(REFUND_JOBS.ID)
-                .forEach(id -> update(LockedRefund.lock(sql, id)));
+                .forEach(id -> setOrLift(LockedRefund.lock(sql, id)));
     }
 
     /**
@@ -188,9 +188,9 @@ public final class Holds {
         Condition isHeldForWebhookGap = REFUND_JOBS.WAITS_FOR.eq(Waits.waitsForValue(HoldReason.WEBHOOK_GAP));
         Condition mayBeObsolete = DSL.or(
                 isHeldForWebhookGap.andNot(LostCommits.hasWebhookGap(REFUND_JOBS.PROVIDER)),
-                LostCommits.IS_IN_DOUBT.andNot(isHeldForWebhookGap));
+                LostCommits.MAY_HAVE_LOST_SEND.andNot(isHeldForWebhookGap));
         return transactions.read(sql -> heldRefundScan.next(sql, mayBeObsolete, limit)).stream()
-                .filter(id -> transactions.write(sql -> update(LockedRefund.lock(sql, id))))
+                .filter(id -> transactions.write(sql -> setOrLift(LockedRefund.lock(sql, id))))
                 .toList();
     }
 }

@@ -55,7 +55,7 @@ public final class Jobs {
         if (!keys.isEmpty()) {
             String text = "SELECT " + PlainSql.columns(REFUND_JOBS)
                     + " FROM refund_jobs FORCE INDEX (uk_refund_jobs_caller_operation_key)"
-                    + " WHERE caller = ? AND operation_key IN (" + PlainSql.parameters(keys.size()) + ")";
+                    + " WHERE caller = ? AND operation_key IN (" + PlainSql.placeholders(keys.size()) + ")";
             Object[] values = Stream.concat(Stream.of(caller), keys.stream()).toArray();
             PlainSql.list(sql, text, row -> PlainSql.fill(new RefundJobsRecord(), row, 0), values)
                     .forEach(row -> found.put(row.getOperationKey(), row));

@@ -41,6 +41,6 @@ final class KeyRenewal {
     private static boolean mayRefundHaveBeenPaid(LockedRefund refund) {
         return refund.facts().trust().mayHaveLostSend()
                 || !refund.history().unread().isEmpty()
-                || refund.outflows().stream().anyMatch(Outflow::counts);
+                || refund.outflows().stream().anyMatch(Outflow::lowersBalance);
     }
 }

@@ -1,14 +1,14 @@
 package dev.refundfence.store.job;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 
 /**
  * The kinds of work in a provider's queue. Lanes that have due work share the provider's rate limit by weight, so none starves. For
  * example, while 10,000 bulk refunds wait (weight 1), single refunds (weight 4) get up to four of every five calls.
  */
-public enum Lane implements Worded {
+public enum Lane implements LowerCaseEnum {
     /** No provider call is needed. The workflow is only woken to see a webhook's result, or that its refund was closed or put on hold. */
     NO_CALL(4),
     /**
@@ -34,12 +34,12 @@ public enum Lane implements Worded {
     }
 
     /** Whether the lane's refunds wait for a send, so that a pause stops them. */
-    public boolean sends() {
+    public boolean isSendLane() {
         return this == RESEND || this == SINGLE || this == BULK;
     }
 
     /** The lane in which the refund waits for its next step. */
-    static Lane next(LockedRefund refund) {
+    static Lane forNextStep(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
         if (Jobs.dueAt(row) == null || EvidenceApplier.hasUnreadProof(refund)) {
             return NO_CALL;

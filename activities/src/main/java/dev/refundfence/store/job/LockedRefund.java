@@ -4,7 +4,7 @@ import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.Fence;
@@ -192,7 +192,7 @@ public final class LockedRefund {
 
     /** Whether the dispatcher has admitted the refund (reserved rate limit for its next call), and no worker has claimed it since. */
     boolean isAdmitted() {
-        return Worded.parse(Lane.class, row.getLane()) == Lane.ADMITTED;
+        return LowerCaseEnum.parse(Lane.class, row.getLane()) == Lane.ADMITTED;
     }
 
     /**
@@ -205,14 +205,14 @@ public final class LockedRefund {
         // A current claim may belong to an older workflow run that this run has replaced. Nothing tells this run if the old one closes the
         // refund, so it is woken when the claim's lease ends.
         row.setWakeAt(row.getLeaseUntil());
-        row.setLane(Lane.next(this).word());
+        row.setLane(Lane.forNextStep(this).word());
     }
 
     /**
      * After a refused claim, writes only the refund's queue ({@link Lane}) and the wake-up time, if that time has changed. Returns whether
      * it wrote.
      */
-    boolean updateQueue() {
+    boolean saveWakeUpIfChanged() {
         return !Objects.equals(row.getWakeAt(), row.original(REFUND_JOBS.WAKE_AT))
                 && 1
                         == PlainSql.execute(
@@ -229,7 +229,7 @@ public final class LockedRefund {
         if (isAdmitted()) {
             return;
         }
-        row.setLane(Lane.next(this).word());
+        row.setLane(Lane.forNextStep(this).word());
         if (Jobs.dueAt(row) == null) {
             if (!isLockedByItsWorkflow && (row.touched(REFUND_JOBS.STATE) || row.touched(REFUND_JOBS.WAITS_FOR))) {
                 row.setWakeAt(now());

@@ -26,28 +26,28 @@ import org.jspecify.annotations.Nullable;
  * doubt</em> while the provider may have got a send of it whose record is lost. The schema's comments on {@code database_identity} and
  * {@code closed_webhook_gaps} explain the other fields; see also docs/explanation/failover.md.
  *
- * @param idCorrectedAt when the provider's id of the refund's payment was last corrected; null if never
+ * @param paymentIdCorrectedAt when the provider's id of the refund's payment was last corrected; null if never
  */
 public record LostCommits(
         LossCheck check,
-        boolean unadopted,
+        boolean awaitsAdoption,
         long epoch,
-        long closedEpoch,
+        long webhookGapClosedEpoch,
 
         @Nullable Instant lostFrom,
         @Nullable Instant lostUntil,
-        @Nullable Instant oldBefore,
+        @Nullable Instant cancelsLostUntil,
         @Nullable Instant doubtUntil,
-        @Nullable Instant idCorrectedAt) {
+        @Nullable Instant paymentIdCorrectedAt) {
 
-    /** The columns that {@link #fromRow} reads. Their SQL parameters are {@link Witnesses#presenceParameters}. */
-    static final String COLUMNS = "(i.unadopted OR i.server <> " + Witnesses.SERVER + " OR NOT " + Witnesses.ARE_PRESENT
-            + ") AS database_changed, " + Witnesses.SERVER_START
+    /** The columns that {@link #fromRow} reads. Their SQL parameters are {@link Witnesses#noCommitLostParameters}. */
+    static final String COLUMNS = "(i.unadopted OR i.server <> " + Witnesses.SERVER_NAME_SQL + " OR NOT " + Witnesses.NO_COMMIT_LOST_SQL
+            + ") AS database_changed, " + Witnesses.SERVER_START_SQL
             + " AS server_start, i.unadopted, i.epoch, g.closed_epoch,"
             + " i.lost_from, i.lost_until, i.cancels_lost_until, i.doubt_until, p.id_corrected_at,\n";
 
     /** Selects the refunds whose send may be among the commits that were lost in the last failover or restore. */
-    static final Condition IS_IN_DOUBT = DSL.exists(DSL.selectOne()
+    static final Condition MAY_HAVE_LOST_SEND = DSL.exists(DSL.selectOne()
             .from(DATABASE_IDENTITY)
             .where(DATABASE_IDENTITY.EPOCH.gt(REFUND_JOBS.DOUBT_CLEARED_EPOCH))
             .and(DATABASE_IDENTITY
@@ -74,7 +74,7 @@ public record LostCommits(
                 DSL.or(
                         DATABASE_IDENTITY.UNADOPTED.isTrue(),
                         DATABASE_IDENTITY.DOUBT_UNTIL.gt(now),
-                        DATABASE_IDENTITY.SERVER.ne(DSL.field(Witnesses.SERVER, String.class))));
+                        DATABASE_IDENTITY.SERVER.ne(DSL.field(Witnesses.SERVER_NAME_SQL, String.class))));
     }
 
     static LostCommits fromRow(ResultSet row, Witnesses witnesses) throws SQLException {
@@ -105,7 +105,7 @@ public record LostCommits(
     /** {@code keySentAt}: when the idempotency key of the refund's next send was first sent, by our records; null if never. */
     DatabaseTrust trust(RefundJobsRecord job, Supplier<@Nullable Instant> keySentAt, Instant now) {
         // Until an operator adopts this database, instances on the old server may still be sending.
-        FailoverDoubt doubt = unadopted ? new FailoverDoubt(lostFrom, now, true) : findDoubt(job);
+        FailoverDoubt doubt = awaitsAdoption ? new FailoverDoubt(lostFrom, now, true) : findDoubt(job);
         if (lostUntil == null) {
             return new DatabaseTrust(check, false, doubt, null, null);
         }
@@ -113,14 +113,14 @@ public record LostCommits(
         Instant firstSentAt = job.getFirstSentAt();
         if (firstSentAt != null && (doubt != null || job.getDoubtClearedEpoch() > 0)) {
             // An earlier failover may have lost sends from before lostFrom, so assume that the key is as old as the refund's first send.
-            boolean hasEarlierLoss = epoch > 1 || unadopted;
+            boolean hasEarlierLoss = epoch > 1 || awaitsAdoption;
             keys = new DatabaseTrust.LostKeys(
                     lostFrom, lostUntil, firstSentAt, hasEarlierLoss ? firstSentAt : keySentAt.get());
         }
         boolean mayRepeatLostRequest = job.getCreatedAt().isBefore(doubtUntil) && !wasAcceptedBeforeLoss(job);
         return new DatabaseTrust(
                 check,
-                epoch > closedEpoch,
+                epoch > webhookGapClosedEpoch,
                 doubt,
                 keys,
                 mayRepeatLostRequest ? Objects.requireNonNullElse(lostFrom, Instant.EPOCH) : null);
@@ -147,15 +147,15 @@ public record LostCommits(
     // Example: a send whose record is lost has refunded payment pi_12, and the caller then corrects the payment's id to pi_21. Asking the
     // provider about pi_21 does not find that refund.
     private boolean mayLostSendHaveUsedOldPaymentId() {
-        return idCorrectedAt != null && (lostFrom == null || idCorrectedAt.isAfter(lostFrom));
+        return paymentIdCorrectedAt != null && (lostFrom == null || paymentIdCorrectedAt.isAfter(lostFrom));
     }
 
     private boolean wasAcceptedBeforeLoss(RefundJobsRecord job) {
-        return job.getCreatedAt().isBefore(oldBefore);
+        return job.getCreatedAt().isBefore(cancelsLostUntil);
     }
 
-    /** Undoes {@link #clearDoubt} after a correction of the payment's id, because a lost send was looked for only under the old id. */
-    public static void reopenDoubt(LockedRefund refund) {
+    /** Undoes {@link #markNoSendLost} after a correction of the payment's id, because a lost send was looked for only under the old id. */
+    public static void unmarkNoSendLost(LockedRefund refund) {
         if (refund.row.getDoubtClearedEpoch() > 0) {
             refund.row.setDoubtClearedEpoch(0L);
             refund.update();
@@ -163,7 +163,7 @@ public record LostCommits(
     }
 
     /** Records that no send of the refund was lost in any failover so far. The row must be locked, and updated afterwards. */
-    public void clearDoubt(RefundJobsRecord job) {
+    public void markNoSendLost(RefundJobsRecord job) {
         job.setDoubtClearedEpoch(epoch);
     }
 }

@@ -1,7 +1,7 @@
 package dev.refundfence.store.job;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -48,9 +48,9 @@ import org.jspecify.annotations.Nullable;
  *     false)
  * @param hasOutflows whether the payment has a movement of money that belongs to this refund, or to none of our refunds
  * @param hasSimilarRefundWithoutPayment whether a refund of this or an unknown amount was reported without its payment ({@link RefundsWithoutPayment})
- * @param providerPause why sends to the provider are paused; null if they are not
+ * @param providerPauseReason why sends to the provider are paused; null if they are not
  * @param pauseChangedAt when sends to the provider, or those of the refund's batch, were last paused or resumed; null if never
- * @param lockedUntil until when the provider last refused all calls because we called too often; null if it never did
+ * @param lockedOutUntil until when the provider last refused all calls because we called too often; null if it never did
  * @param lostCommits what a failover or a restore may have lost
  * @param claims oldest first
  * @param observationsOfEarlierKeys the observations that were stored under an idempotency key (provider key) which {@link KeyRenewal} has
@@ -64,11 +64,11 @@ public record RefundHistory(
         boolean hasOtherRefunds,
         boolean hasOutflows,
         boolean hasSimilarRefundWithoutPayment,
-        @Nullable String providerPause,
+        @Nullable String providerPauseReason,
         BatchGate batchGate,
         @Nullable Instant pauseChangedAt,
 
-        @Nullable Instant lockedUntil,
+        @Nullable Instant lockedOutUntil,
         LostCommits lostCommits,
         List<Claim> claims,
         List<Observation> observations,
@@ -76,7 +76,7 @@ public record RefundHistory(
         Map<Observation, Instant> unread) {
 
     // One row for each claim and each observation.
-    private static final String QUERY = "SELECT " + LostCommits.COLUMNS + BatchGate.SQL + " AS batch,\n" + """
+    private static final String QUERY = "SELECT " + LostCommits.COLUMNS + BatchGate.STATE_SQL + " AS batch,\n" + """
             UTC_TIMESTAMP(6) AS db_now,
                 EXISTS (SELECT 1 FROM refund_jobs j FORCE INDEX (ix_refund_jobs_payment)
                     WHERE j.caller = p.caller AND j.payment_id = p.payment_id AND j.summed = FALSE AND j.id <> ?) AS other_refunds,
@@ -138,7 +138,7 @@ public record RefundHistory(
     public static RefundHistory read(DSLContext sql, RefundJobsRecord job) {
         long id = job.getId();
         Witnesses witnesses = Transactions.of(sql).witnesses();
-        List<Object> values = new ArrayList<>(witnesses.presenceParameters());
+        List<Object> values = new ArrayList<>(witnesses.noCommitLostParameters());
         long batchId = Objects.requireNonNullElse(job.getBatchId(), 0L);
         values.addAll(List.of(id, id, job.getAmountMinor(), batchId, id, id, id, job.getCaller(), job.getPaymentId()));
         RefundHistory history = PlainSql.query(sql, QUERY, rows -> fromRows(rows, witnesses, job), values.toArray());
@@ -159,7 +159,7 @@ public record RefundHistory(
                 rows.getBoolean("outflows"),
                 rows.getBoolean("unplaced"),
                 rows.getString("pause"),
-                Worded.parse(BatchGate.class, rows.getString("batch")),
+                LowerCaseEnum.parse(BatchGate.class, rows.getString("batch")),
                 timeOrNull(rows, "changed_at"),
                 timeOrNull(rows, "locked_until"),
                 LostCommits.fromRow(rows, witnesses),
@@ -186,7 +186,7 @@ public record RefundHistory(
             }
         } while (rows.next());
         history.claims.replaceAll(
-                claim -> claim.withOutcomeOfReply(replies.get(ObservationLog.replyKey("send", claim.claimId()))));
+                claim -> claim.withOutcomeOfReply(replies.get(ObservationLog.replyDedupKey("send", claim.claimId()))));
         history.claims.sort(Comparator.comparing(claim -> claim.call().attempt()));
         return history;
     }
@@ -227,8 +227,8 @@ public record RefundHistory(
     /** Why the refund's next send is paused, by its provider's controls or by its batch; null if it is not. */
     @Nullable
     String pauseReason() {
-        if (providerPause != null || row.getCancelRequested()) {
-            return providerPause;
+        if (providerPauseReason != null || row.getCancelRequested()) {
+            return providerPauseReason;
         }
         if (batchGate == BatchGate.PAUSED && !mayCurrentKeyHavePaid()) {
             return "batch " + row.getBatchId() + " is paused";
@@ -286,8 +286,8 @@ public record RefundHistory(
                 pauseChangedAt,
                 // After a retryable failure the next send gets a new key, which has no first send yet.
                 lostCommits.trust(row, () -> hasRetryableFailure() ? null : firstSentAt, now),
-                lockedUntil,
-                Waits.stoppedCallsWait(row));
+                lockedOutUntil,
+                Waits.waitOfStoppedCalls(row));
     }
 
     /**
@@ -296,11 +296,11 @@ public record RefundHistory(
      */
     PaymentBooks.Refund asBooksEntry(RefundJobsRecord job) {
         return PaymentTables.toRefund(
-                job, null, job.getFirstSentAt() != null && !maySendHavePaid(), wasSentWithoutKey(), null);
+                job, null, job.getFirstSentAt() != null && !maySendHavePaid(), wasSentWithoutIdempotencyKey(), null);
     }
 
     /** Whether the refund was sent to a provider without idempotency keys, where it blocks the payment's other refunds while it is open. */
-    boolean wasSentWithoutKey() {
+    boolean wasSentWithoutIdempotencyKey() {
         return claims.stream().anyMatch(claim -> claim.call().kind() == NextAction.SEND && claim.hasRefundedTotal());
     }
 
@@ -310,7 +310,7 @@ public record RefundHistory(
 
     /** The observations without the refusals of earlier provider keys, and without any report of a refund that failed under such a key. */
     List<Observation> observationsOfCurrentKey() {
-        Set<String> failed = failedUnderEarlierKeys();
+        Set<String> failed = refundIdsFailedUnderEarlierKeys();
         return observations.stream()
                 .filter(seen -> !failed.contains(seen.providerRefundId()))
                 .filter(seen -> !(seen.outcome() instanceof ProviderOutcome.Declined
@@ -319,7 +319,7 @@ public record RefundHistory(
     }
 
     /** The provider's ids of the refunds that are proven to have failed under earlier provider keys. */
-    Set<String> failedUnderEarlierKeys() {
+    Set<String> refundIdsFailedUnderEarlierKeys() {
         return observationsOfEarlierKeys.stream()
                 .filter(earlier -> earlier.isProof() && earlier.outcome() instanceof ProviderOutcome.Failed)
                 .map(Observation::providerRefundId)
@@ -357,7 +357,7 @@ public record RefundHistory(
 
     /** How much longer the provider refuses all our calls because we called too often; zero if it does not. */
     Duration lockOutLeft() {
-        return DatabaseClock.timeLeft(now, lockedUntil);
+        return DatabaseClock.timeLeft(now, lockedOutUntil);
     }
 
     /** Whether the provider may have carried out one of our sends. */
@@ -371,7 +371,7 @@ public record RefundHistory(
     }
 
     /** Whether the provider has replied to a send that it has made or accepted the refund. */
-    boolean hasAnsweredSend() {
+    boolean hasAcceptedSend() {
         return observations.stream()
                 .filter(reply -> reply.kind().equals("send"))
                 .map(Observation::outcome)
@@ -383,7 +383,7 @@ public record RefundHistory(
      * Whether the newest claim found that the refund's account is no longer configured, so that the provider cannot be asked about the
      * refund.
      */
-    public boolean isAccountGone() {
+    public boolean isAccountNoLongerConfigured() {
         return !claims.isEmpty() && claims.getLast().call().stopReason() == StopReason.WRONG_ACCOUNT;
     }
 

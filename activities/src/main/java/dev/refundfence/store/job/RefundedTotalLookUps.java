@@ -86,9 +86,9 @@ final class RefundedTotalLookUps {
         return terms.onlyRefunder()
                 && send.getOnlyRefunder()
                 && send.getCalledAt().isAfter(terms.onlyRefunderSince())
-                && refund.facts().doubt() == null
+                && refund.facts().failoverDoubt() == null
                 && DifferenceRules.hasOnlyOurRefunds(books)
-                && Outflows.newestFromOutside(
+                && Outflows.newestRefundNotSentByUs(
                                 refund.sql, row.getProvider(), row.getProviderAccount(), terms.onlyRefunderSince())
                         == null;
     }

@@ -33,7 +33,7 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
      * Whether this send could duplicate such a refund, and must wait for it. Normally only refunds of the same or an unknown amount are
      * considered. All are if somebody had a reason to refund by hand, for example after a failed refund or a manual review.
      */
-    static SendFacts.RefundWithoutPayment forSend(LockedRefund refund, ProviderContract contract, Instant askedAt) {
+    static SendFacts.RefundWithoutPayment checkBeforeSend(LockedRefund refund, ProviderContract contract, Instant askedAt) {
         boolean mayBePaidByHand =
                 refund.books().hasUnpaidOrOutsideMoney() || refund.history().wasInReview();
         if (!mayBePaidByHand && !refund.history().hasSimilarRefundWithoutPayment()) {
@@ -62,7 +62,7 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
         Condition mayBeUnlisted = contract.showsOutflows()
                 ? OUTFLOWS.HINTED_AT.gt(askedAt.minus(contract.lookup().visibilityDelay()))
                 : DSL.noCondition();
-        return contract.lookup().findsAnyRefund()
+        return contract.lookup().findsRefundsMadeElsewhere()
                 && sql.fetchExists(OUTFLOWS, condition, OUTFLOWS.OVERDUE.isFalse(), mayBeUnlisted);
     }
 }

@@ -70,7 +70,7 @@ final class SendFactsReader {
                                 : refund.books(),
                         Disputes.isDisputed(refund.payment.row),
                         isSend && contract != null
-                                ? RefundsWithoutPayment.forSend(refund, contract, claim.claimedAt())
+                                ? RefundsWithoutPayment.checkBeforeSend(refund, contract, claim.claimedAt())
                                 : SendFacts.RefundWithoutPayment.NONE,
                         read instanceof PaymentRead.Described && readVersion != refund.payment.row.getReadVersion()
                                 ? PaymentRead.NOT_READ
@@ -104,7 +104,7 @@ final class SendFactsReader {
      */
     static PaymentQuery paymentQuery(LockedRefund refund, SendFacts.RefundWithoutPayment withoutPayment) {
         Long known =
-                withoutPayment == SendFacts.RefundWithoutPayment.NONE ? refund.books().refundedAtProvider() : null;
+                withoutPayment == SendFacts.RefundWithoutPayment.NONE ? refund.books().confirmedRefundedMinor() : null;
         return PaymentTables.toPayment(refund.payment.row)
                 .query(refund.row.getAmountMinor(), refund.sendRequest().providerKey(), known);
     }

@@ -85,7 +85,7 @@ public final class Transitions {
         // The provider's reports count as evaluated once a worker has written its result or the refund closes. Reports that are still
         // unconfirmed are then followed up only by the provider queries that are scheduled in the table outflows.
         if (to.isClosed() || (transition.from() == RefundState.RUNNING && to != RefundState.RUNNING)) {
-            EvidenceApplier.markRead(refund);
+            EvidenceApplier.clearUnreadEvidence(refund);
         }
         if (to.isClosed()) {
             refund.payment.applyRefundChange(
@@ -103,10 +103,10 @@ public final class Transitions {
     private static void releaseNextRefundOfPayment(LockedRefund refund, RefundTransitions.Row transition) {
         RefundState from = Objects.requireNonNull(transition.from());
         RefundHistory history = refund.history();
-        if (history.wasSentWithoutKey()
+        if (history.wasSentWithoutIdempotencyKey()
                 && !from.isClosed()
                 && (transition.to().isClosed() || !history.maySendHavePaid())) {
-            Holds.update(refund.payment);
+            Holds.setOrLift(refund.payment);
             // While this refund was open, a rise of the refunded total that the provider shows could have been its send, and was not
             // recorded as somebody else's refund. That send may also still be executed. So fetch the payment again.
             if (transition.to() != RefundState.SUCCEEDED && history.maySendHavePaid()) {
@@ -156,10 +156,10 @@ public final class Transitions {
         historyRow.setAt(row.getUpdatedAt());
         Long id = PlainSql.insertOrDefer(sql, historyRow);
         if (id != null && CAUSES_WITHOUT_HEARTBEAT.contains(transition.cause())) {
-            Witnesses.witnessTransition(sql, id, row.getUpdatedAt());
+            Witnesses.rememberTransitionOnCommit(sql, id, row.getUpdatedAt());
         }
         if (transition.event() != null) {
-            OutboxWriter.publish(sql, transition.event(), row, PaymentTables.movedAmount(row));
+            OutboxWriter.publish(sql, transition.event(), row, PaymentTables.reportedPaidAmount(row));
             if (from != null && from != transition.to()) {
                 Duration sinceAccepted = Duration.between(row.getCreatedAt(), row.getUpdatedAt());
                 Transactions.reportAfterCommit(

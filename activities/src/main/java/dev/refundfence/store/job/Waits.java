@@ -45,7 +45,7 @@ public final class Waits {
     }
 
     /** Why and since when the refund's calls are stopped before they reach the provider; null if they are not. */
-    static @Nullable Wait stoppedCallsWait(RefundJobsRecord row) {
+    static @Nullable Wait waitOfStoppedCalls(RefundJobsRecord row) {
         StopReason cause = stopReason(row.getWaitsFor());
         return cause == null ? null : new Wait(cause, row.getWaitingSince());
     }
@@ -59,7 +59,7 @@ public final class Waits {
     }
 
     /** The hold that {@code waits_for} names; null if the refund is not held. */
-    public static @Nullable HoldReason hold(RefundJobsRecord row) {
+    public static @Nullable HoldReason holdReason(RefundJobsRecord row) {
         return Stream.of(HoldReason.values())
                 .filter(hold -> waitsForValue(hold).equals(row.getWaitsFor()))
                 .findAny()

@@ -3,7 +3,7 @@ package dev.refundfence.store.job;
 import static dev.refundfence.schema.Tables.BATCHES;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -41,7 +41,7 @@ public record WorkQueue(
                 FROM refund_jobs FORCE INDEX (ix_refund_jobs_queue) GROUP BY provider, provider_account, lane, caller, queue_batch_id
             ) q LEFT JOIN batches b ON b.id = q.queue_batch_id LEFT JOIN database_identity i ON i.id = 1
             WHERE (b.trial_until IS NULL OR q.due_at <= b.trial_until) AND (b.cancelled_lines = b.line_count OR 'open' =
-            """ + BatchGate.SQL + """
+            """ + BatchGate.STATE_SQL + """
             ) UNION ALL SELECT provider, provider_account, 'look_up', '', 0, MIN(due_at), NULL FROM (
                 SELECT provider, provider_account, MIN(next_look_up_at) AS due_at
                 FROM outflows FORCE INDEX (ix_outflows_due) GROUP BY provider, provider_account
@@ -59,7 +59,7 @@ public record WorkQueue(
                 .coerce(
                         REFUND_JOBS.PROVIDER,
                         REFUND_JOBS.PROVIDER_ACCOUNT,
-                        REFUND_JOBS.LANE.convertFrom(word -> Worded.parse(Lane.class, word)),
+                        REFUND_JOBS.LANE.convertFrom(word -> LowerCaseEnum.parse(Lane.class, word)),
                         REFUND_JOBS.CALLER,
                         REFUND_JOBS.QUEUE_BATCH_ID,
                         REFUND_JOBS.DUE_AT,

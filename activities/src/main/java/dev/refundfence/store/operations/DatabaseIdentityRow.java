@@ -84,7 +84,7 @@ final class DatabaseIdentityRow {
     }
 
     private static String server(DSLContext sql) {
-        return "" + sql.fetchValue("SELECT " + Witnesses.SERVER);
+        return "" + sql.fetchValue("SELECT " + Witnesses.SERVER_NAME_SQL);
     }
 
     /** A sign that commits may be lost, in words for the log, and the instances whose commits they would be. */
@@ -149,8 +149,8 @@ final class DatabaseIdentityRow {
                 || !sql.fetchExists(
                         DATABASE_IDENTITY.as("i"),
                         DSL.condition(
-                                Witnesses.ARE_PRESENT,
-                                witnesses.presenceParameters().toArray()))) {
+                                Witnesses.NO_COMMIT_LOST_SQL,
+                                witnesses.noCommitLostParameters().toArray()))) {
             return new Loss("it lacks a commit that this instance has made", self);
         }
         boolean lacksCommitKnownToTemporal = owner != null

@@ -141,7 +141,7 @@ public final class FailoverMonitor {
      */
     public synchronized CheckResult check() {
         long started = System.nanoTime();
-        witnesses.requireLease(this::publishTransfers);
+        witnesses.startRequiringLease(this::publishTransfers);
         NamespaceBinding before = lastBinding;
         NamespaceBinding.VersionedBinding entry;
         try {
@@ -191,7 +191,7 @@ public final class FailoverMonitor {
     // Sets the challenge in the binding. While it stands, no instance of the other database renews its lease. So those
     // instances can confirm cancels for at most one more lease, and the end of that time is stored.
     private void challengeOwner(NamespaceBinding.VersionedBinding entry, NamespaceBinding owner) {
-        NamespaceBinding challenge = owner.challenge(transfersSeen);
+        NamespaceBinding challenge = owner.withChallenge(transfersSeen);
         if (!challenge.equals(owner) && replaceBinding(entry, challenge) && !owner.challenged()) {
             transactions.writeHousekeeping(sql -> {
                 DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
@@ -216,7 +216,7 @@ public final class FailoverMonitor {
         CheckResult found = compared.finding();
         InstanceHeartbeats others = compared.others();
         whyDatabaseBlocksSends = switch (found.state()) {
-            case INTACT -> others.allHaveChecked() ? null : Cause.DATABASE_RESTARTED;
+            case INTACT -> others.isRestartWaitOver() ? null : Cause.DATABASE_RESTARTED;
             case RESTORE_SUSPECTED -> Cause.RESTORE_QUESTION_OPEN;
             case UNADOPTED, OTHER_TABLES, REPLACED, ORIGINAL_IN_USE -> Cause.DATABASE_NOT_ADOPTED;
         };
@@ -225,8 +225,8 @@ public final class FailoverMonitor {
         }
         lastHeartbeats = others;
         lastBinding = entry == null ? lastBinding : entry.owner();
-        witnesses.confirm(heartbeat, found.ours().epoch());
-        if (entry != null && others.allHaveChecked()) {
+        witnesses.rememberCommitted(heartbeat, found.ours().epoch());
+        if (entry != null && others.isRestartWaitOver()) {
             witnesses.markRestartChecked(others.serverStart());
         }
         transfersSeen = found.ours().transfers();

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastBeat the newest heartbeat of any instance, running or not; null if there has never been one
  * @param lastChecked the newest heartbeat that was made while Temporal was available; null if there is none
  * @param now the database's time
- * @param flushes whether the server flushes each commit to its disk
+ * @param flushesEachCommit whether the server flushes each commit to its disk
  */
 record InstanceHeartbeats(
         Settings settings,
@@ -39,11 +39,11 @@ record InstanceHeartbeats(
         @Nullable Instant lastBeat,
         @Nullable Instant lastChecked,
         Instant now,
-        boolean flushes) {
+        boolean flushesEachCommit) {
 
     /** Reads the heartbeats. {@code last} is the result of this process's previous check, and null at its first. */
     static InstanceHeartbeats read(DSLContext sql, String self, Settings settings, @Nullable InstanceHeartbeats last) {
-        Record server = sql.fetchSingle("SELECT " + Witnesses.SERVER_START + ", @@innodb_flush_log_at_trx_commit = 1");
+        Record server = sql.fetchSingle("SELECT " + Witnesses.SERVER_START_SQL + ", @@innodb_flush_log_at_trx_commit = 1");
         long serverStart = server.get(0, Long.class);
         var newest = sql.select(DSL.max(HEARTBEATS.AT), DSL.max(HEARTBEATS.CHECKED_AT))
                 .from(HEARTBEATS)
@@ -65,7 +65,7 @@ record InstanceHeartbeats(
     }
 
     /** Whether all instances have checked this server since it started, or have had a whole lease to do so. */
-    boolean allHaveChecked() {
+    boolean isRestartWaitOver() {
         return notCheckedSinceRestart().isEmpty() || !firstReached.isAfter(aLeaseAgo());
     }
 
@@ -93,7 +93,7 @@ record InstanceHeartbeats(
      */
     @Nullable
     Loss possibleLossAtRestart(boolean temporalHasNoRecord) {
-        if (allHaveChecked() && !notCheckedSinceRestart().isEmpty() && (settings.diskMayLag() || !flushes)) {
+        if (isRestartWaitOver() && !notCheckedSinceRestart().isEmpty() && (settings.diskMayLag() || !flushesEachCommit)) {
             return new Loss(
                     "a restart of this server can lose commits, and an instance has not come back to look for its own",
                     notCheckedSinceRestart().keySet());
@@ -139,7 +139,7 @@ record InstanceHeartbeats(
      */
     void markSilentInstancesGone(DSLContext sql) {
         Map<String, Instant> silent = instancesSilentSince(aLeaseAgo());
-        if (!allHaveChecked()) {
+        if (!isRestartWaitOver()) {
             silent.keySet().removeAll(notCheckedSinceRestart().keySet());
         }
         silent.forEach((instance, at) -> {

@@ -42,7 +42,7 @@ public record NamespaceBinding(
     }
 
     /** A copy with {@code challenged} set, and with {@code transfers} raised to at least {@code knownTransfers}. */
-    NamespaceBinding challenge(long knownTransfers) {
+    NamespaceBinding withChallenge(long knownTransfers) {
         return new NamespaceBinding(tables, server, epoch, instance, beat, Math.max(transfers, knownTransfers), true);
     }
 

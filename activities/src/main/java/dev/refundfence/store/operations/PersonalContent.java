@@ -192,7 +192,7 @@ public final class PersonalContent {
      * Erases some of the text that is past its retention period. Examines at most {@link RollingScan#WINDOW} rows of each table. It reads
      * neither young rows nor erased ones, and passes over those that are in use. Returns how many rows it has erased.
      */
-    public int expireNext() {
+    public int eraseNextExpired() {
         int rows = 0;
         for (int i = 0; i < ERASABLE_TABLES.size(); i++) {
             ErasableTable erasable = ERASABLE_TABLES.get(i);
@@ -253,7 +253,7 @@ public final class PersonalContent {
         }
 
         int erase(DSLContext sql, List<Record> rows) {
-            String call = "CALL erase_" + table.getName() + "(" + PlainSql.parameters(primaryKeyColumns().size()) + ")";
+            String call = "CALL erase_" + table.getName() + "(" + PlainSql.placeholders(primaryKeyColumns().size()) + ")";
             rows.forEach(row ->
                     PlainSql.execute(sql, call, primaryKeyColumns().stream().map(row::get).toArray()));
             return rows.size();

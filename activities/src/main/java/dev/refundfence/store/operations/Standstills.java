@@ -7,7 +7,7 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.HoldReason;
@@ -57,12 +57,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A check is cheap: it samples both ends of each queue, and reads only recent claims and replies. Thread-safe.
  *
- * @param accounts the configured merchant account by provider; null for a provider that is not configured
+ * @param configuredAccountOf the configured merchant account by provider; null for a provider that is not configured
  * @param whyCannotSend why the database or Temporal keeps this instance from sending; null if neither does
  */
 public record Standstills(
         Transactions transactions,
-        Function<String, @Nullable String> accounts,
+        Function<String, @Nullable String> configuredAccountOf,
         Supplier<@Nullable Cause> whyCannotSend) {
 
     /**
@@ -88,7 +88,7 @@ public record Standstills(
             .toList();
 
     /** Why refunds stand still; the first that applies is reported. The first five come from {@link FailoverMonitor#whyCannotSend}, and hold for all providers. */
-    public enum Cause implements Worded {
+    public enum Cause implements LowerCaseEnum {
         /** This instance cannot write to the database. Ends by itself when the database is back. */
         DATABASE_UNREACHABLE,
         /** This instance cannot ask Temporal whether its database is still the right one. Ends when Temporal is back. */
@@ -158,7 +158,7 @@ public record Standstills(
                                     new Account(queue.provider(), queue.account()), account -> new ArrayList<>())
                             .addAll(sampleBothEnds(sql, queue));
                 }
-                if (queue.lane().sends() && queue.firstDueAt().isBefore(now)) {
+                if (queue.lane().isSendLane() && queue.firstDueAt().isBefore(now)) {
                     queueWaits.merge(
                             queue.provider(),
                             Duration.between(queue.firstDueAt(), now),
@@ -273,7 +273,7 @@ public record Standstills(
                 && DatabaseClock.timeLeft(now, controls.getLockedUntil()).isPositive()) {
             return Cause.LOCKED_OUT;
         }
-        if (!account.name().equals(accounts.apply(account.provider()))) {
+        if (!account.name().equals(configuredAccountOf.apply(account.provider()))) {
             return Cause.NOT_CONFIGURED;
         }
         Instant since = now.minus(THRESHOLD);
@@ -314,7 +314,7 @@ public record Standstills(
         }
 
         Lane lane() {
-            return Worded.parse(Lane.class, row.getLane());
+            return LowerCaseEnum.parse(Lane.class, row.getLane());
         }
 
         // Does not use the column due_at, which the dispatcher moves each time it releases the refund. By that column,

@@ -37,7 +37,7 @@ import org.jooq.impl.DSL;
  * Applies the reports of a payment's disputes to it, in whatever order the reports and the payment arrive (docs/explanation/disputes.md).
  * An open dispute sets {@code payments.dispute_open}. A lost one is an <em>outflow</em>: money that has left the payment, which lowers its
  * balance. To <em>read</em> a payment is to fetch its refunds and disputes from the provider; a requested read stops sends until it is
- * done. Runs in the current transaction, which must afterwards block or release the payment's waiting refunds ({@code Holds.update}).
+ * done. Runs in the current transaction, which must afterwards block or release the payment's waiting refunds ({@code Holds.setOrLift}).
  */
 public final class Disputes {
 
@@ -112,7 +112,7 @@ public final class Disputes {
      * operators have dismissed the loss, a repeated report lowers the balance again, as unconfirmed: the same dispute may have been lost
      * again.
      */
-    public static boolean storeCallersLoss(LockedPayment payment, String disputeId, Money lost) {
+    public static boolean storeCallerReportedLoss(LockedPayment payment, String disputeId, Money lost) {
         PaymentsRecord row = payment.row;
         // A caller's dispute ids are unique only within a payment. Providers' ids have no colon, so they cannot
         // collide.
@@ -126,7 +126,7 @@ public final class Disputes {
             outflow.applyReport(loss, origin, null);
             outflow.save();
             if (hasResultFromProviderOrFile(payment.sql, row)) {
-                Outflows.questionCallerReportedLosses(payment);
+                Outflows.flagCallerReportedLosses(payment);
             }
             return true;
         }
@@ -134,7 +134,7 @@ public final class Disputes {
         if (isHigher) {
             outflow.setAmount(lost);
         }
-        if (!outflow.outflow().counts()) {
+        if (!outflow.outflow().lowersBalance()) {
             outflow.setStatusAfterHint(
                     OutflowStatus.NONE.afterHint(ReportedRefund.Status.SUCCEEDED, false, false, outflow.now()));
         }
@@ -143,7 +143,7 @@ public final class Disputes {
     }
 
     /** Sets or clears the caller's own statement that the payment is disputed. */
-    public static void setCallerMark(LockedPayment payment, boolean disputed) {
+    public static void setDisputedByCaller(LockedPayment payment, boolean disputed) {
         if (payment.row.getMarkedDisputed() && !disputed) {
             // A read that is under way may have begun before the caller's dispute, so it must not allow a send.
             PaymentReads.invalidateRunningReads(payment);
@@ -189,7 +189,7 @@ public final class Disputes {
      * Requests another read, and returns true, if the result of a read that lasted {@code took} may be outdated. That is so if a different
      * report of the dispute arrived meanwhile, or if the read shows a win and operators confirmed the loss meanwhile.
      */
-    public static boolean readAgainIfOvertaken(DSLContext sql, Payment.ProviderRef at, Dispute shown, Duration took) {
+    public static boolean readAgainIfOutdated(DSLContext sql, Payment.ProviderRef at, Dispute shown, Duration took) {
         LockedPayment payment = LockedPayment.lock(sql, at);
         Instant now = DatabaseClock.read(sql);
         Function<Field<Instant>, Condition> meanwhile =
@@ -258,7 +258,7 @@ public final class Disputes {
         boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !fromRead));
         if (isWin) {
             Cases.reopenAccepted(payment.sql, payment.row);
-            Outflows.questionCallerReportedLosses(payment);
+            Outflows.flagCallerReportedLosses(payment);
         }
         // A changed result is checked by a read, because the order of reports is uncertain: events and reads are dated
         // by different clocks, and a slow read can be older than an event that came meanwhile.
@@ -303,7 +303,7 @@ public final class Disputes {
                 if (raisesBalance || changesResult || DisputeReports.isResultAmbiguous(reports)) {
                     PaymentReads.request(payment);
                 } else if (!hasStatus(decidingReport(reports), Status.OPEN)) {
-                    PaymentReads.schedule(payment);
+                    PaymentReads.scheduleInBackground(payment);
                 }
             }
         }
@@ -336,7 +336,7 @@ public final class Disputes {
         Money amount = DisputeReports.amount(deciding);
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, reference);
         Outflow was = outflow.outflow();
-        Instant decidedAt = was.counts() ? was.confirmedAt() : outflow.row().getReversedAt();
+        Instant decidedAt = was.lowersBalance() ? was.confirmedAt() : outflow.row().getReversedAt();
         boolean isLater = decidedAt != null && latestTime(deciding).isAfter(decidedAt);
         boolean isOtherAmount = amount != null && !amount.equals(was.amount());
         if (was.status().overruled()
@@ -355,7 +355,7 @@ public final class Disputes {
         boolean changed = outflow.save();
 
         if (!was.isConfirmed() && outflow.outflow().isConfirmed()) {
-            Outflows.questionCallerReportedLosses(locked);
+            Outflows.flagCallerReportedLosses(locked);
         }
         return changed;
     }

@@ -91,7 +91,7 @@ public final class LockedOutflow {
     }
 
     /** Fast path for a succeeded refund: inserts its confirmed outflow in one statement. Returns false if that outflow exists already. */
-    public static boolean tryInsertBooked(
+    public static boolean tryInsertSucceededRefund(
             LockedPayment payment, RefundJobsRecord job, Outflow.Source source, Instant now) {
         OutflowsRecord row = new OutflowsRecord();
         row.setProvider(job.getProvider());
@@ -248,7 +248,7 @@ public final class LockedOutflow {
                 && mayChange
                 && (stored == null
                         || corrects
-                        || (correctsOperators && outflow().counts())
+                        || (correctsOperators && outflow().lowersBalance())
                         || (stored.currency().equals(amount.currency()) && stored.minor() < amount.minor()))) {
             setAmount(amount);
         }
@@ -263,7 +263,7 @@ public final class LockedOutflow {
      */
     private boolean providerMaySetPayment(ReportedRefund report) {
         return !row.getOverruled()
-                || !outflow().counts()
+                || !outflow().lowersBalance()
                 || (row.getCaller() != null
                         && Outflows.namesAnotherPayment(sql, row, report, row.getCaller(), row.getPaymentId()));
     }
@@ -274,7 +274,7 @@ public final class LockedOutflow {
      */
     private boolean fileMaySetPayment(ReportedRefund report, boolean onlyFromFileOrOperator) {
         boolean mayMove = onlyFromFileOrOperator
-                && (!outflow().counts() || (row.getCaller() == null && report.status() != Status.FAILED));
+                && (!outflow().lowersBalance() || (row.getCaller() == null && report.status() != Status.FAILED));
         return mayMove
                 || (!row.getOverruled()
                         && row.getCaller() == null
@@ -304,7 +304,7 @@ public final class LockedOutflow {
             List<LockedPayment> named =
                     LockedPayment.lock(sql, row.getProvider(), row.getProviderAccount(), paymentIds);
             setPayment(named.isEmpty() ? null : named.getFirst().row);
-            if (!Outflows.isLinkTrusted(before)) {
+            if (!Outflows.isRefundLinkTrusted(before)) {
                 unlinkFromRefund();
             }
         }
@@ -371,11 +371,11 @@ public final class LockedOutflow {
     }
 
     /** Records this outflow as the money by which the locked refund succeeded, in place of any outflow that was recorded so before. */
-    public void bookAs(RefundJobsRecord job, Instant at) {
-        boolean madeOutside = row.getJobId() == null && outflow().counts();
+    public void recordAsPayoutOf(RefundJobsRecord job, Instant at) {
+        boolean madeOutside = row.getJobId() == null && outflow().lowersBalance();
         linkToRefund(job);
         row.setAssigned(row.getAssigned() || madeOutside);
-        Outflows.unbook(sql, job);
+        Outflows.clearBookedAt(sql, job);
         row.setBookedAt(at);
     }
 
@@ -408,17 +408,17 @@ public final class LockedOutflow {
     }
 
     /** Claims a look-up: raises {@code attempt}, which invalidates earlier claims, and postpones the next look-up by {@code lease}. */
-    public void claim(Duration lease) {
+    public void claimLookUp(Duration lease) {
         row.setAttempt(row.getAttempt() + 1);
         row.setNextLookUpAt(now.plus(lease));
     }
 
     /** Whether the outflow's payment is registered, or a look-up may still show that it is. */
-    public boolean mayBeOurs() {
+    public boolean mayBelongToRegisteredPayment() {
         List<String> ids = Outflows.paymentIds(row);
         return row.getCaller() != null
                 || (row.getProven() == null
-                        && (ids.isEmpty() || Outflows.mayLackAnId(outflow().source(), ids)));
+                        && (ids.isEmpty() || Outflows.mayLackSecondPaymentId(outflow().source(), ids)));
     }
 
     /**
@@ -449,24 +449,24 @@ public final class LockedOutflow {
         boolean isNew = moved
                 || (was.isConfirmed() && was.amount() != null && !was.amount().equals(is.amount()));
 
-        if (is.counts() && (!was.counts() || isNew)) {
+        if (is.lowersBalance() && (!was.lowersBalance() || isNew)) {
             row.setCountedAt(now);
             row.setReversedAt(null);
         }
-        if (is.isConfirmed() && (!was.isConfirmed() || isNew || is.hasArrivedSince(was))) {
+        if (is.isConfirmed() && (!was.isConfirmed() || isNew || is.isNewlySucceeded(was))) {
             row.setConfirmedAt(now);
         }
-        if (was.counts() && !is.counts()) {
+        if (was.lowersBalance() && !is.lowersBalance()) {
             row.setReversedAt(now);
         }
         // An earlier refund that the caller declared stops no send. It loses that exemption once it comes back or
         // changes. For example, it comes back, the caller asks for the money again, and the provider then pays the old
         // refund after all.
-        if (was.isHistory() && was.counts() && (!is.counts() || isNew)) {
+        if (was.isHistory() && was.lowersBalance() && (!is.lowersBalance() || isNew)) {
             row.setSource(Outflow.Source.CALLER.word());
         }
         boolean wasIdle = before.getNextLookUpAt() == null && !was.status().isOverdue();
-        if (!is.needsLookUp() || !mayBeOurs()) {
+        if (!is.needsLookUp() || !mayBelongToRegisteredPayment()) {
             row.setNextLookUpAt(null);
         } else if (needsNewLookUp || moved || (wasIdle && (changed || !was.needsLookUp()))) {
             row.setNextLookUpAt(now);
@@ -520,7 +520,7 @@ public final class LockedOutflow {
 
     /** Whether the outflow was confirmed when it was locked, and is reversed now. */
     public boolean isNewlyReversed() {
-        return Outflows.toOutflow(before).isConfirmed() && !outflow().counts();
+        return Outflows.toOutflow(before).isConfirmed() && !outflow().lowersBalance();
     }
 
     /** The outflow's locked payment; null if that is unknown or not registered. */

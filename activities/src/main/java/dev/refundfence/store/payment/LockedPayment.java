@@ -106,7 +106,7 @@ public final class LockedPayment {
                         sql,
                         "SELECT " + COLUMNS
                                 + " FROM payments FORCE INDEX (PRIMARY) WHERE caller = ? AND payment_id IN ("
-                                + PlainSql.parameters(paymentIds.size()) + ") FOR UPDATE SKIP LOCKED",
+                                + PlainSql.placeholders(paymentIds.size()) + ") FOR UPDATE SKIP LOCKED",
                         row -> fromLockedRow(sql, row),
                         Stream.concat(Stream.of(caller), paymentIds.stream()).toArray())
                 .stream()
@@ -138,7 +138,7 @@ public final class LockedPayment {
             List<String> values = new ArrayList<>(List.of(provider, account));
             missing.forEach(at -> values.add(at.providerPaymentId()));
             String from = "payments FORCE INDEX (uk_payments_one_owner) WHERE provider = ? AND provider_account = ?"
-                    + " AND provider_payment_id IN (" + PlainSql.parameters(missing.size())
+                    + " AND provider_payment_id IN (" + PlainSql.placeholders(missing.size())
                     + ")";
             lock(sql, from, values, () -> missing);
         }
@@ -219,7 +219,7 @@ public final class LockedPayment {
                 payments.stream().map(Payment.ProviderRef::providerPaymentId).toArray();
         Object[] accountAndIds = Stream.concat(Stream.of(account.provider(), account.account()), Stream.of(ids))
                 .toArray();
-        String among = " IN (" + PlainSql.parameters(ids.length) + ") FOR UPDATE";
+        String among = " IN (" + PlainSql.placeholders(ids.length) + ") FOR UPDATE";
         Set<String> reported = new HashSet<>();
         Map.of("provider_payment_id", "ix_outflows_provider_payment", "other_payment_id", "ix_outflows_other_payment")
                 .forEach((column, index) -> reported.addAll(PlainSql.list(

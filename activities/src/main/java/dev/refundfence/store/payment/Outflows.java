@@ -5,7 +5,7 @@ import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class Outflows {
 
     /** Joins a refund in {@code refund_jobs} with the outflow that was recorded as paying it, even if that money came back later. */
-    public static final Condition IS_BOOKING = OUTFLOWS.CALLER
+    public static final Condition JOIN_REFUND_TO_ITS_PAYOUT = OUTFLOWS.CALLER
             .eq(REFUND_JOBS.CALLER)
             .and(OUTFLOWS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
             .and(OUTFLOWS.JOB_ID.eq(REFUND_JOBS.ID))
@@ -67,7 +67,7 @@ public final class Outflows {
      * The account's newest confirmed refund that we did not send, if it was confirmed at or after {@code since}; else null. An outflow that
      * was later assigned to one of our refunds is included. An earlier refund that the caller declared when registering the payment is not.
      */
-    public static @Nullable OutflowsRecord newestFromOutside(
+    public static @Nullable OutflowsRecord newestRefundNotSentByUs(
             DSLContext sql, String provider, String account, Instant since) {
         // Two statements, so that each reads one range of the index.
         return Stream.of(OUTFLOWS.ASSIGNED.eq(false).and(OUTFLOWS.JOB_ID.isNull()), OUTFLOWS.ASSIGNED.eq(true))
@@ -93,7 +93,7 @@ public final class Outflows {
     }
 
     /** Whether we can rely on the outflow's {@code job_id}: the provider or operators back it, and not only an unchecked report. */
-    public static boolean isLinkTrusted(OutflowsRecord row) {
+    public static boolean isRefundLinkTrusted(OutflowsRecord row) {
         return row.getProven() != null
                 || row.getBookedAt() != null
                 || row.getAssigned()
@@ -126,7 +126,7 @@ public final class Outflows {
     /**
      * Whether a settlement line has only one of the two ids that a provider may have for a payment. It may be registered under the other.
      */
-    static boolean mayLackAnId(Outflow.Source source, List<String> providerPaymentIds) {
+    static boolean mayLackSecondPaymentId(Outflow.Source source, List<String> providerPaymentIds) {
         return source == Outflow.Source.SETTLEMENT && providerPaymentIds.size() == 1;
     }
 
@@ -147,17 +147,17 @@ public final class Outflows {
                         row.getOverdue());
         return new Outflow(
                 row.getId(),
-                Worded.parse(Outflow.Kind.class, row.getKind()),
+                LowerCaseEnum.parse(Outflow.Kind.class, row.getKind()),
                 row.getReference(),
                 row.getJobId(),
                 row.getAssigned(),
                 row.getAmountMinor() == null ? null : new Money(row.getAmountMinor(), row.getCurrency()),
                 new OutflowStatus(
-                        Worded.parse(Outflow.State.class, row.getState()),
+                        LowerCaseEnum.parse(Outflow.State.class, row.getState()),
                         row.getProven() == null ? null : Status.of(row.getProven()),
                         row.getOverruled(),
                         hint),
-                Worded.parse(Outflow.Source.class, row.getSource()),
+                LowerCaseEnum.parse(Outflow.Source.class, row.getSource()),
                 row.getWatched(),
                 row.getCreatedNoLaterThan(),
                 row.getCountedAt(),
@@ -179,7 +179,7 @@ public final class Outflows {
     }
 
     /** Clears {@code booked_at} on the outflows of this refund, which must be locked. */
-    public static void unbook(DSLContext sql, RefundJobsRecord job) {
+    public static void clearBookedAt(DSLContext sql, RefundJobsRecord job) {
         sql.update(OUTFLOWS)
                 .setNull(OUTFLOWS.BOOKED_AT)
                 .where(ofPayment(job.getCaller(), job.getPaymentId()), OUTFLOWS.JOB_ID.eq(job.getId()))
@@ -191,9 +191,9 @@ public final class Outflows {
      * Marks as contradicted the lost disputes that only the caller has reported. For example, the caller reports a loss of 40.00, and then
      * so does the provider. That may be one dispute or two. The provider cannot tell us, so operators end up being asked.
      */
-    public static void questionCallerReportedLosses(LockedPayment payment) {
+    public static void flagCallerReportedLosses(LockedPayment payment) {
         for (Outflow loss : payment.books().outflows()) {
-            if (loss.isCallerReportedLoss() && loss.counts()) {
+            if (loss.isCallerReportedLoss() && loss.lowersBalance()) {
                 LockedOutflow outflow = LockedOutflow.lock(payment.sql, loss.id());
                 outflow.setStatusAfterHint(
                         outflow.outflow().status().afterHint(ReportedRefund.Status.FAILED, false, true, outflow.now()));
@@ -243,12 +243,12 @@ public final class Outflows {
             return true;
         }
         PaymentBooks books = locked.books();
-        if (totalMinor == books.refundedAtProvider() && !books.expectsAChange()) {
+        if (totalMinor == books.confirmedRefundedMinor() && !books.mayRefundedTotalChange()) {
             return true;
         }
-        boolean isOutdated = books.isPlain() && totalMinor <= books.refundedAtProvider();
+        boolean isOutdated = books.isPlain() && totalMinor <= books.confirmedRefundedMinor();
         if (isOutdated) {
-            PaymentReads.schedule(locked);
+            PaymentReads.scheduleInBackground(locked);
         }
         return isOutdated;
     }
@@ -258,8 +258,8 @@ public final class Outflows {
      * 30.00, but the provider's total is 70.00. Somebody else has refunded 30.00, which our checks before the send did not see. The
      * customer may have been paid twice for the same thing, so operators are asked at once.
      */
-    public static void compareTotal(LockedPayment payment, Origin origin, Money total) {
-        if (payment.books().hasUndecidedExcess(total)) {
+    public static void escalateUnexplainedTotal(LockedPayment payment, Origin origin, Money total) {
+        if (payment.books().hasUndecidedUnexplainedAmount(total)) {
             applyPaymentHint(payment, origin, new PaymentHint(List.of(), total));
             LockedOutflow excess = LockedOutflow.lockOrAdd(
                     payment.sql, origin, Outflow.Kind.UNEXPLAINED, payment.row.getProviderPaymentId());
@@ -272,7 +272,7 @@ public final class Outflows {
      * Handles the event that a payment was never collected, by counting the whole payment as an outflow so that nothing is refunded. If the
      * payment is not registered, the outflow waits for its registration.
      */
-    public static void countUncollected(DSLContext sql, Origin from, WebhookMessage.Uncollected event) {
+    public static void recordUncollected(DSLContext sql, Origin from, WebhookMessage.Uncollected event) {
         Origin origin = from.with(Outflow.Source.UNCOLLECTED);
         String id = event.providerPaymentId();
         String reference = Outflow.unexplainedReference(id, event.eventType());
@@ -288,7 +288,7 @@ public final class Outflows {
         }
     }
 
-    /** Reverses the outflow that {@link #countUncollected} has added, even if operators have confirmed it meanwhile. */
+    /** Reverses the outflow that {@link #recordUncollected} has added, even if operators have confirmed it meanwhile. */
     public static void reverseUncollected(
             DSLContext sql, String provider, String account, WebhookMessage.Collected event) {
         String reference = Outflow.unexplainedReference(event.providerPaymentId(), event.eventType());
@@ -315,14 +315,14 @@ public final class Outflows {
         LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.UNEXPLAINED, reference);
         Outflow was = outflow.outflow();
         outflow.setPayment(payment.row);
-        if (!was.counts()
+        if (!was.lowersBalance()
                 || unexplained == null
                 || (was.amount() != null && was.amount().minor() < unexplained.minor())) {
             outflow.setAmount(unexplained);
         }
         // All reports with this reference share one row. If operators dismissed an earlier report, this one must still
         // count.
-        OutflowStatus status = was.counts() ? was.status() : OutflowStatus.NONE;
+        OutflowStatus status = was.lowersBalance() ? was.status() : OutflowStatus.NONE;
         outflow.setStatusAfterHint(status.afterHint(Status.UNKNOWN, false, true, outflow.now()));
         outflow.save();
     }

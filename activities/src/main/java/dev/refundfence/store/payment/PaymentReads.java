@@ -52,7 +52,7 @@ public final class PaymentReads {
     public static void request(LockedPayment payment) {
         insertRequest(payment.sql, payment.providerRef());
         invalidateRunningReads(payment);
-        schedule(payment);
+        scheduleInBackground(payment);
         payment.markForRecount();
     }
 
@@ -98,7 +98,7 @@ public final class PaymentReads {
     }
 
     /** Makes a background read due. Unlike {@link #request}, it stops no send. */
-    public static void schedule(LockedPayment payment) {
+    public static void scheduleInBackground(LockedPayment payment) {
         payment.row.setReadDueAt(payment.lockedAt);
     }
 
@@ -200,7 +200,7 @@ public final class PaymentReads {
 
     /** Lowers the balance by the part of the provider's refunded total that neither our records nor its list of refunds explain. */
     private static void recordUnlistedAmount(LockedPayment payment, @Nullable PaymentHint seen) {
-        if (seen != null && payment.books().hasUndecidedExcess(seen.refunded())) {
+        if (seen != null && payment.books().hasUndecidedUnexplainedAmount(seen.refunded())) {
             Outflows.applyPaymentHint(payment, payment.origin(Outflow.Source.LOOKUP, Origin.Grade.HINT, true), seen);
         }
     }

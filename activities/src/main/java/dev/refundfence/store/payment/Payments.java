@@ -77,8 +77,8 @@ public final class Payments implements KnownPayments {
             }
             PaymentBooks books = PaymentTables.readBooks(sql, payment);
             return books.outflows().reversed().stream()
-                    .filter(outflow -> !books.isAccountedFor(outflow))
-                    .filter(outflow -> outflow.counts() || outflow.kind() != Outflow.Kind.UNEXPLAINED)
+                    .filter(outflow -> !books.isRepresentedByRefund(outflow))
+                    .filter(outflow -> outflow.lowersBalance() || outflow.kind() != Outflow.Kind.UNEXPLAINED)
                     .limit(limit)
                     .map(books::entry)
                     .toList();

@@ -91,7 +91,7 @@ public record PaymentQueries(Transactions transactions) {
         return transactions
                 .read(sql -> Optional.ofNullable(
                         terms.onlyRefunder()
-                                ? Outflows.newestFromOutside(sql, provider, account, terms.onlyRefunderSince())
+                                ? Outflows.newestRefundNotSentByUs(sql, provider, account, terms.onlyRefunderSince())
                                 : null))
                 .map(refund -> new FlaggedPayment(refund.getCaller(), refund.getPaymentId(), refund.getConfirmedAt()))
                 .orElse(null);

@@ -3,7 +3,7 @@ package dev.refundfence.store.query;
 import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.ProviderControlsRecord;
@@ -55,7 +55,7 @@ public record QueuePositions(Transactions transactions, Function<String, @Nullab
         return transactions.read(sql -> {
             RefundJobsRecord row =
                     sql.fetchOne(REFUND_JOBS, Jobs.hasKey(refund.key()), REFUND_JOBS.DUE_AT.le(DatabaseClock.NOW));
-            if (row == null || !Worded.parse(Lane.class, row.getLane()).sends()) {
+            if (row == null || !LowerCaseEnum.parse(Lane.class, row.getLane()).isSendLane()) {
                 return null;
             }
             long position = countAhead(sql, row) + 1;

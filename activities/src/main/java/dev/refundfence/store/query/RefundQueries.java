@@ -132,7 +132,7 @@ public record RefundQueries(Transactions transactions) {
                 evidence,
                 transitions,
                 resolutions,
-                Optional.ofNullable(Waits.hold(row)).map(HoldReason::word).orElse(null),
+                Optional.ofNullable(Waits.holdReason(row)).map(HoldReason::word).orElse(null),
                 Waits.stopReason(row.getWaitsFor()) == null ? null : row.getWaitsFor(),
                 row.getCancelRequested(),
                 row.getRequestedBy());

@@ -112,7 +112,7 @@ public record RefundSearch(Transactions transactions) {
 
     /** The payments that {@link RefundFilter#text} finds: by an id in any case, or by the number at its end. */
     public List<StoredPayment> paymentsLike(String text) {
-        return transactions.read(sql -> visiblePayments(sql, SearchText.ids(sql, text)));
+        return transactions.read(sql -> visiblePayments(sql, SearchText.possibleIds(sql, text)));
     }
 
     private static List<StoredPayment> visiblePayments(DSLContext sql, Set<String> ids) {

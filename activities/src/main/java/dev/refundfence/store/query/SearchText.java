@@ -53,7 +53,7 @@ record SearchText(List<Range> ranges, Condition matches) {
                     Collectors.mapping(Currency::getCurrencyCode, Collectors.toList())));
 
     static SearchText of(DSLContext sql, String text) {
-        Set<String> ids = ids(sql, text);
+        Set<String> ids = possibleIds(sql, text);
         Condition named = REFUND_JOBS.ID.in(refundsWithId(sql, text, ids));
         List<Range> ranges = new ArrayList<>(List.of(new Range("PRIMARY", named)));
         List<Condition> matches = new ArrayList<>(List.of(named));
@@ -76,11 +76,11 @@ record SearchText(List<Range> ranges, Condition matches) {
      * and for a number such as 20377 also ids like {@code order-020377}. No index finds the end of an id, so the number
      * is appended to the commonest prefixes among the newest refunds.
      */
-    static Set<String> ids(DSLContext sql, String text) {
+    static Set<String> possibleIds(DSLContext sql, String text) {
         Set<String> ids = spellingsIn(sql, PAYMENTS.PROVIDER_PAYMENT_ID, text);
         for (String caller : callers(sql)) {
-            ids.addAll(CaseInsensitiveLookup.spellings(sql, PAYMENTS.PAYMENT_ID, PAYMENTS.CALLER.eq(caller), text));
-            ids.addAll(CaseInsensitiveLookup.spellings(
+            ids.addAll(CaseInsensitiveLookup.findIgnoringCase(sql, PAYMENTS.PAYMENT_ID, PAYMENTS.CALLER.eq(caller), text));
+            ids.addAll(CaseInsensitiveLookup.findIgnoringCase(
                     sql, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.CALLER.eq(caller), text));
         }
         Matcher typed = ORDER_NUMBER.matcher(text);
@@ -147,7 +147,7 @@ record SearchText(List<Range> ranges, Condition matches) {
     /** The text, and the column's values that differ from it only in case. The column must begin an index. */
     private static Set<String> spellingsIn(DSLContext sql, TableField<?, String> column, String text) {
         Set<String> spellings = new HashSet<>(Set.of(text));
-        spellings.addAll(CaseInsensitiveLookup.spellings(sql, column, DSL.noCondition(), text));
+        spellings.addAll(CaseInsensitiveLookup.findIgnoringCase(sql, column, DSL.noCondition(), text));
         return spellings;
     }
 

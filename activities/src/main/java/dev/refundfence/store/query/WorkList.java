@@ -90,7 +90,7 @@ public record WorkList(Transactions transactions) {
      * A page of the entries that wait for a decision or an approval, the oldest first. Unlike {@link #page}, this reaches any number of
      * entries, because it reads from {@code after} on. A null filter selects all.
      */
-    public List<OpenReview> decidable(
+    public List<OpenReview> awaitingDecision(
             @Nullable String reason, @Nullable String provider, @Nullable PageCursor after, int limit) {
         return transactions.read(
                 sql -> sql.selectFrom(Reviews.oldestOpenReviews(sql, Set.of(Reviews.HELD_APPROVAL), provider, after))
@@ -124,7 +124,7 @@ public record WorkList(Transactions transactions) {
      * Takes refunds whose money has come back off the list, and writes the audit log. Ids of other refunds are ignored.
      * Returns how many were taken off.
      */
-    public int markHandled(List<Long> ids, String operator, String reason) {
+    public int markReturnsHandled(List<Long> ids, String operator, String reason) {
         return transactions.write(sql -> {
             List<RefundJobsRecord> open = sql.selectFrom(REFUND_JOBS)
                     .where(REFUND_JOBS.ID.in(ids), REFUND_JOBS.WAITS_FOR.eq(WaitingRefunds.RETURNED))

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The rules for {@code confirm_succeeded}, by which operators book a refund (record it as paid) and name the provider's refund that paid
  * it. An outflow is our record of money that went back to the customer, such as that provider's refund.
  */
-record BookingRules(DecisionFacts situation) {
+record BookingRules(DecisionFacts facts) {
 
     /**
      * One operator suffices only if the named outflow is confirmed, not pending, and the only one that pays this refund, and if the amount
@@ -29,22 +29,22 @@ record BookingRules(DecisionFacts situation) {
      */
     boolean needsSecondOperator(Details details, OperatorPermissions permissions) {
         OutflowsRecord row = namedOutflow(details);
-        Money moved = details.moved(situation.requestedAmount());
+        Money moved = details.moved(facts.requestedAmount());
         return row == null
-                || !situation.refundRow().getId().equals(row.getJobId())
+                || !facts.refundRow().getId().equals(row.getJobId())
                 || !Outflows.toOutflow(row).isConfirmed()
                 // The provider has not confirmed the outflow, and only a settlement file or an operator reported it.
                 || (row.getProven() == null && Outflows.toOutflow(row).source().isRefutable())
                 // Operators once decided on this outflow or relied on it, and that decision no longer stands.
                 || (row.getWatched() && !row.getOverruled())
                 || !moved.equals(Outflows.toOutflow(row).amount())
-                || situation.books().outflowsOf(situation.refund()).stream()
+                || facts.books().outflowsOf(facts.refund()).stream()
                         .anyMatch(other -> other.id() != row.getId())
-                || situation.refund().refused()
+                || facts.refund().refused()
                 || Outflows.toOutflow(row).status().proven() == ReportedRefund.Status.PENDING
-                || Holds.lacksApproval(situation.sql(), situation.refundRow(), situation.payment())
-                || !moved.currency().equals(situation.requestedAmount().currency())
-                || !permissions.mayDecideAlone(situation.requestedAmount())
+                || Holds.lacksApproval(facts.sql(), facts.refundRow(), facts.payment())
+                || !moved.currency().equals(facts.requestedAmount().currency())
+                || !permissions.mayDecideAlone(facts.requestedAmount())
                 || !permissions.mayDecideAlone(moved);
     }
 
@@ -53,12 +53,12 @@ record BookingRules(DecisionFacts situation) {
         Observation unclear = newestUnclearLookUp();
         if (unclear != null
                 && unclear.providerRefundId() != null
-                && situation.ownOutflows(Kind.REFUND).isEmpty()) {
+                && facts.outflowsPayingRefund(Kind.REFUND).isEmpty()) {
             return Details.booking(unclear.providerRefundId(), null);
         }
         return Stream.concat(
-                        situation.ownOutflows(Kind.REFUND).stream(),
-                        situation.suspects().candidatePayouts().stream()
+                        facts.outflowsPayingRefund(Kind.REFUND).stream(),
+                        facts.suspects().candidatePayouts().stream()
                                 .filter(outflow -> outflow.kind() == Kind.REFUND && outflow.paysRefundId() == null))
                 .findFirst()
                 .map(outflow -> outflow.amount() == null
@@ -76,7 +76,7 @@ record BookingRules(DecisionFacts situation) {
     /** The newest look-up that could not tell whether the total that the provider shows as refunded includes our refund; null if none. */
     @Nullable
     Observation newestUnclearLookUp() {
-        return situation.history().observations().stream()
+        return facts.history().observations().stream()
                 .filter(observation -> observation.outcome().equals(DifferenceRules.UNCLEAR))
                 .max(Comparator.comparingLong(Observation::id))
                 .orElse(null);
@@ -85,8 +85,8 @@ record BookingRules(DecisionFacts situation) {
     @Nullable
     Refused refusal(Details details) {
         OutflowsRecord row = namedOutflow(details);
-        if (situation.refund().state().isClosed()
-                && (row == null || !situation.refundRow().getId().equals(row.getJobId()))) {
+        if (facts.refund().state().isClosed()
+                && (row == null || !facts.refundRow().getId().equals(row.getJobId()))) {
             return new Refused(
                     Obstacle.NOT_APPLICABLE, "provider_refund_id must name an outflow that pays this closed refund");
         }
@@ -95,13 +95,13 @@ record BookingRules(DecisionFacts situation) {
         }
         Outflow outflow = Outflows.toOutflow(row);
         boolean ofPayment =
-                row.getCaller() == null ? Outflows.paymentIds(row).isEmpty() : situation.outflow(row.getId()) != null;
+                row.getCaller() == null ? Outflows.paymentIds(row).isEmpty() : facts.outflow(row.getId()) != null;
         if (!ofPayment
                 || (outflow.paysRefundId() != null
-                        && !situation.refundRow().getId().equals(outflow.paysRefundId()))) {
-            return refundIdTaken();
+                        && !facts.refundRow().getId().equals(outflow.paysRefundId()))) {
+            return refundIdTakenRefusal();
         }
-        if (!outflow.counts() && outflow.status().proven() != null) {
+        if (!outflow.lowersBalance() && outflow.status().proven() != null) {
             return new Refused(
                     Obstacle.NOT_APPLICABLE,
                     outflow.describe()
@@ -109,7 +109,7 @@ record BookingRules(DecisionFacts situation) {
         }
         Money reported = outflow.amount();
         if (row.getBookedAt() != null
-                && situation.books().closedRefundMismatch(situation.refund()) == CaseReason.NOT_PAID_AFTER_ALL
+                && facts.books().closedRefundMismatch(facts.refund()) == CaseReason.NOT_PAID_AFTER_ALL
                 && outflow.isConfirmed()) {
             return new Refused(
                     Obstacle.NOT_APPLICABLE,
@@ -118,7 +118,7 @@ record BookingRules(DecisionFacts situation) {
         }
         // Operators may replace an amount that the provider has not confirmed, but only by giving moved_minor.
         boolean isReportedAmountFinal = outflow.status().proven() != null || details.movedMinor() == null;
-        return reported == null || !isReportedAmountFinal || reported.equals(details.moved(situation.requestedAmount()))
+        return reported == null || !isReportedAmountFinal || reported.equals(details.moved(facts.requestedAmount()))
                 ? null
                 : new Refused(
                         Obstacle.MOVED_MINOR_INVALID,
@@ -126,7 +126,7 @@ record BookingRules(DecisionFacts situation) {
                                 + " and moved_currency " + reported.currency());
     }
 
-    static Refused refundIdTaken() {
+    static Refused refundIdTakenRefusal() {
         return new Refused(
                 Obstacle.PROVIDER_REFUND_ID_TAKEN,
                 "the provider's refund of that id belongs to another refund or payment");
@@ -134,11 +134,11 @@ record BookingRules(DecisionFacts situation) {
 
     /** Whether our own send made the provider's refund that the operator names. One of another amount may have been made by hand. */
     boolean isResultOfOurSend(Details details) {
-        return situation.ownOutflows(Kind.REFUND).stream()
+        return facts.outflowsPayingRefund(Kind.REFUND).stream()
                 .anyMatch(outflow -> outflow.reference().equals(details.providerRefundId())
                         && !outflow.source().isRefutable()
                         && (outflow.source() == Outflow.Source.SEND
-                                || situation.requestedAmount().equals(outflow.amount())));
+                                || facts.requestedAmount().equals(outflow.amount())));
     }
 
     private @Nullable OutflowsRecord namedOutflow(Details details) {
@@ -146,9 +146,9 @@ record BookingRules(DecisionFacts situation) {
         return id == null
                 ? null
                 : Outflows.findRefund(
-                        situation.sql(),
-                        situation.refundRow().getProvider(),
-                        situation.refundRow().getProviderAccount(),
+                        facts.sql(),
+                        facts.refundRow().getProvider(),
+                        facts.refundRow().getProviderAccount(),
                         id);
     }
 }

@@ -8,7 +8,7 @@ import static dev.refundfence.schema.Tables.SETTLEMENT_LINES;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.rules.CaseReason;
 import dev.refundfence.rules.HoldReason;
 import dev.refundfence.rules.Outflow;
@@ -90,7 +90,7 @@ record DecisionFacts(
     }
 
     /** Selects the resolutions about the same refund or payment. */
-    Condition resolutions() {
+    Condition isAboutSameSubject() {
         return isAbout(payment, job);
     }
 
@@ -120,11 +120,11 @@ record DecisionFacts(
 
     /** Whether two operators have confirmed a transfer for the refund. */
     boolean isTransferConfirmed() {
-        return ownOutflows(Outflow.Kind.TRANSFER).stream().anyMatch(Outflow::isConfirmed);
+        return outflowsPayingRefund(Outflow.Kind.TRANSFER).stream().anyMatch(Outflow::isConfirmed);
     }
 
     /** The outflows of this kind that pay the refund, except those that failed, came back or were dismissed. */
-    List<Outflow> ownOutflows(Outflow.Kind kind) {
+    List<Outflow> outflowsPayingRefund(Outflow.Kind kind) {
         return books.outflowsOf(refund()).stream()
                 .filter(outflow -> outflow.kind() == kind)
                 .toList();
@@ -213,7 +213,7 @@ record DecisionFacts(
                                 Stream.concat(
                                         suspects().candidatePayouts().stream(),
                                         suspects().dismissedOutflows().stream()),
-                                books.awaitedOutflows().stream()
+                                books.outflowsAwaitingConfirmation().stream()
                                         .filter(outflow -> !job.row().getId().equals(outflow.paysRefundId())))
                         .toList();
     }
@@ -314,9 +314,9 @@ record DecisionFacts(
 
     /** The proposed decision or refund request that a second operator can approve now; null if there is none. */
     private @Nullable ReviewResolutionsRecord approvableProposal() {
-        if (job != null && Waits.hold(refundRow()) == HoldReason.APPROVAL) {
+        if (job != null && Waits.holdReason(refundRow()) == HoldReason.APPROVAL) {
             return sql.selectFrom(REVIEW_RESOLUTIONS)
-                    .where(resolutions(), REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.REQUESTED))
+                    .where(isAboutSameSubject(), REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.REQUESTED))
                     .orderBy(REVIEW_RESOLUTIONS.ID.desc())
                     .limit(1)
                     .fetchOne();
@@ -343,7 +343,7 @@ record DecisionFacts(
     private ReviewState.StoredCase toStoredCase(CasesRecord row) {
         return new ReviewState.StoredCase(
                 row.getId(),
-                Worded.parse(CaseReason.class, row.getReason()),
+                LowerCaseEnum.parse(CaseReason.class, row.getReason()),
                 row.getJobId() == null
                         ? null
                         : sql.fetchValue(REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.ID.eq(row.getJobId())),

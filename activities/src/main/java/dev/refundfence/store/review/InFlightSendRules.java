@@ -34,7 +34,7 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
     /** For recording the refund as paid by a provider's refund that our send did not make. Our send might then pay a second time. */
     @Nullable
     Refused refusalToBookOtherRefund() {
-        return facts().lastUnansweredSendAt().isPresent() || facts().trust().mayBeBehind()
+        return facts().lastUnansweredSendAt().isPresent() || facts().trust().mayLackCommits()
                 ? refusalToEndUnpaid()
                 : null;
     }
@@ -59,9 +59,9 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
     boolean isProviderSilent() {
         return contract.lookup().findsWithoutId()
                 ? facts().lastUnansweredSendAt()
-                        .filter(sent -> !facts().isAnsweredSince(latestArrival(sent)))
+                        .filter(sent -> !facts().hasAnsweredLookUpSince(latestArrival(sent)))
                         .isPresent()
-                : facts().doubt() != null;
+                : facts().failoverDoubt() != null;
     }
 
     private @Nullable Refused refusalWhileInFlight() {
@@ -89,8 +89,8 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
     private @Nullable Refused refusalUntilLookedUp() {
         return isInReview()
                         && contract.lookup().findsWithoutId()
-                        && !history.isAccountGone()
-                        && facts().lacksLookUp(this::latestArrival)
+                        && !history.isAccountNoLongerConfigured()
+                        && facts().needsLookUpAfterLastSend(this::latestArrival)
                 ? new Refused(
                         Obstacle.LOOK_UP_FIRST,
                         "a send may have been carried out after the last look-up: use look_up_again first")
@@ -105,17 +105,17 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
 
     // Such a refund need not wait: RefundPolicy puts it in review only when no recorded send can still be executed.
     private boolean isInReviewAfterFailure() {
-        return isInReview() && facts().doubt() == null && history.hasRetryableFailure();
+        return isInReview() && facts().failoverDoubt() == null && history.hasRetryableFailure();
     }
 
     private boolean isEverySendDeclined() {
-        return facts().doubt() == null && !facts().maySendHaveMovedMoney(contract) && facts().hasDeclinedSend();
+        return facts().failoverDoubt() == null && !facts().maySendHaveMovedMoney(contract) && facts().hasDeclinedSend();
     }
 
     // The time after which a send that began at "sent" can no longer arrive. If a failover may have lost a send, this
     // includes the time until a refund shows in the provider's look-ups, because only those can reveal that send.
     private Instant latestArrival(Instant sent) {
-        return sent.plus(facts().doubt() == null ? contract.timeLimits().maxInFlight() : contract.sendVisibleWithin());
+        return sent.plus(facts().failoverDoubt() == null ? contract.timeLimits().maxInFlight() : contract.sendVisibleWithin());
     }
 
     private boolean isInReview() {

@@ -1,10 +1,10 @@
 package dev.refundfence.store.review;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 
 /** What an operator's decision does to an amount of money: the verb in the text that the approving operator confirms. */
-public enum MoneyEffect implements Worded {
+public enum MoneyEffect implements LowerCaseEnum {
     NONE,
     SEND,
     OWE,

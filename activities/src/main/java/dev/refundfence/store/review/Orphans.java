@@ -93,10 +93,10 @@ public final class Orphans {
 
     /** How many of the newest {@link #SCAN_LIMIT} observations without a refund are open orphans. */
     public static int countRecent(DSLContext sql) {
-        return sql.fetchCount(OBSERVATIONS_BY_JOB, PROVIDER_OBSERVATIONS.ID.gt(idBeforeRecent(sql)), IS_OPEN);
+        return sql.fetchCount(OBSERVATIONS_BY_JOB, PROVIDER_OBSERVATIONS.ID.gt(idBeforeRecentScan(sql)), IS_OPEN);
     }
 
-    static long idBeforeRecent(DSLContext sql) {
+    static long idBeforeRecentScan(DSLContext sql) {
         return Objects.requireNonNullElse(idBeyondScanLimit(sql, DSL.noCondition(), SortOrder.DESC), 0L);
     }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Says which operators' decisions need a payment read first, and refuses those that its result makes unsafe. A payment read fetches a
  * payment's captured amount, refunds and disputes from its provider. A transfer is a payout outside the provider, such as by bank.
  */
-record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
+record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
 
     // Refuses a payment whose provider_payment_id looks wrong. A transfer recorded there would not stop a second payout
     // once the caller registers the payment under the right id.
@@ -37,9 +37,9 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
     @Nullable
     PaymentQuery query(Resolution resolution, boolean isApproval) {
         long amountMinor =
-                situation.job() == null ? 0 : situation.requestedAmount().minor();
+                facts.job() == null ? 0 : facts.requestedAmount().minor();
         return needsRead(resolution, isApproval) && contract.showsOutflows()
-                ? PaymentTables.toPayment(situation.payment()).query(amountMinor, null, null)
+                ? PaymentTables.toPayment(facts.payment()).query(amountMinor, null, null)
                 : null;
     }
 
@@ -49,7 +49,7 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
             // during the read. The read verifies the payment's id, which a refund confirmed by the provider has done
             // already.
             return isApproval
-                    && situation.books().outflows().stream()
+                    && facts.books().outflows().stream()
                             .noneMatch(outflow -> outflow.kind() == Kind.REFUND
                                     && outflow.status().proven() == ReportedRefund.Status.SUCCEEDED);
         }
@@ -58,16 +58,16 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
     }
 
     private boolean hasUnresolvedSendWithoutKey() {
-        return situation.job() != null && situation.refund().hasTurn();
+        return facts.job() != null && facts.refund().isInFlightWithoutKey();
     }
 
     // Whether the provider's refunded total has grown since our last call: its only sign of a send executed late.
     private boolean hasTotalChangedSinceLastCall(RefundedTotal total) {
-        return situation
+        return facts
                 .sql()
                 .selectFrom(REFUND_ATTEMPTS)
                 .where(
-                        REFUND_ATTEMPTS.JOB_ID.eq(situation.refundRow().getId()),
+                        REFUND_ATTEMPTS.JOB_ID.eq(facts.refundRow().getId()),
                         REFUND_ATTEMPTS.REFUNDED_MINOR.isNotNull())
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT.desc())
                 .limit(1)
@@ -80,8 +80,8 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
 
     private boolean needsCurrentOutflows(Resolution resolution) {
         return (resolution == Resolution.ALREADY_PAID
-                        || (resolution == Resolution.PAID_ANOTHER_WAY && !situation.isTransferConfirmed()))
-                && !situation.history().isAccountGone();
+                        || (resolution == Resolution.PAID_ANOTHER_WAY && !facts.isTransferConfirmed()))
+                && !facts.history().isAccountNoLongerConfigured();
     }
 
     /** The provider's answer to {@link #query}, and the database's time before the call. The refunds that it lists are stored already. */
@@ -96,15 +96,15 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
         if (refused != null || resolution != Resolution.PAID_ANOTHER_WAY || !needsCurrentOutflows(resolution)) {
             return refused;
         }
-        Instant askedAt = read == null ? situation.history().now() : read.askedAt();
+        Instant askedAt = read == null ? facts.history().now() : read.askedAt();
         // Such a refund may be this payment's. We hold the payment's lock, so none can be attached to it unnoticed.
-        if (RefundsWithoutPayment.ofAnyAmount(situation.sql(), situation.refundRow())
+        if (RefundsWithoutPayment.ofAnyAmount(facts.sql(), facts.refundRow())
                 .mustBeAwaited(contract, askedAt)) {
             return new Refused(
                     Obstacle.MAY_BE_PAID,
                     "a refund was reported whose payment is not known yet: try again when it has been looked up");
         }
-        return situation.books().mayUnansweredSendArrive(situation.refund(), contract, askedAt)
+        return facts.books().mayUnansweredSendArrive(facts.refund(), contract, askedAt)
                 ? new Refused(
                         Obstacle.MAY_BE_PAID,
                         "a send of another refund of this payment got no answer, and may still be carried out: try again later")
@@ -119,7 +119,7 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
                             "a refund has appeared on the payment since it was last read: decide look_up_again")
                     : null;
         }
-        return total.minor() < DifferenceRules.expectedTotal(situation.books())
+        return total.minor() < DifferenceRules.expectedTotal(facts.books())
                 ? new Refused(
                         Obstacle.MAY_BE_PAID,
                         "the provider shows less as refunded than our records, so a refund may have come back:"
@@ -150,7 +150,7 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
                     : null;
         }
         String adviceIfPaidAnyway = "; if you have checked it there and paid anyway, "
-                + (situation.ownOutflows(Kind.TRANSFER).isEmpty()
+                + (facts.outflowsPayingRefund(Kind.TRANSFER).isEmpty()
                         ? "use record_transfer on the payment"
                         : "use confirm_outflow on the transfer, and propose this again");
         return switch (read) {
@@ -160,14 +160,14 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
                         "the provider did not say what has left this payment (" + notSent.why() + "): try again"
                                 + adviceIfPaidAnyway);
             case PaymentRead.Described shown
-            when !shown.captured().currency().equals(situation.payment().getCurrency()) ->
+            when !shown.captured().currency().equals(facts.payment().getCurrency()) ->
                 new Refused(
                         Obstacle.PAYMENT_UNREAD,
                         "the provider took this payment in " + shown.captured().currency()
                                 + ", so its refunds cannot be compared: end its open refunds, and have the caller correct the currency"
                                 + adviceIfPaidAnyway);
             case PaymentRead.Described shown
-            when shown.captured().minor() < situation.payment().getCapturedMinor() ->
+            when shown.captured().minor() < facts.payment().getCapturedMinor() ->
                 new Refused(
                         Obstacle.PAYMENT_UNREAD,
                         "the provider shows only " + shown.captured()

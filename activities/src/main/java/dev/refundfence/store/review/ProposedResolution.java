@@ -5,7 +5,7 @@ import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
@@ -65,7 +65,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
     }
 
     Resolution resolution() {
-        return Worded.parse(Resolution.class, row.getResolution());
+        return LowerCaseEnum.parse(Resolution.class, row.getResolution());
     }
 
     /** Whether nobody has approved, rejected or replaced it. */

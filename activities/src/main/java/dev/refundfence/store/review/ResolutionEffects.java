@@ -5,7 +5,7 @@ import static dev.refundfence.schema.Tables.SUSPECT_ANSWERS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
@@ -46,11 +46,11 @@ import org.jspecify.annotations.Nullable;
 record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, ProposedResolution proposed) {
 
     /** Lowers the refundable balance by a proposed transfer before its approval, because the operator may pay as soon as it is proposed. */
-    void countTransfer() {
+    void reserveProposedTransfer() {
         Resolution resolution = proposed.resolution();
         if (resolution.recordsTransfer()) {
             LockedOutflow transfer = lockOrAddTransfer();
-            if (!transfer.outflow().counts()) {
+            if (!transfer.outflow().lowersBalance()) {
                 transfer.setStatus(new OutflowStatus(Outflow.State.REPORTED, null, false, null));
             }
             EvidenceApplier.saveOutflow(sql(), locked, transfer, resolution.word());
@@ -77,7 +77,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
 
     private void acceptCase(long caseId) {
         sql().update(CASES).set(CASES.ACCEPTED, true).where(CASES.ID.eq(caseId)).execute();
-        DecisionFacts facts = rules.situation();
+        DecisionFacts facts = rules.facts();
         CasesRecord accepted = Objects.requireNonNull(facts.storedCase(caseId));
         if (CaseReason.PAYMENT_UNREAD.word().equals(accepted.getReason())) {
             PaymentReads.endRequest(payment());
@@ -100,8 +100,8 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
             setStateByOperators(loss, Outflow.State.CONFIRMED);
         }
         Disputes.close(payment, disputeId);
-        Outflows.questionCallerReportedLosses(payment);
-        Holds.update(payment);
+        Outflows.flagCallerReportedLosses(payment);
+        Holds.setOrLift(payment);
     }
 
     private void setStateByOperators(LockedOutflow outflow, Outflow.State state) {
@@ -120,7 +120,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     private void applyToRefund(LockedRefund refund, String actor) {
         RefundJobsRecord row = refund.row;
         TransitionCause cause =
-                Worded.parse(TransitionCause.class, proposed.resolution().word());
+                LowerCaseEnum.parse(TransitionCause.class, proposed.resolution().word());
         switch (proposed.resolution()) {
             case CONFIRM_SUCCEEDED -> bookAsSucceeded(refund);
             case CONFIRM_NOTHING_MOVED -> {
@@ -150,7 +150,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
             default -> {
                 if (cause == TransitionCause.BOTH_OWED) {
                     recordNoneIsDuplicate();
-                    if (!rules.resumesSend()) {
+                    if (!rules.isInReviewAsPossibleDuplicate()) {
 
                         return;
                     }
@@ -161,7 +161,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 if (cause == TransitionCause.SEND_AGAIN
                         && ReviewReason.LOST_COMMITS.word().equals(row.getReviewReason())
                         && RefundPolicy.hasExhaustedLookUps(refund.facts(), rules.contract())) {
-                    refund.history().lostCommits().clearDoubt(row);
+                    refund.history().lostCommits().markNoSendLost(row);
                 }
                 row.setNextAction(
                         (cause == TransitionCause.LOOK_UP_AGAIN ? NextAction.RECONCILE : NextAction.SEND).word());
@@ -178,7 +178,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         String id = Objects.requireNonNull(proposed.details().providerRefundId());
         Money moved = proposed.details().moved(Jobs.amount(row));
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql(), operatorOrigin(), Outflow.Kind.REFUND, id);
-        outflow.bookAs(row, refund.state() == RefundState.SUCCEEDED ? row.getClosedAt() : refund.now());
+        outflow.recordAsPayoutOf(row, refund.state() == RefundState.SUCCEEDED ? row.getClosedAt() : refund.now());
         // If the provider has confirmed an amount meanwhile, keep it. Operators are then asked about any difference.
         if (outflow.outflow().status().proven() == null) {
             outflow.setAmount(moved);
@@ -199,7 +199,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         row.setFailureCode(code.word());
         // The refund had succeeded, but with a provider refund id that has turned out to be another refund's.
         if (refund.state() == RefundState.SUCCEEDED && code == TransitionCause.CONFIRM_NOTHING_MOVED) {
-            Outflows.unbook(sql(), row);
+            Outflows.clearBookedAt(sql(), row);
             row.setProviderRefundId(null);
             row.setMovedMinor(null);
             row.setMovedCurrency(null);
@@ -211,7 +211,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
      * null. Also null if that refund may have been paid twice, because operators may be using the surplus to cover a separate request.
      */
     private @Nullable Long duplicateRefundId(Outflow outflow) {
-        PaymentBooks books = rules.situation().books();
+        PaymentBooks books = rules.facts().books();
         Long pays = outflow.paysRefundId();
         boolean mayBeSurplus = books.cases().stream()
                 .anyMatch(
@@ -224,8 +224,8 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     }
 
     private void recordNoneIsDuplicate() {
-        PaymentBooks books = rules.situation().books();
-        PaymentBooks.Refund refund = rules.situation().refund();
+        PaymentBooks books = rules.facts().books();
+        PaymentBooks.Refund refund = rules.facts().refund();
         books.suspects(refund)
                 .outflowsBlockingTransfer()
                 .forEach(outflow -> storeDuplicateVerdict(outflow.id(), null, false));
@@ -248,9 +248,9 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
 
     /** The transfer that is already recorded for the refund and not dismissed, or else a new one for this decision. */
     private LockedOutflow lockOrAddTransfer() {
-        DecisionFacts facts = rules.situation();
+        DecisionFacts facts = rules.facts();
         RefundHistory job = facts.job();
-        List<Outflow> made = job == null ? List.of() : facts.ownOutflows(Outflow.Kind.TRANSFER);
+        List<Outflow> made = job == null ? List.of() : facts.outflowsPayingRefund(Outflow.Kind.TRANSFER);
         if (!made.isEmpty()) {
             return LockedOutflow.lock(sql(), made.getFirst().id());
         }
@@ -277,10 +277,10 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     }
 
     private LockedPayment payment() {
-        return rules.situation().lockedPayment();
+        return rules.facts().lockedPayment();
     }
 
     private DSLContext sql() {
-        return rules.situation().sql();
+        return rules.facts().sql();
     }
 }

@@ -3,7 +3,7 @@ package dev.refundfence.store.review;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * list of choices and the check of a decision use these rules. An outflow is money that went back to the customer: a refund, a chargeback
  * or a bank transfer. A case is a question for operators about a payment's money.
  */
-record ResolutionRules(DecisionFacts situation, ProviderContract contract, OperatorPermissions staff) {
+record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorPermissions permissions) {
 
     private static final Refused AWAITS_PROVIDER_CHECK = new Refused(
             Obstacle.MAY_BE_PAID,
@@ -76,7 +76,7 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
     }
 
     private boolean applies(Resolution resolution) {
-        if (resolution.isAboutPayment() != (situation.job() == null)) {
+        if (resolution.isAboutPayment() != (facts.job() == null)) {
             return false;
         }
         return switch (resolution) {
@@ -85,32 +85,32 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
             case CONFIRM_NOTHING_MOVED -> isInReview() || closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL;
             case CONFIRM_SUCCEEDED ->
                 isInReview()
-                        || (situation.refund().state().isClosed()
-                                && !situation.ownOutflows(Kind.REFUND).isEmpty()
-                                && (situation.refund().booking() == null
+                        || (facts.refund().state().isClosed()
+                                && !facts.outflowsPayingRefund(Kind.REFUND).isEmpty()
+                                && (facts.refund().booking() == null
                                         || closedRefundMismatch() == CaseReason.BOOKING_DIFFERS
                                         || closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL));
             case PAID_ANOTHER_WAY ->
                 mayStillBeOwed()
                         || (closedRefundMismatch() == CaseReason.BOOKING_DIFFERS
-                                && !situation.ownOutflows(Kind.TRANSFER).isEmpty());
+                                && !facts.outflowsPayingRefund(Kind.TRANSFER).isEmpty());
             case ALREADY_PAID ->
-                mayStillBeOwed() && !situation.suspects().candidatePayouts().isEmpty();
+                mayStillBeOwed() && !facts.suspects().candidatePayouts().isEmpty();
             case BOTH_OWED -> mayStillBeOwed() && hasPossibleDuplicates();
             case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
-                situation.books().outflows().stream().anyMatch(outflow -> wouldChange(resolution, outflow));
-            case ACCEPT_DIFFERENCE -> situation.cases().stream().anyMatch(ResolutionRules::isOpenAcceptableCase);
-            case CLOSE_DISPUTE -> situation.payment().getDisputeOpen();
+                facts.books().outflows().stream().anyMatch(outflow -> wouldChange(resolution, outflow));
+            case ACCEPT_DIFFERENCE -> facts.cases().stream().anyMatch(ResolutionRules::isOpenAcceptableCase);
+            case CLOSE_DISPUTE -> facts.payment().getDisputeOpen();
             case RECORD_TRANSFER -> true;
         };
     }
 
     private @Nullable Refused refusalOfDetails(Resolution resolution, Details details) {
-        Outflow outflow = situation.outflow(details.outflow());
+        Outflow outflow = facts.outflow(details.outflow());
         return switch (resolution) {
             case CONFIRM_SUCCEEDED -> bookingRules().refusal(details);
             case ALREADY_PAID ->
-                situation.suspects().candidatePayouts().contains(outflow)
+                facts.suspects().candidatePayouts().contains(outflow)
                         ? null
                         : new Refused(
                                 Obstacle.NOT_APPLICABLE,
@@ -122,14 +122,14 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
                                 Obstacle.NOT_APPLICABLE,
                                 "outflow must be the id of an outflow of this payment that is not decided that way already");
             case ACCEPT_DIFFERENCE ->
-                isOpenAcceptableCase(situation.storedCase(details.caseId()))
+                isOpenAcceptableCase(facts.storedCase(details.caseId()))
                         ? null
                         : new Refused(
                                 Obstacle.NOT_APPLICABLE,
                                 "case_id must be the id of an open difference of this payment; a hint or a transfer is confirmed or"
                                         + " dismissed instead");
             case CLOSE_DISPUTE ->
-                situation.openDispute(details.disputeId()) != null
+                facts.openDispute(details.disputeId()) != null
                         ? null
                         : new Refused(
                                 Obstacle.NOT_APPLICABLE,
@@ -146,26 +146,26 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
                 firstRefusal(
                         () -> resolution == Resolution.CONFIRM_NOTHING_MOVED && stuckPendingOutflow() != null
                                 ? refusalIfPaid(List.of())
-                                : refusalIfPaid(situation.books().outflowsOf(situation.refund())),
+                                : refusalIfPaid(facts.books().outflowsOf(facts.refund())),
                         () -> resolution == Resolution.ALREADY_PAID
-                                ? refusalIfMayHaveComeBack(situation.outflow(details.outflow()))
+                                ? refusalIfMayHaveComeBack(facts.outflow(details.outflow()))
                                 : refusalIfReplacedByLaterRefund(),
                         () -> sendRules().refusalToEndUnpaid());
             case SEND_AGAIN ->
                 firstRefusal(
                         this::refusalIfCancelled,
-                        () -> refusalIfPaid(situation.books().outflowsOf(situation.refund())),
+                        () -> refusalIfPaid(facts.books().outflowsOf(facts.refund())),
                         () -> refusalIfPossibleDuplicates(
-                                situation.suspects().outflowsBlockingSend(),
-                                situation.suspects().possibleDuplicates().stream()
+                                facts.suspects().outflowsBlockingSend(),
+                                facts.suspects().possibleDuplicates().stream()
                                         .filter(other -> other.byOperator()
-                                                || situation.refund().byOperator())
+                                                || facts.refund().byOperator())
                                         .toList()),
                         () -> sendRules().refusalToResend());
             case PAID_ANOTHER_WAY ->
                 firstRefusal(
-                        () -> refusalIfPaid(situation.ownOutflows(Kind.REFUND)),
-                        () -> situation.isTransferConfirmed()
+                        () -> refusalIfPaid(facts.outflowsPayingRefund(Kind.REFUND)),
+                        () -> facts.isTransferConfirmed()
                                 ? null
                                 : firstRefusal(
                                         this::refusalIfCancelled,
@@ -173,9 +173,9 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
                                         this::refusalIfWebhookGap,
                                         () -> sendRules().refusalToEndUnpaid(),
                                         this::refusalIfPossiblyNotOwed));
-            case BOTH_OWED -> refusalIfPaid(situation.books().outflowsOf(situation.refund()));
-            case DISMISS_OUTFLOW -> obstacleToDismissing(situation.outflow(details.outflow()));
-            case ACCEPT_DIFFERENCE -> obstacleToAccepting(situation.storedCase(details.caseId()));
+            case BOTH_OWED -> refusalIfPaid(facts.books().outflowsOf(facts.refund()));
+            case DISMISS_OUTFLOW -> obstacleToDismissing(facts.outflow(details.outflow()));
+            case ACCEPT_DIFFERENCE -> obstacleToAccepting(facts.storedCase(details.caseId()));
             case SEND, LOOK_UP_AGAIN, CONFIRM_OUTFLOW, CLOSE_DISPUTE, RECORD_TRANSFER -> null;
         };
     }
@@ -184,8 +184,8 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
         if (named == null || named.paysRefundId() == null) {
             return null;
         }
-        RefundJobsRecord paid = situation.sql().fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(named.paysRefundId()));
-        return new InFlightSendRules(RefundHistory.read(situation.sql(), paid), contract).refusalToDismiss();
+        RefundJobsRecord paid = facts.sql().fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(named.paysRefundId()));
+        return new InFlightSendRules(RefundHistory.read(facts.sql(), paid), contract).refusalToDismiss();
     }
 
     /**
@@ -193,16 +193,16 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
      * of does not suffice: if it bounced, nothing would tell operators that the customer is owed money again.
      */
     private @Nullable Refused obstacleToAccepting(@Nullable CasesRecord named) {
-        if (named == null || !situation.isUnderpaid(named)) {
+        if (named == null || !facts.isUnderpaid(named)) {
             return null;
         }
-        PaymentBooks books = situation.books();
+        PaymentBooks books = facts.books();
         PaymentBooks.Refund refund = books.refund(named.getJobId());
-        if (situation.disputed()) {
+        if (facts.disputed()) {
             return DISPUTED;
         }
-        if (!books.awaitedOutflows().isEmpty()) {
-            return refusalForUnconfirmed(books.awaitedOutflows().getLast());
+        if (!books.outflowsAwaitingConfirmation().isEmpty()) {
+            return refusalForUnconfirmed(books.outflowsAwaitingConfirmation().getLast());
         }
         if (books.readState() != PaymentBooks.ReadState.NOT_NEEDED) {
             return AWAITS_PROVIDER_CHECK;
@@ -213,7 +213,7 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
                 : new Refused(
                         Obstacle.NOT_APPLICABLE,
                         "our records have no confirmed money for "
-                                + new Money(missing, situation.payment().getCurrency())
+                                + new Money(missing, facts.payment().getCurrency())
                                 + " of this refund; if the customer has it, wait until the provider reports it, or use confirm_outflow"
                                 + " or record_transfer; if not, correct the refund with confirm_succeeded or confirm_nothing_moved");
     }
@@ -236,13 +236,13 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
                     counting.getFirst().describe()
                             + " counts for this refund: book it, or have two operators dismiss it");
         }
-        return situation.history().unread().isEmpty()
+        return facts.history().unread().isEmpty()
                 ? null
                 : new Refused(Obstacle.REVIEW_CHANGED, "look again: new evidence has not been evaluated yet");
     }
 
     private @Nullable Refused refusalIfCancelled() {
-        return situation.refundRow().getCancelRequested()
+        return facts.refundRow().getCancelRequested()
                 ? new Refused(
                         Obstacle.CANCEL_REQUESTED,
                         "its caller has cancelled it: book it if the provider has paid it, and otherwise end it with confirm_nothing_moved")
@@ -250,7 +250,7 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
     }
 
     private @Nullable Refused refusalIfWebhookGap() {
-        return situation.history().facts().trust().waitsForLostWebhooks(contract)
+        return facts.history().facts().trust().isBlockedByWebhookGap(contract)
                 ? new Refused(
                         Obstacle.WEBHOOK_GAP,
                         "a failover may have lost webhooks about this payment: close that gap first, see ./refunds webhook-gap")
@@ -258,19 +258,19 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
     }
 
     private @Nullable Refused refusalIfMayBePaidElsewhere() {
-        if (situation.disputed()) {
+        if (facts.disputed()) {
             return DISPUTED;
         }
-        if (situation.books().readState() != PaymentBooks.ReadState.NOT_NEEDED) {
+        if (facts.books().readState() != PaymentBooks.ReadState.NOT_NEEDED) {
             return AWAITS_PROVIDER_CHECK;
         }
-        List<Outflow> awaited = situation.books().awaitedOutflows().stream()
-                .filter(outflow -> !situation.ownOutflows(Kind.TRANSFER).contains(outflow))
+        List<Outflow> awaited = facts.books().outflowsAwaitingConfirmation().stream()
+                .filter(outflow -> !facts.outflowsPayingRefund(Kind.TRANSFER).contains(outflow))
                 .toList();
         return awaited.isEmpty()
                 ? refusalIfPossibleDuplicates(
-                        situation.suspects().outflowsBlockingTransfer(),
-                        situation.suspects().possibleDuplicates())
+                        facts.suspects().outflowsBlockingTransfer(),
+                        facts.suspects().possibleDuplicates())
                 : refusalForUnconfirmed(awaited.getLast());
     }
 
@@ -281,8 +281,8 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
         // Check the provider's last refusal too, because a lost reply, a failover or an outage since then gives the
         // review a reason that hides it.
         return Stream.concat(
-                        Stream.ofNullable(situation.refundRow().getReviewReason()),
-                        Stream.ofNullable(situation.history().lastRefusalReason())
+                        Stream.ofNullable(facts.refundRow().getReviewReason()),
+                        Stream.ofNullable(facts.history().lastRefusalReason())
                                 .map(ReviewReason::word))
                 .filter(POSSIBLY_NOT_OWED_REASONS::contains)
                 .findFirst()
@@ -296,14 +296,14 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
 
     /** Refuses to turn "paid another way" into "unpaid" while another refund may pay the same thing: the caller would request it again. */
     private @Nullable Refused refusalIfReplacedByLaterRefund() {
-        return situation.refund().paidAnotherWay()
-                ? refusalIfPossibleDuplicates(List.of(), situation.suspects().possibleDuplicates())
+        return facts.refund().paidAnotherWay()
+                ? refusalIfPossibleDuplicates(List.of(), facts.suspects().possibleDuplicates())
                 : null;
     }
 
     /** Refuses {@code already_paid} if the named outflow may have bounced or, before one is named, if all that could be named may have. */
     private @Nullable Refused refusalIfMayHaveComeBack(@Nullable Outflow named) {
-        List<Outflow> suspects = named == null ? situation.suspects().candidatePayouts() : List.of(named);
+        List<Outflow> suspects = named == null ? facts.suspects().candidatePayouts() : List.of(named);
         return suspects.stream().allMatch(Outflow::mayHaveComeBack)
                 ? new Refused(
                         Obstacle.MAY_BE_PAID,
@@ -337,13 +337,13 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
             case LOOK_UP_AGAIN -> false;
             case CONFIRM_NOTHING_MOVED ->
                 !isInReview()
-                        || !staff.mayDecideAlone(situation.requestedAmount())
+                        || !permissions.mayDecideAlone(facts.requestedAmount())
                         || refusalIfPossiblyNotOwed() != null
                         || mayHavePaidWithoutId()
                         || stuckPendingOutflow() != null
                         || bookingRules().newestUnclearLookUp() != null
                         || sendRules().isProviderSilent();
-            case CONFIRM_SUCCEEDED -> bookingRules().needsSecondOperator(details, staff);
+            case CONFIRM_SUCCEEDED -> bookingRules().needsSecondOperator(details, permissions);
             default -> true;
         };
     }
@@ -354,17 +354,17 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
      */
     @Nullable
     Outflow stuckPendingOutflow() {
-        List<Outflow> own = situation.books().outflowsOf(situation.refund());
+        List<Outflow> own = facts.books().outflowsOf(facts.refund());
         boolean isStuckWithoutLookUp = contract.lookup().ways().isEmpty()
                 && ReviewReason.PENDING_TOO_LONG
                         .word()
-                        .equals(situation.refundRow().getReviewReason());
+                        .equals(facts.refundRow().getReviewReason());
         return isStuckWithoutLookUp && own.size() == 1 && own.getFirst().isPending() ? own.getFirst() : null;
     }
 
     // Whether the provider has reported our refund as pending or altered, but without the id that an outflow needs.
     private boolean mayHavePaidWithoutId() {
-        return situation.history().observations().stream()
+        return facts.history().observations().stream()
                 .filter(observation -> observation.providerRefundId() == null)
                 .map(Observation::outcome)
                 .anyMatch(outcome ->
@@ -376,7 +376,7 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
         return switch (resolution) {
             case LOOK_UP_AGAIN -> MoneyEffect.NONE;
             case SEND, SEND_AGAIN -> MoneyEffect.SEND;
-            case BOTH_OWED -> resumesSend() ? MoneyEffect.SEND : MoneyEffect.OWE;
+            case BOTH_OWED -> isInReviewAsPossibleDuplicate() ? MoneyEffect.SEND : MoneyEffect.OWE;
             case CONFIRM_SUCCEEDED -> MoneyEffect.BOOK;
             case CONFIRM_NOTHING_MOVED -> MoneyEffect.RELEASE;
             case PAID_ANOTHER_WAY, ALREADY_PAID -> MoneyEffect.CLOSE;
@@ -389,58 +389,58 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
     }
 
     /** Whether the refund is in review because the customer may have been paid elsewhere. Only then does {@code both_owed} send it. */
-    boolean resumesSend() {
-        return ReviewReason.REFUNDED_OUTSIDE.word().equals(situation.refundRow().getReviewReason());
+    boolean isInReviewAsPossibleDuplicate() {
+        return ReviewReason.REFUNDED_OUTSIDE.word().equals(facts.refundRow().getReviewReason());
     }
 
     private static boolean wouldChange(Resolution resolution, Outflow outflow) {
         // This outflow was a placeholder for money that the provider has since listed as a specific refund or dispute.
         // Confirming it would subtract that money from the balance twice.
         if (outflow.kind() == Kind.UNEXPLAINED
-                && !outflow.counts()
+                && !outflow.lowersBalance()
                 && !outflow.status().overruled()) {
             return false;
         }
         return outflow.status().hasContradictingHint()
-                || (resolution == Resolution.CONFIRM_OUTFLOW ? !outflow.isConfirmed() : outflow.counts());
+                || (resolution == Resolution.CONFIRM_OUTFLOW ? !outflow.isConfirmed() : outflow.lowersBalance());
     }
 
     private static boolean isOpenAcceptableCase(@Nullable CasesRecord stored) {
         return stored != null
                 && !stored.getAccepted()
-                && Worded.parse(CaseReason.class, stored.getReason()).canBeAccepted();
+                && LowerCaseEnum.parse(CaseReason.class, stored.getReason()).canBeAccepted();
     }
 
     /** Whether the customer may still be owed this refund. One that was refused at acceptance or cancelled was never owed. */
     private boolean mayStillBeOwed() {
-        return switch (situation.refund().state()) {
+        return switch (facts.refund().state()) {
             case MANUAL_REVIEW -> true;
             case FAILED, RETURNED ->
-                !situation.refund().refused()
-                        && (!situation.refund().paidAnotherWay() || closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL);
+                !facts.refund().refused()
+                        && (!facts.refund().paidAnotherWay() || closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL);
             case READY, RUNNING, SUCCEEDED, CANCELLED -> false;
         };
     }
 
     private boolean hasPossibleDuplicates() {
-        return !situation.suspects().candidatePayouts().isEmpty()
-                || !situation.suspects().dismissedOutflows().isEmpty()
-                || !situation.suspects().possibleDuplicates().isEmpty();
+        return !facts.suspects().candidatePayouts().isEmpty()
+                || !facts.suspects().dismissedOutflows().isEmpty()
+                || !facts.suspects().possibleDuplicates().isEmpty();
     }
 
     private @Nullable CaseReason closedRefundMismatch() {
-        return situation.books().closedRefundMismatch(situation.refund());
+        return facts.books().closedRefundMismatch(facts.refund());
     }
 
     private boolean isInReview() {
-        return situation.refund().state() == RefundState.MANUAL_REVIEW;
+        return facts.refund().state() == RefundState.MANUAL_REVIEW;
     }
 
     private BookingRules bookingRules() {
-        return new BookingRules(situation);
+        return new BookingRules(facts);
     }
 
     private InFlightSendRules sendRules() {
-        return new InFlightSendRules(situation.history(), contract);
+        return new InFlightSendRules(facts.history(), contract);
     }
 }

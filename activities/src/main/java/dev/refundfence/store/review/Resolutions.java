@@ -120,7 +120,7 @@ public final class Resolutions {
             DecisionFacts facts = locked.facts();
             String hash = Sha256.hex(proposal.toString());
             ReviewResolutionsRecord same =
-                    sql.fetchOne(REVIEW_RESOLUTIONS, facts.resolutions(), REVIEW_RESOLUTIONS.REQUEST_HASH.eq(hash));
+                    sql.fetchOne(REVIEW_RESOLUTIONS, facts.isAboutSameSubject(), REVIEW_RESOLUTIONS.REQUEST_HASH.eq(hash));
             if (same != null) {
                 return TransactionResult.rollBack(answerForRepeatedRequest(same));
             }
@@ -132,7 +132,7 @@ public final class Resolutions {
         // The operator may pay by bank transfer as soon as this returns. So first copy the number of recorded transfers
         // to Temporal, which reveals a database failover that loses this one.
         if (proposal.resolution().recordsTransfer() && !(answer instanceof Refused)) {
-            transactions.witnesses().publishTransfers();
+            transactions.witnesses().publishTransferCount();
         }
         return answer;
     }
@@ -147,7 +147,7 @@ public final class Resolutions {
                 .sql()
                 .update(REVIEW_RESOLUTIONS)
                 .set(REVIEW_RESOLUTIONS.STATUS, OUTDATED)
-                .where(facts.resolutions(), REVIEW_RESOLUTIONS.STATUS.eq(WAITING))
+                .where(facts.isAboutSameSubject(), REVIEW_RESOLUTIONS.STATUS.eq(WAITING))
                 .execute();
         ProposedResolution stored =
                 ProposedResolution.add(facts, proposal, hash, rules.effect(resolution, proposal.details()));
@@ -160,7 +160,7 @@ public final class Resolutions {
         if (!needsTwo) {
             return effects.apply(null);
         }
-        effects.countTransfer();
+        effects.reserveProposedTransfer();
         stored.row().setVersion(facts.readAgain().version());
         stored.row().update();
         return new AwaitingApproval(stored.row().getId());
@@ -260,7 +260,7 @@ public final class Resolutions {
         if (stored.resolution() == Resolution.SEND) {
             // If the refund is still open, its row was edited directly in the database. Ask for approval of the new
             // values.
-            Holds.update(Objects.requireNonNull(locked.refund()));
+            Holds.setOrLift(Objects.requireNonNull(locked.refund()));
         }
         return TransactionResult.commit(FACTS_CHANGED);
     }
@@ -353,10 +353,10 @@ public final class Resolutions {
             };
         } catch (DuplicateKeyException taken) {
             // The operator gave a provider id that belongs to another refund. That is a refusal, not an error.
-            if (!taken.isOn("uk_refund_jobs_provider_refund_id")) {
+            if (!taken.violatesKey("uk_refund_jobs_provider_refund_id")) {
                 throw taken;
             }
-            return BookingRules.refundIdTaken();
+            return BookingRules.refundIdTakenRefusal();
         }
     }
 

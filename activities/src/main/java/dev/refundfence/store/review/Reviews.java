@@ -270,7 +270,7 @@ public final class Reviews {
     /** The oldest {@code limit} of the open orphans that {@link Orphans#countRecent} counts. */
     public List<Orphan> recentOrphans(int limit) {
         return transactions.read(
-                sql -> Orphans.page(sql, Orphans.idBeforeRecent(sql), limit).items());
+                sql -> Orphans.page(sql, Orphans.idBeforeRecentScan(sql), limit).items());
     }
 
     /** Takes these orphans off the list, but keeps the stored reports. Skips ids that are not open. Returns how many it dismissed. */

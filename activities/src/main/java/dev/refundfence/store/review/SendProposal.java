@@ -42,14 +42,14 @@ final class SendProposal {
         RefundJobsRecord row = refund.row;
         proposed.row().setNewestIdShownToApprover(shown.newestRefundId());
         proposed.markApplied(approver, refund.now());
-        Holds.update(refund);
+        Holds.setOrLift(refund);
         // A caller's request was counted against the daily limit when it was accepted; an operator's is counted now.
         if (row.getRequestedBy() == null) {
             return null;
         }
         // Recompute the payment's questions for operators: they depend on which other refunds the approver was shown.
         refund.payment.markForRecount();
-        return limits.tryCount(refund.sql, Jobs.request(row), refund.now()) == null
+        return limits.tryAddToDailyTotal(refund.sql, Jobs.request(row), refund.now()) == null
                 ? null
                 : new Refused(
                         Obstacle.DAILY_LIMIT_EXCEEDED,

@@ -62,10 +62,10 @@ public final class WebhookGaps {
             long version,
             @Nullable Instant from,
             Instant until,
-            @Nullable Proposed proposal) {}
+            @Nullable WaitingProposal proposal) {}
 
     /** A proposal to accept a gap. Its approval must quote {@code effect}. */
-    public record Proposed(
+    public record WaitingProposal(
             long id, String effect, String evidence, String reason, String proposedBy, Instant proposedAt) {}
 
     /** The open gaps of all providers that have a payment, ordered by the provider's name. */
@@ -96,11 +96,11 @@ public final class WebhookGaps {
     }
 
     private static Gap readGap(DSLContext sql, String provider, DatabaseIdentityRecord loss) {
-        Proposed waiting = sql.selectFrom(REVIEW_RESOLUTIONS)
+        WaitingProposal waiting = sql.selectFrom(REVIEW_RESOLUTIONS)
                 .where(REVIEW_RESOLUTIONS.CALLER.isNull(), REVIEW_RESOLUTIONS.PROVIDER.eq(provider))
                 .and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING))
                 .and(REVIEW_RESOLUTIONS.VERSION.eq(loss.getEpoch().toString()))
-                .fetchOne(row -> new Proposed(
+                .fetchOne(row -> new WaitingProposal(
                         row.getId(),
                         row.getEffect(),
                         row.getEvidence(),

@@ -58,17 +58,17 @@ record AbsentRefunds(Transactions transactions, Content account) {
     }
 
     /** The absent returns that were booked in this period, however old their refunds are. Returns are rare, so one query suffices. */
-    List<Absent> returns(Instant since, Instant until) {
+    List<Absent> absentReturns(Instant since, Instant until) {
         Table<?> returned = REFUND_JOBS
                 .forceIndex("ix_refund_jobs_provider_state")
                 .straightJoin(OUTFLOWS)
-                .on(Outflows.IS_BOOKING, REFUND_JOBS.STATE.eq(RefundState.RETURNED.word()));
+                .on(Outflows.JOIN_REFUND_TO_ITS_PAYOUT, REFUND_JOBS.STATE.eq(RefundState.RETURNED.word()));
         return transactions.read(sql -> select(sql, returned, OUTFLOWS.REVERSED_AT.between(since, until), true));
     }
 
     /** The refund with this id if no file has it, and its return (its money coming back) if we recorded one and no file has that. */
     List<Absent> ofRefund(DSLContext sql, String providerRefundId) {
-        Table<?> bookings = REFUND_JOBS.join(OUTFLOWS).on(Outflows.IS_BOOKING);
+        Table<?> bookings = REFUND_JOBS.join(OUTFLOWS).on(Outflows.JOIN_REFUND_TO_ITS_PAYOUT);
         Condition which = REFUND_JOBS.PROVIDER_REFUND_ID.eq(providerRefundId);
         return Stream.of(false, true)
                 .flatMap(isReturn -> select(sql, bookings, which, isReturn).stream())

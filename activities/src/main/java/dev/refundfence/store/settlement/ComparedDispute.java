@@ -52,7 +52,7 @@ record ComparedDispute(
             return null;
         }
         if (!isChargedBack()) {
-            return outflow.counts() || isChargedBackAgain() ? DifferenceKind.CHARGEBACK : null;
+            return outflow.lowersBalance() || isChargedBackAgain() ? DifferenceKind.CHARGEBACK : null;
         }
         if (outflow.isConfirmed()) {
             boolean isTakenTwice = countDistinctBookings(Status.CHARGEBACK) - countDistinctBookings(Status.CHARGEBACK_REVERSED) > 1;
@@ -67,7 +67,7 @@ record ComparedDispute(
      * The lines to store as unconfirmed reports about the dispute. Chargebacks come first, so that one lowers the payment's balance even if
      * the same file reverses it. Lines of unregistered payments are included, because those may be registered later.
      */
-    List<SettlementLine> evidence() {
+    List<SettlementLine> linesToStore() {
         if (repeatsConfirmedChargeback()) {
             return List.of();
         }
@@ -187,7 +187,7 @@ record ComparedDispute(
      */
     private boolean isSettledAsReversed() {
         return outflow != null
-                && !outflow.counts()
+                && !outflow.lowersBalance()
                 && !isChargedBackAgain()
                 && (outflow.status().overruled() || outflow.status().proven() == ReportedRefund.Status.FAILED);
     }

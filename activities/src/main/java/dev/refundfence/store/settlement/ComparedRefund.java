@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param linesInFile the refund's lines in this file, in order; not empty
  * @param linesInAllFiles the refund's lines in all files of the account, this one included
  * @param recorded the refund in our records; null if they do not have it
- * @param countingOutflow our record of the money paid under this refund id; null unless it lowers a payment's balance
+ * @param unreversedOutflow our record of the money paid under this refund id; null unless it lowers a payment's balance
  */
 record ComparedRefund(
         List<SettlementLine> linesInFile,
         List<SettlementLine> linesInAllFiles,
         RecordMatcher.@Nullable Refund recorded,
-        @Nullable Outflow countingOutflow) {
+        @Nullable Outflow unreversedOutflow) {
 
     /** Null if the files agree with our records. */
     @Nullable
@@ -29,14 +29,14 @@ record ComparedRefund(
         }
         if (recorded == null) {
             // A line says that the refund came back, but no file shows it paid. We know of neither, so report it.
-            boolean isOnlyReturn = has(linesInAllFiles, Status.RETURNED) && !has(linesInAllFiles, Status.SUCCEEDED);
+            boolean isOnlyReturn = hasLineWithStatus(linesInAllFiles, Status.RETURNED) && !hasLineWithStatus(linesInAllFiles, Status.SUCCEEDED);
             return isOnlyReturn ? DifferenceKind.NOT_IN_BOOKS : differenceWithoutBooking();
         }
-        if (recorded.bookedAt() != null && !isBooked()) {
+        if (recorded.bookedAt() != null && !isBookedUnderSameId()) {
             // We booked this refund under another provider id. The line's id may be an earlier attempt that came back.
-            if (countingOutflow == null
-                    && has(linesInAllFiles, Status.SUCCEEDED)
-                    && has(linesInAllFiles, Status.RETURNED)) {
+            if (unreversedOutflow == null
+                    && hasLineWithStatus(linesInAllFiles, Status.SUCCEEDED)
+                    && hasLineWithStatus(linesInAllFiles, Status.RETURNED)) {
                 return amountDifferenceOr(DifferenceKind.CAME_BACK);
             }
             return movedNothing() ? null : DifferenceKind.TWICE;
@@ -50,13 +50,13 @@ record ComparedRefund(
     }
 
     /** Whether there is a difference that needs attention. A returned refund needs none once it no longer lowers the payment's balance. */
-    boolean isOpen() {
+    boolean needsAttention() {
         DifferenceKind difference = difference();
-        return difference == DifferenceKind.CAME_BACK ? countingOutflow != null : difference != null;
+        return difference == DifferenceKind.CAME_BACK ? unreversedOutflow != null : difference != null;
     }
 
     /** Whether our records have booked the refund under the id that the file has. */
-    boolean isBooked() {
+    boolean isBookedUnderSameId() {
         return recorded != null
                 && recorded.bookedAt() != null
                 && linesInFile.getFirst().providerRefundId().equals(recorded.providerRefundId());
@@ -66,13 +66,13 @@ record ComparedRefund(
      * The lines to store as reports about the refund, "succeeded" first. A paid line that our records lack is included even if another line
      * reverses it: an operator can edit a file before uploading it, so only the provider itself may show that the money came back.
      */
-    List<SettlementLine> evidence() {
+    List<SettlementLine> linesToStore() {
         DifferenceKind difference = difference();
         if (difference == null) {
             // Store even an agreeing line if the provider has not confirmed this refund id: operators may have booked
             // it on another payment than the line names.
             boolean isUnproven =
-                    countingOutflow != null && countingOutflow.status().proven() == null;
+                    unreversedOutflow != null && unreversedOutflow.status().proven() == null;
             // Also store it if only our records show a return. The file may predate that, or the provider paid after
             // all.
             boolean lacksReturn =
@@ -81,9 +81,9 @@ record ComparedRefund(
                     .filter(line -> (isUnproven || lacksReturn) && line.status() == Status.SUCCEEDED)
                     .toList();
         }
-        if (difference == DifferenceKind.CAME_BACK && isBooked()) {
+        if (difference == DifferenceKind.CAME_BACK && isBookedUnderSameId()) {
             return linesInFile.stream()
-                    .filter(line -> isOpen() && line.status() != Status.SUCCEEDED)
+                    .filter(line -> needsAttention() && line.status() != Status.SUCCEEDED)
                     .toList();
         }
         return linesInFile.stream()
@@ -100,7 +100,7 @@ record ComparedRefund(
      * Whether the files have this status under several of the provider's booking ids. Overlapping files repeat one id, which is harmless.
      */
     private boolean isRepeated(Status status) {
-        return has(linesInFile, status)
+        return hasLineWithStatus(linesInFile, status)
                 && linesInAllFiles.stream()
                                 .filter(line -> line.status() == status
                                         && !line.bookingId().isEmpty())
@@ -115,7 +115,7 @@ record ComparedRefund(
         if (movedNothing()) {
             return null;
         }
-        return has(linesInAllFiles, Status.RETURNED)
+        return hasLineWithStatus(linesInAllFiles, Status.RETURNED)
                 ? amountDifferenceOr(DifferenceKind.CAME_BACK)
                 : DifferenceKind.NOT_IN_BOOKS;
     }
@@ -138,11 +138,11 @@ record ComparedRefund(
                 .anyMatch(other -> other.currency().equals(line.amount().currency()) && !other.equals(line.amount()));
     }
 
-    static boolean has(List<SettlementLine> lines, Status status) {
+    static boolean hasLineWithStatus(List<SettlementLine> lines, Status status) {
         return lines.stream().anyMatch(line -> line.status() == status);
     }
 
     private static boolean showsFailureOrReturn(List<SettlementLine> lines) {
-        return has(lines, Status.RETURNED) || has(lines, Status.FAILED);
+        return hasLineWithStatus(lines, Status.RETURNED) || hasLineWithStatus(lines, Status.FAILED);
     }
 }

@@ -1,9 +1,9 @@
 package dev.refundfence.store.settlement;
 
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 
 /** The ways in which a settlement file and our records can differ about one refund or dispute, the most urgent first. */
-public enum DifferenceKind implements Worded {
+public enum DifferenceKind implements LowerCaseEnum {
     TWICE("Twice", "The provider shows one refund, or its return, twice. Ask the provider about the second."),
     OTHER_AMOUNT(
             "Another amount",

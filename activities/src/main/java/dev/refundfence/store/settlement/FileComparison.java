@@ -33,7 +33,7 @@ record FileComparison(Transactions transactions, SettlementFile file) {
         /**
          * Keeps the refunds and disputes whose first line has one of these numbers, so that one that spans several chunks is handled once.
          */
-        Chunk beginningAt(Set<Long> lines) {
+        Chunk withFirstLineIn(Set<Long> lines) {
             Predicate<List<SettlementLine>> within =
                     here -> lines.contains(here.getFirst().line());
             return new Chunk(
@@ -55,7 +55,7 @@ record FileComparison(Transactions transactions, SettlementFile file) {
         for (SortedMap<Long, String> next = idsAfter(0); !next.isEmpty(); next = idsAfter(next.lastKey())) {
             Collection<String> ids = next.values();
             linesDone += ids.size();
-            action.accept(transactions.read(sql -> compare(sql, ids)).beginningAt(next.keySet()), linesDone);
+            action.accept(transactions.read(sql -> compare(sql, ids)).withFirstLineIn(next.keySet()), linesDone);
         }
     }
 
@@ -112,7 +112,7 @@ record FileComparison(Transactions transactions, SettlementFile file) {
             OutflowsRecord row = outflows.get(id);
             Outflow counting = row != null
                             && row.getCaller() != null
-                            && Outflows.toOutflow(row).counts()
+                            && Outflows.toOutflow(row).lowersBalance()
                     ? Outflows.toOutflow(row)
                     : null;
             compared.add(new ComparedRefund(here, everywhere.getOrDefault(id, here), found.get(id), counting));

@@ -122,7 +122,7 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
     /** Presents a registered payment's outflow as a refund that we did not send. {@code inFile} is used if the outflow has no amount. */
     static Refund toOutsideRefund(OutflowsRecord row, Money inFile) {
         Outflow outflow = Outflows.toOutflow(row);
-        String state = outflow.isConfirmed() ? "succeeded" : outflow.counts() ? row.getState() : "failed";
+        String state = outflow.isConfirmed() ? "succeeded" : outflow.lowersBalance() ? row.getState() : "failed";
         Money amount = Objects.requireNonNullElse(outflow.amount(), inFile);
         return new Refund(
                 new InBooks(row.getCaller(), null, row.getPaymentId(), state, amount),

@@ -106,7 +106,7 @@ public final class SettlementFiles {
     }
 
     /** Whether our records of this account have one of the lines' refunds or payments. At most {@link #CHUNK_SIZE} lines. */
-    public boolean knowsAny(String provider, String account, List<SettlementLine> lines) {
+    public boolean matchesAnyRecord(String provider, String account, List<SettlementLine> lines) {
         return transactions.read(sql -> {
             RecordMatcher matcher = new RecordMatcher(sql, provider, account);
             return !matcher.findRefunds(lines).isEmpty() || matcher.hasRegisteredPayment(lines);
@@ -169,10 +169,10 @@ public final class SettlementFiles {
         Content account = file.content();
         new FileComparison(transactions, file).forEachChunk((batch, linesDone) -> {
             for (ComparedRefund refund : batch.refunds()) {
-                refund.evidence().forEach(line -> inbox.store(account.provider(), account.account(), line));
+                refund.linesToStore().forEach(line -> inbox.store(account.provider(), account.account(), line));
             }
             for (ComparedDispute dispute : batch.disputes()) {
-                for (SettlementLine line : dispute.evidence()) {
+                for (SettlementLine line : dispute.linesToStore()) {
                     disputes.storeChargeback(account.provider(), account.account(), line.toReportedRefund());
                 }
             }

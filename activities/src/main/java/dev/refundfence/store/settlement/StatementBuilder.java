@@ -1,7 +1,7 @@
 package dev.refundfence.store.settlement;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.SettlementLine.Status;
 import dev.refundfence.store.settlement.Statement.Count;
@@ -59,13 +59,13 @@ final class StatementBuilder {
             }
         }
         RecordMatcher.Refund books = refund.recorded();
-        if (books == null || books.bookedAt() == null || !refund.isBooked()) {
+        if (books == null || books.bookedAt() == null || !refund.isBookedUnderSameId()) {
             return;
         }
-        if (ComparedRefund.has(refund.linesInFile(), Status.SUCCEEDED)) {
+        if (ComparedRefund.hasLineWithStatus(refund.linesInFile(), Status.SUCCEEDED)) {
             add(Column.REFUNDED_IN_BOOKS, books.inBooks().amount());
         }
-        if (ComparedRefund.has(refund.linesInFile(), Status.RETURNED)
+        if (ComparedRefund.hasLineWithStatus(refund.linesInFile(), Status.RETURNED)
                 && books.inBooks().state().equals("returned")) {
             add(Column.CAME_BACK_IN_BOOKS, books.inBooks().amount());
         }
@@ -78,7 +78,7 @@ final class StatementBuilder {
     }
 
     void add(Difference difference) {
-        DifferenceTally kind = kinds.computeIfAbsent(Worded.parse(DifferenceKind.class, difference.name()), first -> new DifferenceTally());
+        DifferenceTally kind = kinds.computeIfAbsent(LowerCaseEnum.parse(DifferenceKind.class, difference.name()), first -> new DifferenceTally());
         kind.count++;
         kind.openCount += difference.open() ? 1 : 0;
         List<Difference> listed = difference.open() ? kind.open : kind.closed;
@@ -87,11 +87,11 @@ final class StatementBuilder {
         }
     }
 
-    void addAfterLastRow(int refunds) {
+    void countBookedAfterLastRow(int refunds) {
         bookedAfterLastRow += refunds;
     }
 
-    void addBeforeSince() {
+    void countSkippedAsTooOld() {
         refundsBeforeSince++;
     }
 

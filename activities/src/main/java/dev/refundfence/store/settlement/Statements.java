@@ -62,7 +62,7 @@ public final class Statements {
             List<Difference> found = new ArrayList<>();
             for (ComparedRefund refund : batch.refunds()) {
                 if (isBefore(refund.linesInFile(), since)) {
-                    builder.addBeforeSince();
+                    builder.countSkippedAsTooOld();
                 } else {
                     builder.add(refund);
                     toDifference(refund).forEach(found::add);
@@ -88,10 +88,10 @@ public final class Statements {
         AbsentRefunds absent = absentRefunds(file);
         Instant until = periodUntil(file, now);
         absent.forEachChunk(from, until, add);
-        add.accept(absent.returns(from, until));
+        add.accept(absent.absentReturns(from, until));
         if (file.content().periodUntil() != null) {
             absent.forEachChunk(
-                    until.plus(1, ChronoUnit.MICROS), until.plus(delay), later -> builder.addAfterLastRow(later.size()));
+                    until.plus(1, ChronoUnit.MICROS), until.plus(delay), later -> builder.countBookedAfterLastRow(later.size()));
         }
         return builder.build(file, now, from, until);
     }
@@ -215,7 +215,7 @@ public final class Statements {
         InBooks inBooks = books == null ? null : books.inBooks();
         return kind == null
                 ? Stream.empty()
-                : Stream.of(toDifference(kind, refund.isOpen(), refund.lineToShow(), refund.linesInAllFiles(), inBooks));
+                : Stream.of(toDifference(kind, refund.needsAttention(), refund.lineToShow(), refund.linesInAllFiles(), inBooks));
     }
 
     private static Stream<Difference> toDifference(ComparedDispute dispute) {

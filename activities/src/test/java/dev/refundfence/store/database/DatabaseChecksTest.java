@@ -109,7 +109,7 @@ class DatabaseChecksTest {
 
     @Test
     void read_only_server_is_refused() {
-        String readOnly = DatabaseChecks.SESSION_SETTINGS.replace("@@read_only", "TRUE");
+        String readOnly = DatabaseChecks.SESSION_SETTINGS_SQL.replace("@@read_only", "TRUE");
 
         assertThat(DatabaseChecks.sessionErrors(store.transactions.read(sql -> sql.fetchSingle(readOnly))))
                 .singleElement()

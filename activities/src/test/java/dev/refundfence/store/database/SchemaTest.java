@@ -89,9 +89,9 @@ class SchemaTest {
 
     @Test
     void url_names_its_schema() {
-        assertThat(Schema.name("jdbc:mysql://h:3306/refunds?a=b/c")).isEqualTo("refunds");
-        assertThat(Schema.name("jdbc:mysql://h/refunds")).isEqualTo("refunds");
-        assertThatThrownBy(() -> Schema.name("jdbc:mysql://h:3306/?a=b")).hasMessageContaining("must name a schema");
+        assertThat(Schema.schemaNameIn("jdbc:mysql://h:3306/refunds?a=b/c")).isEqualTo("refunds");
+        assertThat(Schema.schemaNameIn("jdbc:mysql://h/refunds")).isEqualTo("refunds");
+        assertThatThrownBy(() -> Schema.schemaNameIn("jdbc:mysql://h:3306/?a=b")).hasMessageContaining("must name a schema");
     }
 
     @ParameterizedTest
@@ -153,14 +153,14 @@ class SchemaTest {
 
     @Test
     void owner_of_a_schema_is_distinguished_from_the_restricted_user_also_before_there_are_tables() {
-        assertThat(new DatabaseChecks(store.transactions, store.login()).isRestricted())
+        assertThat(new DatabaseChecks(store.transactions, store.login()).isRestrictedUser())
                 .isTrue();
         assertThat(new DatabaseChecks(store.transactions, store.login()).hasExtraGrants())
                 .isFalse();
         for (SchemaAccess access : List.of(store.access, store.server.freshSchema())) {
             DatabaseLogin owner = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
             try (var pool = Databases.pool(owner, "owner", 1)) {
-                assertThat(new DatabaseChecks(new Transactions(pool), owner).isRestricted())
+                assertThat(new DatabaseChecks(new Transactions(pool), owner).isRestrictedUser())
                         .isFalse();
             }
         }

@@ -265,7 +265,7 @@ class TransactionTest {
             int matched = transactions.write(sql -> reserve(sql, payment, 0));
             assertThat(matched).isEqualTo(1);
             assertThat(DatabaseChecks.sessionErrors(
-                            transactions.read(sql -> sql.fetchSingle(DatabaseChecks.SESSION_SETTINGS))))
+                            transactions.read(sql -> sql.fetchSingle(DatabaseChecks.SESSION_SETTINGS_SQL))))
                     .isEmpty();
         }
     }

@@ -179,7 +179,7 @@ class AdmissionsTest {
         store.asOwner("ALTER TABLE provider_rate_limits ADD CONSTRAINT ck_broken"
                 + " CHECK (provider <> 'broken' OR permits_used_until < '2000-01-01')");
         try {
-            assertThat(both.admitDueWork()).singleElement().matches(work -> ((Admissions.Refund) work).jobId() == job);
+            assertThat(both.admitDueWork()).singleElement().matches(work -> ((Admissions.AdmittedRefund) work).jobId() == job);
             assertThat(balances.balanceOf("broken"))
                     .as("the reserve that its round has failed to draw")
                     .isZero();
@@ -257,7 +257,7 @@ class AdmissionsTest {
 
         store.rows.changeTime(job, REFUND_JOBS.WAKE_AT, "UTC_TIMESTAMP(6)");
 
-        assertThat(admitted()).singleElement().matches(Admissions.Refund::previousAdmissionExpired);
+        assertThat(admitted()).singleElement().matches(Admissions.AdmittedRefund::previousAdmissionExpired);
     }
 
     @Test
@@ -295,14 +295,14 @@ class AdmissionsTest {
         long waiting = store.accepted();
 
         store.rows.pauseSends("maintenance");
-        assertThat(admitted()).extracting(Admissions.Refund::jobId).containsExactly(lost.jobId());
+        assertThat(admitted()).extracting(Admissions.AdmittedRefund::jobId).containsExactly(lost.jobId());
 
         store.rows.resumeSends();
         databaseAllowsSends.set(false);
         assertThat(admitted()).isEmpty();
 
         databaseAllowsSends.set(true);
-        assertThat(admitted()).extracting(Admissions.Refund::jobId).containsExactly(waiting);
+        assertThat(admitted()).extracting(Admissions.AdmittedRefund::jobId).containsExactly(waiting);
     }
 
     @Test
@@ -421,12 +421,12 @@ class AdmissionsTest {
         limit(ONE_IN_100_SECONDS);
         List<Long> jobs = accept("shop", "single", 2, false);
 
-        List<Admissions.Refund> meanwhile = store.transactions.read(sql -> {
+        List<Admissions.AdmittedRefund> meanwhile = store.transactions.read(sql -> {
             LockedRefund.lock(sql, jobs.getFirst());
             return admitted();
         });
 
-        assertThat(meanwhile).extracting(Admissions.Refund::jobId).containsExactly(jobs.getLast());
+        assertThat(meanwhile).extracting(Admissions.AdmittedRefund::jobId).containsExactly(jobs.getLast());
     }
 
     @Test
@@ -451,7 +451,7 @@ class AdmissionsTest {
             List<Admissions.Work> work =
                     instance(new Transactions(one), balances).admitDueWork();
 
-            assertThat(work).anyMatch(each -> ((Admissions.Refund) each).jobId() == like);
+            assertThat(work).anyMatch(each -> ((Admissions.AdmittedRefund) each).jobId() == like);
             assertThat(counters.rowsRead() - before).isLessThan(300);
         }
     }
@@ -493,7 +493,7 @@ class AdmissionsTest {
             timePasses();
             List<Admissions.Work> work = admissions.admitDueWork();
             assertThat(work).hasSize(1);
-            if (work.getFirst() instanceof Admissions.Refund refund) {
+            if (work.getFirst() instanceof Admissions.AdmittedRefund refund) {
                 assertThat(claim(refund).result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
                 keys.add(keyOf(refund.jobId()));
             } else {
@@ -503,14 +503,14 @@ class AdmissionsTest {
         return keys;
     }
 
-    private List<Admissions.Refund> admitted() {
+    private List<Admissions.AdmittedRefund> admitted() {
         return admissions.admitDueWork().stream()
-                .map(Admissions.Refund.class::cast)
+                .map(Admissions.AdmittedRefund.class::cast)
                 .toList();
     }
 
     private ClaimAnswer claim(Admissions.Work work) {
-        return claim(((Admissions.Refund) work).request().key());
+        return claim(((Admissions.AdmittedRefund) work).request().key());
     }
 
     private ClaimAnswer claim(RefundKey key) {

@@ -203,7 +203,7 @@ class FencedCallsTest {
                 .with(new ProviderContract.Capabilities(false, true, Map.of(), true))
                 .with(new ProviderContract.HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(4), 1));
         FencedCalls calls =
-                new FencedCalls(store.transactions, any -> reading, StoreFixture::account, CallLimits.BEGIN_WITHIN);
+                new FencedCalls(store.transactions, any -> reading, StoreFixture::account, CallLimits.MAX_DELAY_AFTER_CLAIM);
         Fence fence = store.held();
         store.rows.goesBy(fence.jobId(), before + " SECOND");
 
@@ -235,7 +235,7 @@ class FencedCallsTest {
     @Test
     void call_begins_soon_after_its_claim_or_is_not_sent() {
         FencedCalls prompt = new FencedCalls(
-                store.transactions, StoreFixture::contract, StoreFixture::account, CallLimits.BEGIN_WITHIN);
+                store.transactions, StoreFixture::contract, StoreFixture::account, CallLimits.MAX_DELAY_AFTER_CLAIM);
         Fence fence = store.held();
         store.rows.goesBy(fence.jobId(), "6 SECOND");
         assertThat(prompt.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "request"))

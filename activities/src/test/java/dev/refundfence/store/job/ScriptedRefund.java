@@ -9,7 +9,7 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.model.CallOutcome;
 import dev.refundfence.model.ClaimKind;
 import dev.refundfence.model.Due;
@@ -111,7 +111,7 @@ final class ScriptedRefund {
                 .from(OUTFLOWS)
                 .where(OUTFLOWS.CALLER.eq(row.get(REFUND_JOBS.CALLER)))
                 .and(OUTFLOWS.PAYMENT_ID.eq(row.get(REFUND_JOBS.PAYMENT_ID)))
-                .fetchMap(OUTFLOWS.REFERENCE, outflow -> Worded.parse(State.class, outflow.value2()));
+                .fetchMap(OUTFLOWS.REFERENCE, outflow -> LowerCaseEnum.parse(State.class, outflow.value2()));
         return new Snapshot(
                 new Snapshot.Refund(
                         RefundState.of(row.get(REFUND_JOBS.STATE)),

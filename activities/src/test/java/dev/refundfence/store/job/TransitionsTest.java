@@ -7,7 +7,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
@@ -101,7 +101,7 @@ class TransitionsTest {
             case LOOK_UP_AGAIN, SEND_AGAIN ->
                 decided(
                         store.inReview().jobId(),
-                        Worded.parse(Resolution.class, row.cause().word()),
+                        LowerCaseEnum.parse(Resolution.class, row.cause().word()),
                         Details.NONE);
             case BOTH_OWED -> bothOwed();
             case CONFIRM_SUCCEEDED -> booked(row.from());

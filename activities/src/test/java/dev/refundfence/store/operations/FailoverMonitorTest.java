@@ -202,7 +202,7 @@ class FailoverMonitorTest {
     @ValueSource(booleans = {false, true})
     void heartbeat_that_the_registry_does_not_take_renews_no_lease(boolean isChallenged) {
         if (isChallenged) {
-            registry.replace(registry.read(), owner().challenge(0));
+            registry.replace(registry.read(), owner().withChallenge(0));
         }
         FailoverMonitor unheard = anotherInstance();
         registry.isReadOnly = true;
@@ -246,7 +246,7 @@ class FailoverMonitorTest {
 
     @Test
     void next_check_of_the_original_answers_a_challenge() {
-        registry.replace(registry.read(), owner().challenge(0));
+        registry.replace(registry.read(), owner().withChallenge(0));
 
         watch.check();
 

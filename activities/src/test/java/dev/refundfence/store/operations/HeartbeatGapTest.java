@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HeartbeatGapTest {
     private static final AuditInfo ANN = new AuditInfo("ann", "the office was closed");
     private static final Duration HOUR = Duration.ofHours(1);
-    private static final String SERVER_START = "FROM_UNIXTIME(" + Witnesses.SERVER_START + ")";
+    private static final String SERVER_START = "FROM_UNIXTIME(" + Witnesses.SERVER_START_SQL + ")";
 
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();

@@ -73,8 +73,8 @@ class WorkListTest {
         long returned = store.returned(store.closedAsSucceeded().jobId());
         List<Long> ids = List.of(returned, store.closedAsSucceeded().jobId());
 
-        assertThat(work.markHandled(ids, "ann", "wrote to her")).isOne();
-        assertThat(work.markHandled(ids, "bob", "me too")).isZero();
+        assertThat(work.markReturnsHandled(ids, "ann", "wrote to her")).isOne();
+        assertThat(work.markReturnsHandled(ids, "bob", "me too")).isZero();
         assertThat(work.totals()).isEmpty();
         assertThat(new AuditLog(store.transactions)
                         .page(new AuditLog.Filter(null, "handle_return", null, null, null), null, 10))

@@ -156,7 +156,7 @@ final class OutflowScene {
                 yield "written";
             }
             case NOT_FOUND -> {
-                lookUps(over).storeNotShown(lookUp, new ProviderOutcome.NotFound("by id"));
+                lookUps(over).storeUnsuccessfulLookUp(lookUp, new ProviderOutcome.NotFound("by id"));
                 yield "written";
             }
             case APPROVE ->

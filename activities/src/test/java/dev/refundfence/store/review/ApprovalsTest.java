@@ -73,7 +73,7 @@ class ApprovalsTest {
             racing.join();
         }
 
-        assertThat(new WorkList(store.transactions).decidable(Reviews.HELD_APPROVAL, null, null, 10))
+        assertThat(new WorkList(store.transactions).awaitingDecision(Reviews.HELD_APPROVAL, null, null, 10))
                 .filteredOn(waiting -> waiting.paymentId().equals(payment))
                 .extracting(waiting -> waiting.operationKey())
                 .containsExactly(second.key().operationKey().value());
@@ -151,7 +151,7 @@ class ApprovalsTest {
 
     @Test
     void waiting_refund_is_listed_and_counted_and_queued_only_to_get_a_workflow() {
-        assertThat(new WorkList(store.transactions).decidable(Reviews.HELD_APPROVAL, null, null, 10))
+        assertThat(new WorkList(store.transactions).awaitingDecision(Reviews.HELD_APPROVAL, null, null, 10))
                 .extracting(Reviews.OpenReview::id)
                 .containsExactly(job);
         assertThat(new BacklogCounts(store.transactions).read().held()).containsEntry("approval", 1L);
@@ -238,7 +238,7 @@ class ApprovalsTest {
     void it_is_listed_and_shown_as_a_proposal_whose_effect_names_the_other_money() {
         new ReviewFixture(store).outside(store.rows.job(job).getPaymentId(), 700, true);
 
-        assertThat(new WorkList(store.transactions).decidable("held_approval", null, null, 10))
+        assertThat(new WorkList(store.transactions).awaitingDecision("held_approval", null, null, 10))
                 .extracting(Reviews.OpenReview::awaitingApproval)
                 .containsExactly(shown.proposal());
         assertThat(store.resolutions.reviewState(new Subject.OfRefund(key)))

@@ -137,7 +137,7 @@ public record ReviewFixture(StoreFixture store) {
     }
 
     public List<OpenReview> listed() {
-        return new WorkList(store.transactions).decidable(null, null, null, Reviews.MAX_PAGE_SIZE);
+        return new WorkList(store.transactions).awaitingDecision(null, null, null, Reviews.MAX_PAGE_SIZE);
     }
 
     /** The reasons of all that is listed, after a check that our records add up. */

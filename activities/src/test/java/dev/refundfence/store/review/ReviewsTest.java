@@ -169,12 +169,12 @@ class ReviewsTest {
                 store.inReview().jobId(),
                 store.inReview().jobId());
         List<Long> read = new ArrayList<>();
-        List<OpenReview> page = work.decidable(null, null, null, 2);
+        List<OpenReview> page = work.awaitingDecision(null, null, null, 2);
         while (!page.isEmpty()) {
             assertThat(page).hasSizeLessThanOrEqualTo(2);
             page.forEach(open -> read.add(open.id()));
             OpenReview last = page.getLast();
-            page = work.decidable(null, null, new PageCursor(last.since(), last.id()), 2);
+            page = work.awaitingDecision(null, null, new PageCursor(last.since(), last.id()), 2);
         }
         assertThat(read).doesNotHaveDuplicates().containsSubsequence(made);
     }
@@ -184,7 +184,7 @@ class ReviewsTest {
         ExpectedVersion review = store.inReview();
         assertThat(all("outcome_unknown")).anyMatch(open -> open.id() == review.jobId());
         assertThat(all("amount_mismatch")).noneMatch(open -> open.id() == review.jobId());
-        assertThat(work.decidable(null, "nobody", null, 100)).isEmpty();
+        assertThat(work.awaitingDecision(null, "nobody", null, 100)).isEmpty();
     }
 
     @Test
@@ -247,6 +247,6 @@ class ReviewsTest {
     }
 
     private List<OpenReview> all(String reason) {
-        return work.decidable(reason, null, null, Reviews.MAX_PAGE_SIZE);
+        return work.awaitingDecision(reason, null, null, Reviews.MAX_PAGE_SIZE);
     }
 }

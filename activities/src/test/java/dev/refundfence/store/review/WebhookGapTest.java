@@ -56,7 +56,7 @@ class WebhookGapTest {
                         .standstills())
                 .extracting(Standstills.Standstill::cause)
                 .containsExactly(Standstills.Cause.WEBHOOK_GAP);
-        WebhookGaps.Proposed proposal = propose();
+        WebhookGaps.WaitingProposal proposal = propose();
         assertThat(obstacle(approve(proposal, "ann"))).isEqualTo(Obstacle.OWN_RESOLUTION);
         assertThat(holds.liftAfterFailover(10)).isEmpty();
 
@@ -81,7 +81,7 @@ class WebhookGapTest {
     void a_second_loss_opens_the_gap_again_and_voids_a_proposal_about_the_first() {
         store.payment();
         failOver("3 HOUR");
-        WebhookGaps.Proposed aboutTheFirst = propose();
+        WebhookGaps.WaitingProposal aboutTheFirst = propose();
         failOver("3 HOUR");
         assertThat(obstacle(approve(aboutTheFirst, "bob"))).isEqualTo(Obstacle.REVIEW_CHANGED);
 
@@ -94,7 +94,7 @@ class WebhookGapTest {
     void a_rejected_proposal_closes_nothing() {
         store.payment();
         failOver("3 HOUR");
-        WebhookGaps.Proposed proposal = propose();
+        WebhookGaps.WaitingProposal proposal = propose();
         store.resolutions.reject(proposal.id(), "not sent again yet", "bob");
 
         assertThat(obstacle(approve(proposal, "cleo"))).isEqualTo(Obstacle.REVIEW_CHANGED);
@@ -162,12 +162,12 @@ class WebhookGapTest {
                 : answer instanceof BeginAnswer.Begun ? "begun" : answer.toString();
     }
 
-    private WebhookGaps.Proposed propose() {
+    private WebhookGaps.WaitingProposal propose() {
         gaps.propose(LEDGER, gaps.open().getFirst().version(), GROUNDS, "ann");
         return gaps.open().getFirst().proposal();
     }
 
-    private ResolutionAnswer approve(WebhookGaps.Proposed proposal, String approver) {
+    private ResolutionAnswer approve(WebhookGaps.WaitingProposal proposal, String approver) {
         return store.resolutions.approve(proposal.id(), proposal.effect(), approver, Resolutions.DecisionMode.SINGLE);
     }
 

@@ -21,7 +21,7 @@ class ComparedRefundTest {
         ComparedRefund returned = compared(Status.SUCCEEDED, Status.RETURNED);
 
         assertThat(returned.difference()).isEqualTo(DifferenceKind.CAME_BACK);
-        assertThat(returned.isOpen()).isFalse();
+        assertThat(returned.needsAttention()).isFalse();
     }
 
     private static ComparedRefund compared(Status... statuses) {

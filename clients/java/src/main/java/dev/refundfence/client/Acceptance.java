@@ -42,7 +42,7 @@ public sealed interface Acceptance {
      * Maps one of the service's error codes to a result. An unknown code gives {@link Deferred}, which is the safe
      * side: after {@link Refused} a caller might request the money again under a new key.
      */
-    static Acceptance ofRefusal(String code, String message) {
+    static Acceptance fromErrorCode(String code, String message) {
         if (code.equals("operation_key_conflict")) {
             return new Conflict(message);
         }

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param digest a hash that identifies the checked batch; pass it to {@link BatchClient#start} to confirm its totals; null until the batch
  *     is checked
  * @param totals what the batch will pay; empty until it is checked
- * @param verdicts the number of lines by their validation result, such as {@code ready} or {@code refused}; empty until the batch is
+ * @param linesByVerdict the number of lines by their validation result, such as {@code ready} or {@code refused}; empty until the batch is
  *     checked
- * @param outcomes how many lines have each outcome, such as {@code paid} or {@code waiting}
+ * @param linesByOutcome how many lines have each outcome, such as {@code paid} or {@code waiting}
  * @param hasEnded whether every line has its final outcome
  */
 public record Batch(
@@ -27,8 +27,8 @@ public record Batch(
         boolean needsApproval,
         @Nullable String digest,
         List<Total> totals,
-        Map<String, Long> verdicts,
-        Map<String, Long> outcomes,
+        Map<String, Long> linesByVerdict,
+        Map<String, Long> linesByOutcome,
         boolean hasEnded) {
 
     /** The number and the sum of the payable lines of one provider and currency. */

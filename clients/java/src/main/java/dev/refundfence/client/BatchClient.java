@@ -73,7 +73,7 @@ public final class BatchClient {
 
     /** Starts to pay a checked batch. Pass the {@link Batch#digest} of the snapshot whose totals you have reviewed. */
     public Result start(long id, String digest) {
-        return postCommand(id, "start", HttpRefundClient.json(Collections.singletonMap("digest", digest)));
+        return postCommand(id, "start", HttpRefundClient.toJson(Collections.singletonMap("digest", digest)));
     }
 
     /** Pauses the batch. Lines that have not yet been sent to the payment provider wait until {@link #resume}. */
@@ -98,7 +98,7 @@ public final class BatchClient {
      *
      * @throws IOException if the file's folder cannot be written
      */
-    public Result saveResult(long id, Path file, Duration timeout) throws IOException {
+    public Result downloadResult(long id, Path file, Duration timeout) throws IOException {
         Result before = status(id);
         Path part = Files.write(file.resolveSibling(file.getFileName() + ".part"), NO_BODY);
         try {
@@ -127,13 +127,13 @@ public final class BatchClient {
     }
 
     private static Result toResult(Reply reply) {
-        if (!reply.code().isEmpty()) {
-            return new Refused(reply.code(), reply.detail());
+        if (!reply.errorCode().isEmpty()) {
+            return new Refused(reply.errorCode(), reply.detail());
         }
         try {
             return new Done(Batch.fromJson(reply.body()));
         } catch (IllegalArgumentException noBatch) {
-            throw reply.unexpected();
+            throw reply.toNoAnswerException();
         }
     }
 }

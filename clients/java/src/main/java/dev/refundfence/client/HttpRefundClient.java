@@ -72,11 +72,11 @@ public final class HttpRefundClient implements RefundClient {
 
     @Override
     public Registration register(NewPayment payment) {
-        Reply reply = call("PUT", "/v1/payments/" + payment.paymentId(), null, json(paymentBody(payment)));
+        Reply reply = call("PUT", "/v1/payments/" + payment.paymentId(), null, toJson(paymentBody(payment)));
         if (reply.isSuccessFor("payment_id", payment.paymentId())) {
             return reply.status() == 201 ? new Registration.Registered() : new Registration.AlreadyRegistered();
         }
-        return Registration.ofRefusal(reply.requireRefusalCode(), reply.detail());
+        return Registration.fromErrorCode(reply.requireRefusalCode(), reply.detail());
     }
 
     private static Map<String, @Nullable Object> paymentBody(NewPayment payment) {
@@ -113,22 +113,22 @@ public final class HttpRefundClient implements RefundClient {
         body.put("reason", refund.reason());
         body.put("metadata", refund.metadata());
         body.put("bulk", refund.bulk());
-        Reply reply = call("POST", REFUNDS_PATH, refund.key(), json(body));
+        Reply reply = call("POST", REFUNDS_PATH, refund.key(), toJson(body));
         if (reply.isSuccessFor("operation_key", refund.key())) {
             return reply.status() == 201 ? new Acceptance.Accepted() : new Acceptance.AlreadyAccepted();
         }
-        return Acceptance.ofRefusal(reply.requireRefusalCode(), reply.detail());
+        return Acceptance.fromErrorCode(reply.requireRefusalCode(), reply.detail());
     }
 
     @Override
     public Optional<Refund> status(String key) {
         JsonFields.requireValidId("key", key);
         Reply reply = call("GET", REFUNDS_PATH + "/" + key, null, new byte[0]);
-        if (reply.code().equals("not_found")) {
+        if (reply.errorCode().equals("not_found")) {
             return Optional.empty();
         }
         if (!reply.isSuccessFor("operation_key", key)) {
-            throw reply.unexpected();
+            throw reply.toNoAnswerException();
         }
         try {
             return Optional.of(Refund.fromJson(reply.body()));
@@ -144,12 +144,12 @@ public final class HttpRefundClient implements RefundClient {
         if (reply.isSuccessFor("operation_key", key)) {
             return Cancellation.CANCELLED;
         }
-        return switch (reply.code()) {
+        return switch (reply.errorCode()) {
             case "already_begun" -> Cancellation.ALREADY_BEGUN;
             case "already_closed" -> Cancellation.ALREADY_CLOSED;
             case "in_progress" -> Cancellation.IN_PROGRESS;
             case "not_found" -> Cancellation.NOT_FOUND;
-            default -> throw reply.unexpected();
+            default -> throw reply.toNoAnswerException();
         };
     }
 
@@ -179,13 +179,13 @@ public final class HttpRefundClient implements RefundClient {
                 long wait = backoff;
                 try {
                     Reply reply = exchange(request.get(), bodyHandler, end - System.nanoTime());
-                    if (reply.code().startsWith("signature_")) {
-                        throw new CredentialsRefusedException(caller, reply.code() + ": " + reply.detail());
+                    if (reply.errorCode().startsWith("signature_")) {
+                        throw new CredentialsRefusedException(caller, reply.errorCode() + ": " + reply.detail());
                     }
                     if (!reply.isRetryable()) {
                         return reply;
                     }
-                    failure = reply.unexpected();
+                    failure = reply.toNoAnswerException();
                     wait = Math.max(backoff, TimeUnit.SECONDS.toMillis(reply.retryAfterSeconds()));
                 } catch (ExecutionException | TimeoutException e) {
                     failure = new NoAnswerException(
@@ -223,7 +223,7 @@ public final class HttpRefundClient implements RefundClient {
         if (traceParent != null) {
             request.header(TraceParent.HEADER, traceParent);
         }
-        signer.sign(Signable.ofHash(method, uri, sha256, key)).forEach(request::header);
+        signer.sign(Signable.ofBodyHash(method, uri, sha256, key)).forEach(request::header);
         return request.build();
     }
 
@@ -245,7 +245,7 @@ public final class HttpRefundClient implements RefundClient {
     }
 
     /** Serializes a request's body, without the fields that are null. */
-    static byte[] json(Map<String, @Nullable Object> body) {
+    static byte[] toJson(Map<String, @Nullable Object> body) {
         try {
             return JSON.std.asBytes(body);
         } catch (IOException e) {
@@ -267,31 +267,31 @@ public final class HttpRefundClient implements RefundClient {
         // provider_unavailable is not retried, so that one payment provider's outage does not block the caller's
         // threads.
         boolean isRetryable() {
-            return (status >= 500 && !code().equals("provider_unavailable"))
+            return (status >= 500 && !errorCode().equals("provider_unavailable"))
                     || status == 429
-                    || code().equals("replayed_request");
+                    || errorCode().equals("replayed_request");
         }
 
         /** The service's error code; empty if this is no error response of the service. */
-        String code() {
+        String errorCode() {
             return status >= 400 ? field("code") : "";
         }
 
         String requireRefusalCode() {
-            if (code().isEmpty() || code().equals("not_found")) {
-                throw unexpected();
+            if (errorCode().isEmpty() || errorCode().equals("not_found")) {
+                throw toNoAnswerException();
             }
-            return code();
+            return errorCode();
         }
 
         String detail() {
             return field("detail");
         }
 
-        NoAnswerException unexpected() {
+        NoAnswerException toNoAnswerException() {
             return new NoAnswerException(
                     "HTTP " + status
-                            + (code().isEmpty() ? ", not from the refund service" : " " + code() + ": " + detail()),
+                            + (errorCode().isEmpty() ? ", not from the refund service" : " " + errorCode() + ": " + detail()),
                     null);
         }
 

@@ -85,7 +85,7 @@ record JsonFields(Map<String, Object> values) {
 
     static void requireValidId(String field, String value) {
         if (!OperationKey.isValid(value)) {
-            throw new IllegalArgumentException(field + " must be " + OperationKey.RULE);
+            throw new IllegalArgumentException(field + " must be " + OperationKey.FORMAT_DESCRIPTION);
         }
     }
 

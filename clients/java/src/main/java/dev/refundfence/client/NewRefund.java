@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the idempotency key, one for each decision to refund, such as {@code return-7731}; see {@link OperationKey} for its form
  * @param paymentId the caller's own id of the payment, as it was registered
  * @param amount more than zero, in the payment's currency
- * @param reason the caller's free text, of at most {@value #MAX_REASON} characters; null if none
+ * @param reason the caller's free text, of at most {@value #MAX_REASON_LENGTH} characters; null if none
  * @param metadata the caller's labels; may be empty
  * @param bulk see {@link #asBulk}
  * @param payment the payment with this {@code paymentId}, which is then registered first; null if it is registered already
@@ -27,16 +27,16 @@ public record NewRefund(
         @Nullable NewPayment payment) {
 
     /** The maximum length of a reason, in characters. */
-    public static final int MAX_REASON = 500;
+    public static final int MAX_REASON_LENGTH = 500;
 
     /** Throws {@link IllegalArgumentException}, with the field and the fix, for a malformed value. */
     public NewRefund {
         JsonFields.requireValidId("key", key);
         JsonFields.requireValidId("paymentId", paymentId);
         JsonFields.requireAmount("amount", amount);
-        if (reason != null && reason.length() > MAX_REASON) {
+        if (reason != null && reason.length() > MAX_REASON_LENGTH) {
             throw new IllegalArgumentException(
-                    "reason must have at most " + MAX_REASON + " characters; it has " + reason.length());
+                    "reason must have at most " + MAX_REASON_LENGTH + " characters; it has " + reason.length());
         }
         if (payment != null && !payment.paymentId().equals(paymentId)) {
             throw new IllegalArgumentException("paymentId must be that of the payment, " + payment.paymentId());

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param request what was requested, with the reason, metadata and {@code bulk} of the first request. Its {@code payment} is always null.
  *     Its {@code paymentId} is the id under which the service has stored the payment, which may differ from the id of a payment that the
  *     request carried
- * @param moved the amount that the customer received if the refund has succeeded, and otherwise null. It differs from the requested amount
+ * @param paidAmount the amount that the customer received if the refund has succeeded, and otherwise null. It differs from the requested amount
  *     if the provider paid another amount and operators accepted that
  * @param providerRefundId the provider's id of the refund; null while none is known
  * @param failureCode why the refund has failed or was cancelled, such as {@code exceeds_refundable}; null if there is no code
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record Refund(
         NewRefund request,
         State state,
-        @Nullable Money moved,
+        @Nullable Money paidAmount,
         @Nullable String providerRefundId,
         @Nullable String failureCode,
         @Nullable String waitReason) {

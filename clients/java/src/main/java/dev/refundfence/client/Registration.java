@@ -24,7 +24,7 @@ public sealed interface Registration {
      * @throws NoAnswerException for {@code provider_unavailable}, because nothing is wrong with the payment and a
      *     repeat may succeed
      */
-    static Registration ofRefusal(String code, String message) {
+    static Registration fromErrorCode(String code, String message) {
         if (code.equals("provider_unavailable")) {
             throw new NoAnswerException(code + ": " + message, null);
         }

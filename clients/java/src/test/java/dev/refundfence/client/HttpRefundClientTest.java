@@ -75,7 +75,7 @@ class HttpRefundClientTest {
         Path file = Files.writeString(folder.resolve("result.csv"), "earlier");
         String gone = "404 {\"code\":\"not_found\"}";
 
-        assertThat(answeredWith(gone, "half", gone).batches().saveResult(7, file, Duration.ofMinutes(1)))
+        assertThat(answeredWith(gone, "half", gone).batches().downloadResult(7, file, Duration.ofMinutes(1)))
                 .isInstanceOf(BatchClient.Refused.class);
         assertThat(file).hasContent("earlier");
         assertThat(folder.toFile().list()).containsExactly("result.csv");
@@ -178,7 +178,7 @@ class HttpRefundClientTest {
     void what_moved_may_differ_from_the_request() {
         String json = DOCUMENT.formatted("\"state\":\"succeeded\",\"moved_minor\":3300,\"moved_currency\":\"USD\"");
 
-        assertThat(Refund.fromJson(json).moved()).isEqualTo(new Money(3_300, "USD"));
+        assertThat(Refund.fromJson(json).paidAmount()).isEqualTo(new Money(3_300, "USD"));
     }
 
     @Test

@@ -72,12 +72,12 @@ final class Delivery {
         return false;
     }
 
-    void advance(Claim claim) {
+    void processRow(Claim claim) {
         try {
-            if (claim.kind().equals(Outbox.PAYMENT)) {
+            if (claim.kind().equals(Outbox.KIND_PAYMENT)) {
                 sendRegistration(claim);
             } else {
-                advanceRefund(claim, OutboxJson.refund(claim.body()));
+                advanceRefund(claim, OutboxJson.parseRefund(claim.body()));
             }
         } catch (CredentialsRefusedException refused) {
             if (credentialsError == null) {
@@ -91,12 +91,12 @@ final class Delivery {
             LOG.error("{} failed, and is tried again", claim.label(), e);
             // Only the exception's type is stored, because the message of a listener's exception may hold personal
             // data.
-            outbox.retry(claim, e.getClass().getName() + "; see the log", false, retryDelay(claim));
+            outbox.scheduleRetry(claim, e.getClass().getName() + "; see the log", false, retryDelay(claim));
         }
     }
 
     private void sendRegistration(Claim claim) {
-        Registration answer = client.register(OutboxJson.payment(claim.body()));
+        Registration answer = client.register(OutboxJson.parsePayment(claim.body()));
         credentialsError = null;
         if (answer instanceof Registration.Refused refused) {
             retryAsRefused(claim, refused.code() + ": " + refused.message());
@@ -197,7 +197,7 @@ final class Delivery {
         if (!refund.state().isClosed()) {
             return null;
         }
-        return refund.state() + (refund.moved() == null ? "" : " " + refund.moved());
+        return refund.state() + (refund.paidAmount() == null ? "" : " " + refund.paidAmount());
     }
 
     /** The polling interval, which grows with the refund's age. Null once a closed refund is too old to be polled. */
@@ -225,16 +225,16 @@ final class Delivery {
 
     private void retry(Claim claim, String problem) {
         LOG.warn("{} waits: {}", claim.label(), problem);
-        outbox.retry(claim, problem, false, retryDelay(claim));
+        outbox.scheduleRetry(claim, problem, false, retryDelay(claim));
     }
 
     private void retryAsRefused(Claim claim, String problem) {
         LOG.error("{} is refused; correct it under the same key or id: {}", claim.label(), problem);
-        outbox.retry(claim, problem, true, retryDelay(claim));
+        outbox.scheduleRetry(claim, problem, true, retryDelay(claim));
     }
 
     private static Duration retryDelay(Claim claim) {
-        return clamp(Duration.ofSeconds(1), claim.waited().dividedBy(4), Duration.ofMinutes(5));
+        return clamp(Duration.ofSeconds(1), claim.waitingFor().dividedBy(4), Duration.ofMinutes(5));
     }
 
     private static Duration clamp(Duration min, Duration wanted, Duration max) {

@@ -25,14 +25,14 @@ enum Dialect {
     final String createTableScript;
 
     /** The clause that makes an INSERT ignore a duplicate key. In PostgreSQL that error would abort the transaction. */
-    final String ignoreDuplicate;
+    final String ignoreDuplicateClause;
 
     /** Selects the outbox table's schema and an id of the database server, to check that two connections reach the same table. */
     final String locationQuery;
 
     Dialect(String createTableScript, String ignoreDuplicate, String locationQuery) {
         this.createTableScript = createTableScript;
-        this.ignoreDuplicate = ignoreDuplicate;
+        this.ignoreDuplicateClause = ignoreDuplicate;
         this.locationQuery = locationQuery;
     }
 

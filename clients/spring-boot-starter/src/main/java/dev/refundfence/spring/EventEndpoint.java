@@ -50,7 +50,7 @@ final class EventEndpoint {
             LOG.warn("An event is refused: check refund-fence.events-secret and the clock ({})", forged.getMessage());
             return ServerResponse.status(HttpStatus.UNAUTHORIZED).build();
         }
-        if (OutboxJson.read(body).get("data") instanceof Map<?, ?> data
+        if (OutboxJson.parseObject(body).get("data") instanceof Map<?, ?> data
                 && data.get("operation_key") instanceof String key) {
             relay.recheck(key);
         }

@@ -26,8 +26,8 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 final class Outbox {
 
-    static final String PAYMENT = "payment";
-    static final String REFUND = "refund";
+    static final String KIND_PAYMENT = "payment";
+    static final String KIND_REFUND = "refund";
 
     private static final int MAX_PROBLEM_LENGTH = 500;
     private static final String WHERE_CLAIM_IS_CURRENT = " WHERE kind = ? AND name = ? AND attempt = ?";
@@ -55,7 +55,7 @@ final class Outbox {
      * @param name a refund's key, or a hash of a payment's body
      * @param traceParent the trace in which the row was added; null if there was none
      * @param attempt the fencing token: an update applies only while the row still has this value
-     * @param waited how long the row has been undelivered or failing; zero if it is neither
+     * @param waitingFor how long the row has been undelivered or failing; zero if it is neither
      */
     record Claim(
             String kind,
@@ -66,12 +66,12 @@ final class Outbox {
             boolean delivered,
             @Nullable String lastNotifiedOutcome,
             long attempt,
-            Duration waited,
+            Duration waitingFor,
             Duration age) {
 
         /** For the log: the kind, and the refund's key or the payment's id. */
         String label() {
-            return kind + " " + (kind.equals(PAYMENT) ? paymentId : name);
+            return kind + " " + (kind.equals(KIND_PAYMENT) ? paymentId : name);
         }
     }
 
@@ -158,7 +158,7 @@ final class Outbox {
         if (stored.isEmpty()) {
             jdbc.update(
                     "INSERT INTO refund_outbox (kind, name, payment_id, body, traceparent, waiting_since, created_at, due_at)"
-                            + " VALUES (?, ?, ?, ?, ?, ?, ?, ?) " + dialect.ignoreDuplicate,
+                            + " VALUES (?, ?, ?, ?, ?, ?, ?, ?) " + dialect.ignoreDuplicateClause,
                     kind,
                     name,
                     paymentId,
@@ -257,7 +257,7 @@ final class Outbox {
      * Records why the attempt failed and when to try again, unless the row was claimed again or changed since this claim. {@code refused}
      * means that the request itself is wrong, so that {@link #add} may replace it.
      */
-    void retry(Claim claim, String problem, boolean refused, Duration dueIn) {
+    void scheduleRetry(Claim claim, String problem, boolean refused, Duration dueIn) {
         long now = clock.millis();
         inOwnTransaction(() -> jdbc.update(
                 "UPDATE refund_outbox SET refused = refused OR ?, problem = ?, waiting_since = COALESCE(waiting_since, ?), due_at = ?"

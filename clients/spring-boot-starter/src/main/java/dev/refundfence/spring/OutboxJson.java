@@ -22,22 +22,22 @@ final class OutboxJson {
 
     private OutboxJson() {}
 
-    static String json(NewPayment payment) {
+    static String toJson(NewPayment payment) {
         return write(paymentFields(payment));
     }
 
-    static String json(NewRefund refund) {
+    static String toJson(NewRefund refund) {
         Map<String, @Nullable Object> body = paymentIdAndAmountFields(refund.paymentId(), refund.amount());
         body.put("key", refund.key());
         body.put("reason", refund.reason());
         body.put("metadata", new TreeMap<>(refund.metadata()));
         body.put("bulk", refund.bulk());
-        body.put("payment", refund.payment() == null ? null : json(refund.payment()));
+        body.put("payment", refund.payment() == null ? null : toJson(refund.payment()));
         return write(body);
     }
 
-    static NewPayment payment(String json) {
-        Map<String, Object> body = read(json);
+    static NewPayment parsePayment(String json) {
+        Map<String, Object> body = parseObject(json);
         return new NewPayment(
                 requiredText(body, "payment_id"),
                 requiredText(body, "provider"),
@@ -51,8 +51,8 @@ final class OutboxJson {
                         : List.of());
     }
 
-    static NewRefund refund(String json) {
-        Map<String, Object> body = read(json);
+    static NewRefund parseRefund(String json) {
+        Map<String, Object> body = parseObject(json);
         Map<String, String> metadata = new HashMap<>();
         if (body.get("metadata") instanceof Map<?, ?> labels) {
             labels.forEach((label, value) -> metadata.put((String) label, (String) value));
@@ -64,7 +64,7 @@ final class OutboxJson {
                 (String) body.get("reason"),
                 metadata,
                 Boolean.TRUE.equals(body.get("bulk")),
-                body.get("payment") instanceof String payment ? payment(payment) : null);
+                body.get("payment") instanceof String payment ? parsePayment(payment) : null);
     }
 
     private static EarlierRefund parseEarlierRefund(Map<?, ?> entry) {
@@ -119,7 +119,7 @@ final class OutboxJson {
     }
 
     /** Parses a JSON object. The exception omits the parser's message, which would quote personal data. */
-    static Map<String, Object> read(String json) {
+    static Map<String, Object> parseObject(String json) {
         try {
             return JSON.std.mapFrom(json);
         } catch (IOException e) {

@@ -70,7 +70,7 @@ public final class OutboxRelay implements SmartLifecycle {
         if (claim != null) {
             // Sending a row joins the OpenTelemetry trace in which the row was added. Later polling does not, as it can
             // last days.
-            TraceParent.runIn(claim.delivered() ? null : claim.traceParent(), () -> delivery.advance(claim));
+            TraceParent.runIn(claim.delivered() ? null : claim.traceParent(), () -> delivery.processRow(claim));
         }
         return claim != null;
     }

@@ -45,7 +45,7 @@ public final class Refunds {
         List<Outbox.PaymentRow> before = outbox.paymentRows(payment.paymentId());
         boolean allRefused = before.stream().allMatch(Outbox.PaymentRow::refused);
         for (Outbox.PaymentRow row : before) {
-            NewPayment other = OutboxJson.payment(row.body());
+            NewPayment other = OutboxJson.parsePayment(row.body());
             boolean isSame = other.isSameAtProviderAs(payment);
             if (!row.refused() && !isSame) {
                 throw new KeyReusedException("payment " + payment.paymentId() + " is already registered as " + other);
@@ -56,9 +56,9 @@ public final class Refunds {
         }
         // The row's name is a hash of its body, so each different registration of a payment gets its own row and none
         // overwrites another. Refund Fence accepts them in any order.
-        String body = OutboxJson.json(payment);
+        String body = OutboxJson.toJson(payment);
         addRowAndWakeRelay(
-                Outbox.PAYMENT,
+                Outbox.KIND_PAYMENT,
                 UUID.nameUUIDFromBytes(body.getBytes(StandardCharsets.UTF_8)).toString(),
                 payment.paymentId(),
                 body);
@@ -87,7 +87,7 @@ public final class Refunds {
      */
     public void request(NewRefund refund) {
         NewRefund stored =
-                OutboxJson.refund(addRowAndWakeRelay(Outbox.REFUND, refund.key(), refund.paymentId(), OutboxJson.json(refund)));
+                OutboxJson.parseRefund(addRowAndWakeRelay(Outbox.KIND_REFUND, refund.key(), refund.paymentId(), OutboxJson.toJson(refund)));
         if (!stored.hasSamePaymentAndAmount(refund)) {
             throw new KeyReusedException(
                     "this is " + refund + ", but its key already names " + stored + ", which may be paid");

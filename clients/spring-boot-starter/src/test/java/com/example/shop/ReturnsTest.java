@@ -32,7 +32,7 @@ class ReturnsTest {
         returns.takeBack("7731");
         relay.drain();
 
-        assertThat(refundFence.paid())
+        assertThat(refundFence.paidRefunds())
                 .containsExactly(new NewRefund("return-7731", "order-1001", new Money(3_000, "EUR")));
     }
 }

@@ -55,7 +55,7 @@ class OutboxOnPostgresTest extends OutboxSuite {
                     folder,
                     folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
         }
-        int port = Ports.free();
+        int port = Ports.reserveFree();
         run(
                 "initdb",
                 "-D",
@@ -93,7 +93,7 @@ class OutboxOnPostgresTest extends OutboxSuite {
                 .hasMessageContainingAll("postgres.apart", "postgres.public");
         shop.getBean(OutboxRelay.class).drain();
 
-        assertThat(service.paid()).map(NewRefund::key).containsExactly("sharing");
+        assertThat(service.paidRefunds()).map(NewRefund::key).containsExactly("sharing");
     }
 
     private void requestAs(String tenant) {

@@ -154,9 +154,9 @@ abstract class OutboxSuite {
         relay.drain();
         relay.drain();
 
-        assertThat(service.paid()).containsExactly(request);
+        assertThat(service.paidRefunds()).containsExactly(request);
         assertThat(heard()).containsExactly("kept SUCCEEDED");
-        assertThat(calls.remove().moved()).isEqualTo(euros(30));
+        assertThat(calls.remove().paidAmount()).isEqualTo(euros(30));
         assertThat(health().getStatus().getCode()).isEqualTo("UP");
     }
 
@@ -195,7 +195,7 @@ abstract class OutboxSuite {
 
         relay.drain();
 
-        assertThat(service.paid()).map(NewRefund::amount).containsExactlyInAnyOrder(euros(30), euros(10));
+        assertThat(service.paidRefunds()).map(NewRefund::amount).containsExactlyInAnyOrder(euros(30), euros(10));
     }
 
     @Test
@@ -215,7 +215,7 @@ abstract class OutboxSuite {
         relay.drain();
         relay.drain();
 
-        assertThat(service.paid()).hasSize(2);
+        assertThat(service.paidRefunds()).hasSize(2);
         assertThat(heard()).containsExactlyInAnyOrder("one SUCCEEDED", "two SUCCEEDED");
         service.setServiceDown(true);
         relay.drain();
@@ -240,7 +240,7 @@ abstract class OutboxSuite {
 
     @Test
     void every_outcome_is_heard_late_ones_too_and_a_review_is_none() {
-        service.review("one");
+        service.sendToReview("one");
         request("one", 30);
         relay.drain();
         assertThat(heard()).isEmpty();
@@ -300,7 +300,7 @@ abstract class OutboxSuite {
 
         relay.drain();
 
-        assertThat(service.paid()).isEmpty();
+        assertThat(service.paidRefunds()).isEmpty();
         assertThat(problems()).singleElement().asString().startsWith("payment pay: payment_conflict");
 
         commit(() -> {
@@ -309,7 +309,7 @@ abstract class OutboxSuite {
         });
         relay.drain();
 
-        assertThat(service.paid()).map(NewRefund::paymentId).containsExactly("pay-2");
+        assertThat(service.paidRefunds()).map(NewRefund::paymentId).containsExactly("pay-2");
     }
 
     @Test
@@ -330,7 +330,7 @@ abstract class OutboxSuite {
         service.setProviderDown(false);
         relay.drain();
 
-        assertThat(service.paid()).map(NewRefund::key).containsExactly("large");
+        assertThat(service.paidRefunds()).map(NewRefund::key).containsExactly("large");
         assertThat(heard()).containsExactlyInAnyOrder("old SUCCEEDED", "large SUCCEEDED");
     }
 
@@ -346,14 +346,14 @@ abstract class OutboxSuite {
         commit(() -> refunds.register(withEarlier("old", 30)));
         relay.drain();
 
-        assertThat(service.paid()).isEmpty();
+        assertThat(service.paidRefunds()).isEmpty();
         assertThat(heard()).containsExactly("old SUCCEEDED");
     }
 
     @Test
     void a_refund_that_carries_its_payment_waits_for_the_provider_and_is_heard_under_the_payments_stored_id() {
         var byProvidersId = new NewPayment("stripe", "pi_1");
-        service.capture("pi_1", euros(100));
+        service.setCapturedTotal("pi_1", euros(100));
         relay.drain();
         commit(() -> {
             refunds.request(new NewRefund("fits", byProvidersId, euros(30)));
@@ -366,7 +366,7 @@ abstract class OutboxSuite {
         service.setProviderDown(false);
         relay.drain();
 
-        assertThat(service.paid()).containsExactly(new NewRefund("fits", "pay", euros(30)));
+        assertThat(service.paidRefunds()).containsExactly(new NewRefund("fits", "pay", euros(30)));
         assertThat(heard()).containsExactlyInAnyOrder("fits SUCCEEDED", "too-much FAILED");
         assertThat(problems()).isEmpty();
     }
@@ -386,7 +386,7 @@ abstract class OutboxSuite {
 
     @Test
     void a_carried_payment_can_be_corrected_only_after_the_service_has_not_found_it() {
-        service.capture("pi_2", euros(50));
+        service.setCapturedTotal("pi_2", euros(50));
         var right = new NewRefund("one", new NewPayment("pay-2", "stripe", "pi_2", null), euros(30));
         commit(() ->
                 refunds.request(new NewRefund("one", new NewPayment("pay-2", "stripe", "pi_typo", null), euros(30))));
@@ -406,7 +406,7 @@ abstract class OutboxSuite {
 
         relay.drain();
 
-        assertThat(service.paid()).isEmpty();
+        assertThat(service.paidRefunds()).isEmpty();
         assertThat(heard()).containsExactly("old SUCCEEDED");
     }
 
@@ -425,7 +425,7 @@ abstract class OutboxSuite {
                 .withReason("broken", Map.of("ticket", "7"))
                 .asBulk();
 
-        assertThat(OutboxJson.refund(OutboxJson.json(request)))
+        assertThat(OutboxJson.parseRefund(OutboxJson.toJson(request)))
                 .isEqualTo(request)
                 .extracting(NewRefund::payment)
                 .isEqualTo(payment);
@@ -457,24 +457,24 @@ abstract class OutboxSuite {
         Outbox.Claim stalled = shop.getBean(Outbox.class).claim(Long.MAX_VALUE, Duration.ZERO);
         relay.drain();
 
-        shop.getBean(Delivery.class).advance(stalled);
+        shop.getBean(Delivery.class).processRow(stalled);
         assertThat(heard()).containsExactly("one SUCCEEDED");
     }
 
     @Test
     void a_refund_that_the_service_has_lost_with_its_payment_is_requested_again_only_when_a_person_says_so() {
-        service.review("open");
+        service.sendToReview("open");
         service.fail("ended", "declined");
         request("open", 30);
         request("ended", 20);
         relay.drain();
         service = new FakeRefundClient();
         relay.drain();
-        assertThat(service.paid()).as("it may have been cancelled").isEmpty();
+        assertThat(service.paidRefunds()).as("it may have been cancelled").isEmpty();
         jdbc.update("UPDATE refund_outbox SET delivered = FALSE WHERE name = 'open'");
         relay.drain();
         relay.drain();
-        assertThat(service.paid()).map(NewRefund::key).containsExactly("open");
+        assertThat(service.paidRefunds()).map(NewRefund::key).containsExactly("open");
         assertThat(problems()).singleElement().asString().contains("refund ended", "no longer knows");
     }
 
@@ -490,15 +490,15 @@ abstract class OutboxSuite {
     @Test
     void only_payments_and_succeeded_refunds_are_pruned_and_only_a_year_after_they_were_finished() {
         service.fail("failed", "declined");
-        service.review("open");
-        service.review("just-decided");
+        service.sendToReview("open");
+        service.sendToReview("just-decided");
         List.of("succeeded", "failed", "open", "just-decided", "read-again").forEach(key -> request(key, 10));
         finishAYearAgo();
         service.succeed("just-decided");
         relay.recheck("read-again");
         Outbox outbox = shop.getBean(Outbox.class);
         jdbc.update("UPDATE refund_outbox SET due_at = 0 WHERE name = 'just-decided'");
-        shop.getBean(Delivery.class).advance(outbox.claim(0, Duration.ZERO));
+        shop.getBean(Delivery.class).processRow(outbox.claim(0, Duration.ZERO));
 
         outbox.prune(Duration.ofDays(365));
 
@@ -528,7 +528,7 @@ abstract class OutboxSuite {
         request("failed", 10);
         relay.drain();
 
-        assertThat(service.paid()).map(NewRefund::amount).containsExactly(euros(10), euros(10));
+        assertThat(service.paidRefunds()).map(NewRefund::amount).containsExactly(euros(10), euros(10));
         assertThat(heard()).containsExactly("repeated SUCCEEDED");
         assertThat(problems()).singleElement().asString().contains("reused: operation_key_conflict");
     }

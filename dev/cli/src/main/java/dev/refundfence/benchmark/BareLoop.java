@@ -17,20 +17,20 @@ final class BareLoop implements BaselineMain.Intake {
     private static final String SELECT_OPEN_REFUNDS =
             "SELECT operation_key, payment_id, amount_minor FROM refund_jobs WHERE state <> 'succeeded'";
     private static final String CLAIM =
-            "UPDATE refund_jobs SET state = 'running', attempt = attempt + 1" + PlainSteps.BY_KEY;
+            "UPDATE refund_jobs SET state = 'running', attempt = attempt + 1" + BaselineSteps.WHERE_KEY;
     private static final String MARK_CALL_BEGUN =
-            "UPDATE refund_jobs SET called_at = NOW(6)" + PlainSteps.BY_KEY + " AND called_at IS NULL";
-    private static final String RECORD_REPLY = "UPDATE refund_jobs SET receipt = ?" + PlainSteps.BY_KEY;
+            "UPDATE refund_jobs SET called_at = NOW(6)" + BaselineSteps.WHERE_KEY + " AND called_at IS NULL";
+    private static final String RECORD_REPLY = "UPDATE refund_jobs SET receipt = ?" + BaselineSteps.WHERE_KEY;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final PlainSteps steps;
+    private final BaselineSteps steps;
 
-    private BareLoop(PlainSteps steps) {
+    private BareLoop(BaselineSteps steps) {
         this.steps = steps;
     }
 
     /** Resumes the refunds that the previous process left open. */
-    static BareLoop start(PlainSteps steps) throws SQLException {
+    static BareLoop start(BaselineSteps steps) throws SQLException {
         BareLoop loop = new BareLoop(steps);
         try (Connection connection = steps.pool.getConnection();
                 Statement statement = connection.createStatement();
@@ -51,9 +51,9 @@ final class BareLoop implements BaselineMain.Intake {
     private void processInBackground(Refund refund) {
         threads.execute(() -> {
             try {
-                steps.commit(CLAIM, refund.key());
-                String receipt = steps.commit(MARK_CALL_BEGUN, refund.key()) ? steps.send(refund) : steps.lookUp(refund);
-                steps.commit(RECORD_REPLY, receipt, refund.key());
+                steps.executeAndCommit(CLAIM, refund.key());
+                String receipt = steps.executeAndCommit(MARK_CALL_BEGUN, refund.key()) ? steps.send(refund) : steps.lookUp(refund);
+                steps.executeAndCommit(RECORD_REPLY, receipt, refund.key());
                 steps.complete(refund, receipt);
             } catch (SQLException | IOException | InterruptedException e) {
                 throw new IllegalStateException("left open: " + refund.key(), e);

@@ -25,7 +25,7 @@ public final class BaselineMain {
     /** The only argument is the name of a {@link Design}. */
     public static void main(String[] arguments) throws IOException, SQLException {
         Design design = Design.valueOf(arguments[0]);
-        PlainSteps steps = new PlainSteps();
+        BaselineSteps steps = new BaselineSteps();
         Intake intake = design == Design.BARE
                 ? BareLoop.start(steps)
                 : NaiveWorkflow.startWorker(steps, design == Design.LOCAL);

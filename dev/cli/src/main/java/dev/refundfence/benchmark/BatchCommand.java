@@ -26,7 +26,7 @@ final class BatchCommand implements Callable<Integer> {
     int lines = 100_000;
 
     @Option(names = "--limit", paramLabel = "N", description = "The provider's limit, in requests a second.")
-    int limit = 25;
+    int rateLimit = 25;
 
     @Option(
             names = "--seconds",
@@ -36,7 +36,7 @@ final class BatchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (bench.write || bench.databaseDelay < 0 || Math.min(lines, Math.min(limit, seconds)) < 1) {
+        if (bench.writeToDocs || bench.databaseDelayMillis < 0 || Math.min(lines, Math.min(rateLimit, seconds)) < 1) {
             throw new IllegalArgumentException(
                     "--database-delay must be at least 0, and every other number at least 1; --write does not apply here");
         }

@@ -58,7 +58,7 @@ final class BatchRun {
         this.options = options;
         servers = new SharedServers(options.bench);
         progress = servers.progress;
-        Map<String, String> settings = stripe.settings(options.limit);
+        Map<String, String> settings = stripe.settings(options.rateLimit);
         // By default Refund Fence takes 200 requests a second from one client, which would slow the single requests down.
         settings.put("REFUNDS_CALLERS_SHOP_REQUESTS_PER_SECOND", "10000");
         refundFence = new Contender(Design.PRODUCT, servers, settings);
@@ -88,7 +88,7 @@ final class BatchRun {
         refundFence.worker.kill();
         stripe.close();
         print(singles, preview, accepted, reviewsAndCases);
-        return accepted.refunds() == options.lines && stripe.duplicates() == 0 && reviewsAndCases == 0;
+        return accepted.refunds() == options.lines && stripe.duplicatePayouts() == 0 && reviewsAndCases == 0;
     }
 
     private static Row fastest(List<Row> rows) {
@@ -181,7 +181,7 @@ final class BatchRun {
         batchId = requireBatch(batches.upload(file, Wait.TIMEOUT)).id();
         progress.say("uploaded");
         awaitAllLines("checked_lines");
-        return requireBatch(batches.status(batchId)).verdicts().getOrDefault("ready", 0L);
+        return requireBatch(batches.status(batchId)).linesByVerdict().getOrDefault("ready", 0L);
     }
 
     /** Starts the uploaded batch, waits until every line is processed, and returns how many refunds were created. */
@@ -190,7 +190,7 @@ final class BatchRun {
                 batchId,
                 Objects.requireNonNull(requireBatch(batches.status(batchId)).digest())));
         awaitAllLines("accepted_lines");
-        return servers.database.refundsOfBatch(batchId);
+        return servers.database.countRefundsOfBatch(batchId);
     }
 
     /**
@@ -213,7 +213,7 @@ final class BatchRun {
 
     private void print(List<Row> singles, Row preview, Row accepted, long reviewsAndCases) {
         System.out.print("\n" + servers.describeMachine() + options.bench.describeOptions() + "Stripe's limit: "
-                + options.limit + """
+                + options.rateLimit + """
                  requests a second. The waits are those of one more refund a second, until it reaches Stripe.
 
                 | | refunds | seconds | a second | Stripe's requests a second | median wait | longest wait |
@@ -240,7 +240,7 @@ final class BatchRun {
                         + "Paid twice: %d. Needed a person: %d.%n",
                 accepted.perSecond() / single,
                 accepted.refunds() / (preview.seconds() + accepted.seconds()) / single,
-                stripe.duplicates(),
+                stripe.duplicatePayouts(),
                 reviewsAndCases);
     }
 }

@@ -35,17 +35,17 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     @Option(names = "--only", split = ",", paramLabel = "NAME", description = "The contenders to run.")
-    Set<Design> only = EnumSet.allOf(Design.class);
+    Set<Design> designs = EnumSet.allOf(Design.class);
 
     @Option(
             names = "--skip",
             split = ",",
             paramLabel = "PART",
             description = "The measurements to skip: any of throughput, latency, crash.")
-    Set<Measurement> skip = EnumSet.noneOf(Measurement.class);
+    Set<Measurement> skippedMeasurements = EnumSet.noneOf(Measurement.class);
 
     @Option(names = "--warm-up", paramLabel = "SECONDS", description = "The warm-up time, for all contenders together.")
-    int warmUp = 90;
+    int warmUpSeconds = 90;
 
     @Option(names = "--rounds", paramLabel = "N", description = "Rounds of throughput and latency.")
     int rounds = 3;
@@ -54,7 +54,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--seconds",
             paramLabel = "SECONDS",
             description = "Seconds of full load for each contender and round.")
-    int seconds = 8;
+    int secondsPerRound = 8;
 
     @Option(
             names = "--default-compilers",
@@ -73,14 +73,14 @@ public final class BenchCommand implements Callable<Integer> {
             scope = ScopeType.INHERIT,
             paramLabel = "MS",
             description = "Milliseconds added to each round trip to the database.")
-    int databaseDelay;
+    int databaseDelayMillis;
 
     @Option(
             names = "--product-jvm",
             scope = ScopeType.INHERIT,
             paramLabel = "OPTION",
             description = "One more JVM option for the product.")
-    List<String> productJvm = new ArrayList<>();
+    List<String> productJvmOptions = new ArrayList<>();
 
     @Option(
             names = "--product-jar",
@@ -94,27 +94,27 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--write",
             scope = ScopeType.INHERIT,
             description = "Put the table and its picture into docs/explanation/benchmark.md.")
-    boolean write;
+    boolean writeToDocs;
 
     @Override
     public Integer call() throws Exception {
-        if (Math.min(warmUp, databaseDelay) < 0 || Math.min(rounds, seconds) < 1) {
+        if (Math.min(warmUpSeconds, databaseDelayMillis) < 0 || Math.min(rounds, secondsPerRound) < 1) {
             throw new IllegalArgumentException(
                     "--warm-up and --database-delay must be at least 0, and every other number at least 1");
         }
         Report report = new Benchmark(this).run();
-        if (write) {
+        if (writeToDocs) {
             report.write(Folders.home().resolve("docs"));
         }
-        return report.median(Metric.DUPLICATES, Design.PRODUCT) > 0 ? 1 : 0;
+        return report.median(Metric.DUPLICATE_RATE, Design.PRODUCT) > 0 ? 1 : 0;
     }
 
     /** A line for each option that changes the servers or the JVMs. */
     String describeOptions() {
         return (defaultCompilers ? "The JVM's default compilers.\n" : "")
                 + (productionServer ? "Temporal's production server on MySQL.\n" : "")
-                + (databaseDelay > 0 ? databaseDelay + " ms more for each round trip to the database.\n" : "")
-                + describeList("JVM options of the product", productJvm);
+                + (databaseDelayMillis > 0 ? databaseDelayMillis + " ms more for each round trip to the database.\n" : "")
+                + describeList("JVM options of the product", productJvmOptions);
     }
 
     static String describeList(String title, Collection<?> values) {

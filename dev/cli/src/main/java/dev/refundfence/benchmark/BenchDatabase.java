@@ -17,9 +17,9 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
  */
 final class BenchDatabase {
     /** SQL values for a payment's provider, provider account and provider payment id. {@link #addPayments} replaces {@code #} by its id. */
-    static final String LEDGER_PAYMENT = "'ledger', 'default', 'wallet/#'";
+    static final String LEDGER_PAYMENT_SQL = "'ledger', 'default', 'wallet/#'";
 
-    static final String STRIPE_PAYMENT = "'stripe', 'acct_1/test', '#'";
+    static final String STRIPE_PAYMENT_SQL = "'stripe', 'acct_1/test', '#'";
     static final long CAPTURED_MINOR = 5000;
 
     private final JdbcTemplate jdbc;
@@ -95,12 +95,12 @@ final class BenchDatabase {
                 + "'";
     }
 
-    List<String> succeededRefunds(Design design) {
+    List<String> succeededKeys(Design design) {
         return queryColumn("SELECT operation_key FROM `" + design + "`.refund_jobs WHERE state = 'succeeded'");
     }
 
     /** The operation keys of Refund Fence's refunds that have no final state yet. */
-    List<String> openRefunds() {
+    List<String> openKeys() {
         return queryColumn("SELECT operation_key FROM product.refund_jobs WHERE closed_at IS NULL");
     }
 
@@ -109,7 +109,7 @@ final class BenchDatabase {
         return queryNumber("SELECT line_count - " + counterColumn + " FROM product.batches WHERE id = " + batchId);
     }
 
-    long refundsOfBatch(long batchId) {
+    long countRefundsOfBatch(long batchId) {
         return queryNumber("SELECT COUNT(*) FROM product.refund_jobs WHERE batch_id = " + batchId);
     }
 

@@ -44,7 +44,7 @@ final class Benchmark {
     }
 
     Report run() throws Exception {
-        List<Design> designs = options.only.stream().sorted().toList();
+        List<Design> designs = options.designs.stream().sorted().toList();
         for (Design design : designs) {
             generators.add(new LoadGenerator(new Contender(design, servers, settings()), servers));
         }
@@ -64,10 +64,10 @@ final class Benchmark {
             load.requireNoDuplicates();
             report.add(
                     load.design,
-                    Map.of(Metric.P50, load.latencies.median(), Metric.P99, load.latencies.percentile(99)));
+                    Map.of(Metric.LATENCY_P50, load.latencies.median(), Metric.LATENCY_P99, load.latencies.percentile(99)));
         }
         try {
-            if (!options.skip.contains(Measurement.CRASH)) {
+            if (!options.skippedMeasurements.contains(Measurement.CRASH)) {
                 measureCrashRecovery(report);
             }
         } finally {
@@ -89,7 +89,7 @@ final class Benchmark {
                 "REFUNDS_PROVIDERS_LEDGER_REQUESTSPERSECOND",
                 "" + RATE_LIMIT,
                 "REFUNDS_PROVIDERS_LEDGER_READTIMEOUT",
-                FakeLedger.TIMEOUT.toSeconds() + "s",
+                FakeLedger.READ_TIMEOUT.toSeconds() + "s",
                 "REFUNDS_PROVIDERS_LEDGER_CONTRACT_KEYLIFE",
                 "0s");
     }
@@ -104,14 +104,14 @@ final class Benchmark {
         // A single refund goes first and loads the classes. A burst would hold every database connection during that
         // loading, and requests would be rejected.
         for (LoadGenerator load : generators) {
-            load.keepBusy(load.preparePayments(1), 1, Long.MAX_VALUE);
+            load.runClients(load.preparePayments(1), 1, Long.MAX_VALUE);
             load.awaitFinished();
         }
         int done = 1;
-        while (Wait.secondsSince(began) < options.warmUp) {
-            servers.progress.say("warming up for " + options.warmUp + " s: " + done + " refunds each");
+        while (Wait.secondsSince(began) < options.warmUpSeconds) {
+            servers.progress.say("warming up for " + options.warmUpSeconds + " s: " + done + " refunds each");
             for (LoadGenerator load : generators) {
-                load.keepBusy(load.preparePayments(batch), CLIENTS, Long.MAX_VALUE);
+                load.runClients(load.preparePayments(batch), CLIENTS, Long.MAX_VALUE);
             }
             done += batch;
         }
@@ -122,23 +122,23 @@ final class Benchmark {
     }
 
     private void measureRound(LoadGenerator load, Report report) throws Exception {
-        if (!options.skip.contains(Measurement.THROUGHPUT)) {
+        if (!options.skippedMeasurements.contains(Measurement.THROUGHPUT)) {
             report.add(load.design, measureThroughput(load));
         }
-        if (!options.skip.contains(Measurement.LATENCY)) {
+        if (!options.skippedMeasurements.contains(Measurement.LATENCY)) {
             load.sampleLatency(LATENCY_SAMPLES);
             servers.progress.say(
-                    "  " + load.design + ": p50 so far " + Metric.P50.format(load.latencies.median()) + " ms");
+                    "  " + load.design + ": p50 so far " + Metric.LATENCY_P50.format(load.latencies.median()) + " ms");
         }
     }
 
     private Map<Metric, Double> measureThroughput(LoadGenerator load) throws Exception {
-        List<String> keys = load.preparePayments(options.seconds * RATE_LIMIT);
+        List<String> keys = load.preparePayments(options.secondsPerRound * RATE_LIMIT);
         awaitIdle();
         Map<Metric, Double> before = readCounters(load.contender);
         double othersBefore = cpuMillisOf(other -> other.design != load.design);
         long began = System.nanoTime();
-        List<String> done = load.keepBusy(keys, CLIENTS, options.seconds);
+        List<String> done = load.runClients(keys, CLIENTS, options.secondsPerRound);
         load.awaitFinished();
         double seconds = Wait.secondsSince(began);
         double othersMillis = cpuMillisOf(other -> other.design != load.design) - othersBefore;
@@ -148,7 +148,7 @@ final class Benchmark {
         before.forEach(
                 (figure, first) -> figures.computeIfPresent(figure, (same, last) -> (last - first) / done.size()));
         figures.put(Metric.THROUGHPUT, done.size() / seconds);
-        figures.put(Metric.REFUNDS, (double) done.size());
+        figures.put(Metric.REFUNDS_PER_ROUND, (double) done.size());
         figures.put(Metric.IDLE_CONTENDERS_CPU, 100 * othersMillis / (1000 * seconds));
         load.contender.temporal.ifPresent(server -> figures.putAll(server.sampleHistories(done, SAMPLED_HISTORIES)));
         servers.progress.say(String.format(
@@ -157,16 +157,16 @@ final class Benchmark {
     }
 
     private Map<Metric, Double> readCounters(Contender contender) throws IOException {
-        double worker = contender.workerCpu();
+        double worker = contender.workerCpuMillis();
         double database = Cpu.millis(servers.mysqlProcess);
-        double temporal = contender.temporalCpu();
+        double temporal = contender.temporalCpuMillis();
         return Map.of(
-                Metric.CPU,
+                Metric.TOTAL_CPU,
                 worker + database + temporal,
                 Metric.WORKER_CPU,
                 worker,
                 Metric.COMPILER_CPU,
-                contender.compilerCpu(),
+                contender.compilerCpuMillis(),
                 Metric.DATABASE_CPU,
                 database,
                 Metric.TEMPORAL_CPU,
@@ -183,7 +183,7 @@ final class Benchmark {
         return generators.stream()
                 .map(load -> load.contender)
                 .filter(which)
-                .mapToDouble(contender -> contender.workerCpu() + contender.temporalCpu())
+                .mapToDouble(contender -> contender.workerCpuMillis() + contender.temporalCpuMillis())
                 .sum();
     }
 
@@ -219,9 +219,9 @@ final class Benchmark {
 
     private String describeConditions(int warmUpRefunds) {
         return servers.describeMachine()
-                + "Warm-up: " + warmUpRefunds + " refunds each. Rounds: " + options.rounds + " of " + options.seconds
+                + "Warm-up: " + warmUpRefunds + " refunds each. Rounds: " + options.rounds + " of " + options.secondsPerRound
                 + " s with "
                 + CLIENTS + " clients. Latency: " + options.rounds * LATENCY_SAMPLES + " samples each.\n"
-                + BenchCommand.describeList("Skipped", options.skip) + options.describeOptions();
+                + BenchCommand.describeList("Skipped", options.skippedMeasurements) + options.describeOptions();
     }
 }

@@ -55,10 +55,10 @@ final class Contender {
         temporal = design == Design.BARE
                 ? Optional.empty()
                 : Optional.of(new ContenderTemporal(
-                        progress, SharedServers.LOGS.resolve("" + design), options.productionServer));
+                        progress, SharedServers.LOG_FOLDER.resolve("" + design), options.productionServer));
         javaArguments.addAll(options.defaultCompilers ? List.of() : QUICK_COMPILER_OPTIONS);
         if (design == Design.PRODUCT) {
-            javaArguments.addAll(options.productJvm);
+            javaArguments.addAll(options.productJvmOptions);
             javaArguments.addAll(List.of("-jar", "" + Jars.unpack(options.productJar, servers.folder), "serve"));
         } else {
             javaArguments.addAll(
@@ -80,12 +80,12 @@ final class Contender {
 
     /** Starts one more application process on free ports, without waiting until it is ready. */
     Instance launch(String logName) {
-        int port = Ports.free();
-        int healthPort = design == Design.PRODUCT ? Ports.free() : port;
+        int port = Ports.reserveFree();
+        int healthPort = design == Design.PRODUCT ? Ports.reserveFree() : port;
         Map<String, String> own = new HashMap<>(environment);
         own.put("SERVER_PORT", "" + port);
         own.put("MANAGEMENT_SERVER_PORT", "" + healthPort);
-        Path log = SharedServers.LOGS.resolve(design + "/" + logName + ".log");
+        Path log = SharedServers.LOG_FOLDER.resolve(design + "/" + logName + ".log");
         var instance =
                 new Instance(progress, new Instance.LaunchSpec("" + design, javaArguments, own, port, healthPort, log));
         instance.launch();
@@ -98,15 +98,15 @@ final class Contender {
         http.post(worker.url() + "/v1/refunds", key, body);
     }
 
-    double workerCpu() {
+    double workerCpuMillis() {
         return Cpu.millis(worker.process());
     }
 
-    double compilerCpu() throws IOException {
+    double compilerCpuMillis() throws IOException {
         return Cpu.compilerMillis(worker.process().orElseThrow().pid());
     }
 
-    double temporalCpu() {
-        return temporal.map(ContenderTemporal::cpu).orElse(0.0);
+    double temporalCpuMillis() {
+        return temporal.map(ContenderTemporal::cpuMillis).orElse(0.0);
     }
 }

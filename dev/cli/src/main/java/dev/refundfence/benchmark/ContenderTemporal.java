@@ -35,13 +35,13 @@ final class ContenderTemporal {
                         "Temporal's test server cannot be measured; put temporal on the PATH");
             }
             address = server.address();
-            processes = List.of(Cpu.serverAt(address));
+            processes = List.of(Cpu.findServerProcess(address));
         }
         client = connect(address);
     }
 
     /** The server's CPU time in milliseconds. For the production server it includes that of its own MySQL. */
-    double cpu() {
+    double cpuMillis() {
         return processes.stream().mapToDouble(Cpu::millis).sum();
     }
 

@@ -77,7 +77,7 @@ final class CountingStripe implements AutoCloseable {
         stripe.returnRefunds(payment);
         String event = stripe.event("evt_" + payment, "refund.failed", payment);
         URI receiver = URI.create(applicationUrl + "/webhooks/stripe");
-        Wait.until("a webhook is acknowledged", 1000, () -> stripe.signed(event).postTo(webhookClient, receiver) / 100 == 2);
+        Wait.until("a webhook is acknowledged", 1000, () -> stripe.signedWebhook(event).postTo(webhookClient, receiver) / 100 == 2);
     }
 
     /**
@@ -97,7 +97,7 @@ final class CountingStripe implements AutoCloseable {
     }
 
     /** Counts the duplicates: an operation key that was paid three times counts as two. */
-    int duplicates() {
+    int duplicatePayouts() {
         return timesPaid.values().stream().mapToInt(times -> times - 1).sum();
     }
 

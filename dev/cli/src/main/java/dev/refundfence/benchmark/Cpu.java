@@ -19,7 +19,7 @@ final class Cpu {
     }
 
     /** Finds the child process whose {@code --port} argument is the port of {@code address}; empty if that server runs in a container. */
-    static Optional<ProcessHandle> serverAt(String address) {
+    static Optional<ProcessHandle> findServerProcess(String address) {
         String line = ".* --port[ =]" + address.substring(address.lastIndexOf(':') + 1) + " .*";
         return ProcessHandle.current()
                 .children()

@@ -17,11 +17,11 @@ import java.util.concurrent.TimeoutException;
  * pays every request, so that each repeated request shows as a duplicate. Thread-safe.
  */
 final class FakeLedger {
-    static final String SEND = "/ledger/v1/refunds";
-    static final String LOOK_UP = "/ledger/v1/transactions/";
+    static final String SEND_PATH = "/ledger/v1/refunds";
+    static final String LOOK_UP_PATH = "/ledger/v1/transactions/";
 
     /** How long every measured design waits for a reply: the longest time-out that fits Refund Fence's default lease on a refund, 30 s. */
-    static final Duration TIMEOUT = Duration.ofSeconds(9);
+    static final Duration READ_TIMEOUT = Duration.ofSeconds(9);
 
     private static final Duration REPLY_DELAY = Duration.ofMillis(20);
 
@@ -32,12 +32,12 @@ final class FakeLedger {
 
     void handle(HttpExchange exchange) throws IOException, InterruptedException {
         String path = exchange.getRequestURI().getPath();
-        if (path.equals(SEND)) {
+        if (path.equals(SEND_PATH)) {
             pay(exchange);
             return;
         }
         Thread.sleep(REPLY_DELAY);
-        String receipt = receipts.get(path.replace(LOOK_UP, ""));
+        String receipt = receipts.get(path.replace(LOOK_UP_PATH, ""));
         BenchHttp.reply(exchange, receipt == null ? 404 : 200, receipt == null ? "{\"code\":\"not_found\"}" : receipt);
     }
 

@@ -31,7 +31,7 @@ final class LoadGenerator {
     /** Returns the operation keys of the next {@code count} refunds, after storing a payment with the same id for each. */
     List<String> preparePayments(int count) {
         while (paymentCount < requestCount + count) {
-            database.addPayments(design, BenchHttp.CALLER, BenchDatabase.LEDGER_PAYMENT, keys(paymentCount, 1000));
+            database.addPayments(design, BenchHttp.CALLER, BenchDatabase.LEDGER_PAYMENT_SQL, keys(paymentCount, 1000));
             paymentCount += 1000;
         }
         return keys(requestCount, count);
@@ -47,7 +47,7 @@ final class LoadGenerator {
      * Runs that many clients, each of which requests its next refund when the provider has paid its last one, until the
      * keys or the seconds run out. Returns the keys that were used.
      */
-    List<String> keepBusy(List<String> keys, int clients, long seconds) throws Exception {
+    List<String> runClients(List<String> keys, int clients, long seconds) throws Exception {
         long began = System.nanoTime();
         Queue<String> left = new ConcurrentLinkedQueue<>(keys);
         Wait.inParallel(clients, client -> () -> {
@@ -89,9 +89,9 @@ final class LoadGenerator {
         List<String> keys = preparePayments(calls);
         provider.withholdReplies(keys);
         long began = System.nanoTime();
-        keepBusy(keys, calls, Long.MAX_VALUE);
+        runClients(keys, calls, Long.MAX_VALUE);
         contender.worker.kill();
-        if (Wait.secondsSince(began) >= FakeLedger.TIMEOUT.toSeconds()) {
+        if (Wait.secondsSince(began) >= FakeLedger.READ_TIMEOUT.toSeconds()) {
             throw new TimeoutException("calls may have timed out before the kill of " + design);
         }
     }
@@ -104,13 +104,13 @@ final class LoadGenerator {
         awaitFinished();
         double duplicates = provider.duplicates(keys(requestCount - calls, calls));
         return Map.of(
-                Metric.IN_FLIGHT,
+                Metric.CALLS_IN_FLIGHT,
                 (double) calls,
                 Metric.RECOVERED,
                 (double) (database.succeededCount(design) - (requestCount - calls)),
                 Metric.PAID_AGAIN,
                 duplicates,
-                Metric.DUPLICATES,
+                Metric.DUPLICATE_RATE,
                 1000 * duplicates / calls);
     }
 

@@ -37,10 +37,10 @@ final class MassCommand implements Callable<Integer> {
             names = "--over-http",
             paramLabel = "N",
             description = "How many of them are requested over HTTP at most. The others are copied into the database.")
-    int overHttp = 10_000;
+    int maxOverHttp = 10_000;
 
     @Option(names = "--limit", paramLabel = "N", description = "The provider's limit, in requests a second.")
-    int limit = 25;
+    int rateLimit = 25;
 
     @Option(names = "--instances", paramLabel = "N", description = "Instances of each contender.")
     int instances = 1;
@@ -49,43 +49,43 @@ final class MassCommand implements Callable<Integer> {
     int seconds = 30;
 
     @Option(names = "--to-the-end", description = "Watch until the whole burst is paid: 14 minutes for 10,000.")
-    boolean toTheEnd;
+    boolean untilAllPaid;
 
     @Option(names = "--no-naive", description = "Measure only the product.")
-    boolean noNaive;
+    boolean skipNaive;
 
     @Override
     public Integer call() throws Exception {
-        if (Math.min(seconds, bench.databaseDelay) < 0
-                || IntStream.of(refunds, overHttp, limit, instances).anyMatch(size -> size < 1)) {
+        if (Math.min(seconds, bench.databaseDelayMillis) < 0
+                || IntStream.of(refunds, maxOverHttp, rateLimit, instances).anyMatch(size -> size < 1)) {
             throw new IllegalArgumentException(
                     "--seconds and --database-delay must be at least 0, and every other number at least 1");
         }
         SharedServers servers = new SharedServers(bench);
-        MassReport report = new MassReport(limit, servers.describeMachine() + describeConditions());
+        MassReport report = new MassReport(rateLimit, servers.describeMachine() + describeConditions());
         MassRun product = new MassRun(Design.PRODUCT, servers, this, report);
-        boolean passed = product.run(refunds, Math.min(refunds, overHttp), seconds);
+        boolean passed = product.run(refunds, Math.min(refunds, maxOverHttp), seconds);
         try {
-            if (!noNaive) {
+            if (!skipNaive) {
                 int size = Math.min(refunds, NAIVE_REFUNDS);
                 new MassRun(Design.NAIVE, servers, this, report).run(size, size, Math.min(seconds, NAIVE_SECONDS));
             }
         } finally {
             // Refund Fence's results are printed even if the naive workflow's run fails.
-            Path plot = Files.writeString(SharedServers.LOGS.resolve("mass.svg"), report.plot());
+            Path plot = Files.writeString(SharedServers.LOG_FOLDER.resolve("mass.svg"), report.plot());
             System.out.println("\n" + report.text() + "\nThe plot: " + plot);
         }
-        if (bench.write) {
+        if (bench.writeToDocs) {
             report.write(Folders.home().resolve("docs"));
         }
         return passed ? 0 : 1;
     }
 
     private String describeConditions() {
-        return "Stripe's limit: " + limit + " requests a second. Instances: " + instances
+        return "Stripe's limit: " + rateLimit + " requests a second. Instances: " + instances
                 + ". The burst's requests say that they are bulk.\n"
-                + (refunds > overHttp
-                        ? "The first " + (refunds - overHttp)
+                + (refunds > maxOverHttp
+                        ? "The first " + (refunds - maxOverHttp)
                                 + " refunds were not requested, but copied in the database from an accepted one.\n"
                         : "")
                 + bench.describeOptions();

@@ -78,7 +78,7 @@ final class MassRun {
         String otherSecret = servers.secret + BenchHttp.OTHER_CALLER;
         shopClient = servers.http;
         otherClient = new BenchHttp(BenchHttp.OTHER_CALLER, otherSecret, Wait.TIMEOUT);
-        Map<String, String> settings = stripe.settings(options.limit);
+        Map<String, String> settings = stripe.settings(options.rateLimit);
         settings.put("REFUNDS_CALLERS_OTHER_SECRETS_0", otherSecret);
         contender = new Contender(design, servers, settings);
         // The other instances start only after the first has created the tables.
@@ -109,7 +109,7 @@ final class MassRun {
         }
         measureBurst(burst, burst.subList(copied.size(), size), seconds);
         report.put(design, Row.HEAP_AFTER, liveHeapMebibytes());
-        Set<String> succeeded = Set.copyOf(database.succeededRefunds(design));
+        Set<String> succeeded = Set.copyOf(database.succeededKeys(design));
         List<String> done =
                 burst.stream().map(Refund::key).filter(succeeded::contains).toList();
         if (!done.isEmpty()) {
@@ -161,7 +161,7 @@ final class MassRun {
                 int lastPaidAt = 0;
                 int second = 0;
                 while (paid < burst.size()
-                        && (!intake.isDone() || second < intake.get() + seconds || options.toTheEnd)) {
+                        && (!intake.isDone() || second < intake.get() + seconds || options.untilAllPaid)) {
                     second++;
                     TimeUnit.NANOSECONDS.sleep(began + TimeUnit.SECONDS.toNanos(second) - System.nanoTime());
                     probeAt(second, began).ifPresent(probe -> probes.add(threads.submit(probe)));
@@ -171,7 +171,7 @@ final class MassRun {
                     lastPaidAt = paidNow > paid ? second : lastPaidAt;
                     paid = paidNow;
                     if (second - lastPaidAt > Wait.TIMEOUT.toSeconds()) {
-                        throw new TimeoutException("the burst stands still; see " + SharedServers.LOGS);
+                        throw new TimeoutException("the burst stands still; see " + SharedServers.LOG_FOLDER);
                     }
                     if (second % PROGRESS_SECONDS == 0) {
                         progress.say(design + ": " + (acceptedKeys.size() - firstBurst.size()) + " accepted, " + paid
@@ -286,16 +286,16 @@ final class MassRun {
         report.put(design, Row.RETRIED_REQUESTS, retriedRequests.get());
         report.put(design, Row.PAID, acceptedKeys.size() - unpaid.size());
         report.put(design, Row.UNPAID, unpaid.size());
-        report.put(design, Row.PAID_TWICE, stripe.duplicates());
+        report.put(design, Row.PAID_TWICE, stripe.duplicatePayouts());
         // Only Refund Fence is checked further: the naive workflow has no manual review, and may accept a refund before storing its row.
         if (design != Design.PRODUCT) {
-            return stripe.duplicates() == 0;
+            return stripe.duplicatePayouts() == 0;
         }
-        database.openRefunds().forEach(unpaid::remove);
+        database.openKeys().forEach(unpaid::remove);
         long reviewsAndCases = database.countReviewsAndCases();
         report.put(design, Row.LOST, unpaid.size());
         report.put(design, Row.NEEDED_A_PERSON, (double) reviewsAndCases);
-        return stripe.duplicates() == 0 && unpaid.isEmpty() && reviewsAndCases == 0;
+        return stripe.duplicatePayouts() == 0 && unpaid.isEmpty() && reviewsAndCases == 0;
     }
 
     /**
@@ -324,7 +324,7 @@ final class MassRun {
         payments.forEach(stripe::capture);
         for (int from = 0; from < payments.size(); from += PAYMENTS_PER_INSERT) {
             List<String> some = payments.subList(from, Math.min(payments.size(), from + PAYMENTS_PER_INSERT));
-            database.addPayments(design, caller, BenchDatabase.STRIPE_PAYMENT, some);
+            database.addPayments(design, caller, BenchDatabase.STRIPE_PAYMENT_SQL, some);
         }
     }
 

@@ -5,10 +5,10 @@ import java.util.Locale;
 /** What the benchmark measures for each design: the rows of its table, in order. */
 enum Metric {
     THROUGHPUT("refunds a second", 1),
-    REFUNDS("refunds a round", 0),
-    P50("latency at 5 a second, p50, ms", 0),
-    P99("latency at 5 a second, p99, ms", 0),
-    CPU("CPU ms a refund", 1),
+    REFUNDS_PER_ROUND("refunds a round", 0),
+    LATENCY_P50("latency at 5 a second, p50, ms", 0),
+    LATENCY_P99("latency at 5 a second, p99, ms", 0),
+    TOTAL_CPU("CPU ms a refund", 1),
     WORKER_CPU("- application", 1),
     COMPILER_CPU("- (of that, its JIT compiler)", 1),
     DATABASE_CPU("- database", 1),
@@ -19,10 +19,10 @@ enum Metric {
     STATEMENTS("statements a refund", 1),
     HISTORY_EVENTS("history events a refund", 1),
     BILLABLE_ACTIONS("billable actions a refund", 1),
-    IN_FLIGHT("calls in flight at kill -9", 0),
+    CALLS_IN_FLIGHT("calls in flight at kill -9", 0),
     RECOVERED("- refunds succeeded afterwards", 0),
     PAID_AGAIN("- paid again", 0),
-    DUPLICATES("duplicates per 1,000 calls in flight", 0);
+    DUPLICATE_RATE("duplicates per 1,000 calls in flight", 0);
 
     final String title;
     private final int decimals;

@@ -23,7 +23,7 @@ import java.time.Duration;
 public final class NaiveWorkflow {
     private static final String QUEUE = "refunds";
     private static final String RATE_LIMITED_QUEUE = "stripe";
-    private static final Duration ACTIVITY_TIMEOUT = FakeLedger.TIMEOUT.plusSeconds(1);
+    private static final Duration ACTIVITY_TIMEOUT = FakeLedger.READ_TIMEOUT.plusSeconds(1);
 
     // High enough that no task waits for a Temporal poller or execution slot, as it would with the default of five pollers.
     private static final int POLLERS = 16;

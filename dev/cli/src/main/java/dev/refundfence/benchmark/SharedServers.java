@@ -18,7 +18,7 @@ import java.util.UUID;
 
 /** Starts what all designs measured in one benchmark run share: the MySQL server and the fake payment provider. */
 final class SharedServers {
-    static final Path LOGS = Folders.home()
+    static final Path LOG_FOLDER = Folders.home()
             .resolve(".cache/bench/logs-" + ProcessHandle.current().pid());
 
     private final long startNanoTime = System.nanoTime();
@@ -29,7 +29,7 @@ final class SharedServers {
     final String secret = UUID.randomUUID().toString();
     final BenchHttp http = new BenchHttp(BenchHttp.CALLER, secret, Wait.TIMEOUT);
     final FakeLedger provider = new FakeLedger();
-    final int providerPort = Ports.free();
+    final int providerPort = Ports.reserveFree();
     final DatabaseServer mysql;
     final Optional<ProcessHandle> mysqlProcess;
     final BenchDatabase database;
@@ -39,10 +39,10 @@ final class SharedServers {
 
     SharedServers(BenchCommand options) throws IOException, SQLException {
         this.options = options;
-        progress.say("starting; logs in " + LOGS);
-        Duration databaseDelay = Duration.ofMillis(options.databaseDelay);
+        progress.say("starting; logs in " + LOG_FOLDER);
+        Duration databaseDelay = Duration.ofMillis(options.databaseDelayMillis);
         mysql = DatabaseServer.start(progress, DatabaseOptions.durable(folder));
-        mysqlProcess = Cpu.serverAt(mysql.hostAndPort());
+        mysqlProcess = Cpu.findServerProcess(mysql.hostAndPort());
         database = new BenchDatabase(mysql.connectAsAdministrator());
         databaseAddress = databaseDelay.isZero()
                 ? mysql.hostAndPort()

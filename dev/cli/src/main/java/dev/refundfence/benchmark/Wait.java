@@ -22,7 +22,7 @@ final class Wait {
         long began = System.nanoTime();
         while (!condition.call()) {
             if (secondsSince(began) > TIMEOUT.toSeconds()) {
-                throw new TimeoutException("timed out waiting until " + what + "; see " + SharedServers.LOGS);
+                throw new TimeoutException("timed out waiting until " + what + "; see " + SharedServers.LOG_FOLDER);
             }
             Thread.sleep(everyMillis);
         }

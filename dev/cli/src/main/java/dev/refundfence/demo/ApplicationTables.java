@@ -30,32 +30,32 @@ final class ApplicationTables implements AutoCloseable {
     }
 
     /** Counts the refunds in each state. */
-    Map<String, Long> refundsByState() {
+    Map<String, Long> countRefundsByState() {
         return queryCounts("SELECT state, COUNT(*) FROM refund_jobs GROUP BY state");
     }
 
     /** Counts the refunds that a worker has attempted, and that then failed or were sent back by the bank. */
-    long failedOrReturned() {
+    long countFailedOrReturned() {
         return count("refund_jobs WHERE state IN ('failed', 'returned') AND attempt > 0");
     }
 
     /** Counts how often any refund was handed to operators for manual review. */
-    long everInReview() {
+    long reviewCount() {
         return count("refund_transitions WHERE to_state = 'manual_review'");
     }
 
     /** Counts the provider calls that were begun, but whose worker died before it recorded a result. */
-    long callsWithoutResult() {
+    long countCallsWithoutResult() {
         return count("refund_attempts WHERE called_at IS NOT NULL AND outcome IS NULL");
     }
 
     /** Counts the audit log's entries for each action, ordered by the action's first occurrence. */
-    Map<String, Long> operatorActions() {
+    Map<String, Long> countOperatorActions() {
         return queryCounts("SELECT action, COUNT(*) FROM operator_actions GROUP BY action ORDER BY MIN(id)");
     }
 
     /** Counts what needed an operator's judgement: decisions of manual reviews, approved or not, plus cases (questions for an operator). */
-    long resolutionsAndCases() {
+    long countResolutionsAndCases() {
         return count("review_resolutions") + count("cases");
     }
 
@@ -65,7 +65,7 @@ final class ApplicationTables implements AutoCloseable {
     }
 
     /** Counts the batch's refunds that the application has begun to send to the provider. */
-    long sendsBegun(long batchId) {
+    long countSendsBegun(long batchId) {
         return count("refund_jobs WHERE first_sent_at IS NOT NULL AND batch_id = " + batchId);
     }
 

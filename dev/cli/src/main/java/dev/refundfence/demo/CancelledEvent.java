@@ -35,19 +35,19 @@ final class CancelledEvent implements AutoCloseable {
     // More than twice any price, so that Stripe would not refuse a second refund.
     private static final long CAPTURED_MINOR = 30_000;
 
-    final int tickets;
+    final int ticketCount;
     private final FakeStripe stripe = new FakeStripe();
     private final Set<String> ticketsReceived = new HashSet<>();
     private final Set<String> refusedForFunds = new HashSet<>();
     private final Map<String, Long> singlesRequestedAt = new HashMap<>();
     private int ticketRequestCount;
     private int lostReplies;
-    private int singles;
+    private int singleRefundCount;
     private long longestSingleWaitNanos;
     private boolean isBalanceEmpty;
 
     CancelledEvent(int tickets) throws IOException {
-        this.tickets = tickets;
+        this.ticketCount = tickets;
         IntStream.range(0, tickets).forEach(number -> stripe.capture(TICKET_PREFIX + number, CAPTURED_MINOR, "EUR"));
         stripe.beforeRefunding(this::onRefundRequest);
     }
@@ -57,12 +57,12 @@ final class CancelledEvent implements AutoCloseable {
      */
     StackPlan addTo(StackPlan plan) {
         return plan.with(stripe.environment(PROVIDER))
-                .with("REFUNDS_PROVIDERS_STRIPE_REQUESTS_PER_SECOND", "" + Math.max(25, tickets / 20));
+                .with("REFUNDS_PROVIDERS_STRIPE_REQUESTS_PER_SECOND", "" + Math.max(25, ticketCount / 20));
     }
 
     /** Returns the CSV file to upload: a line for each ticket, with its refund and the details of its payment. */
-    String file() {
-        return IntStream.range(0, tickets)
+    String refundsCsv() {
+        return IntStream.range(0, ticketCount)
                 .mapToObj(number -> "ticket-" + number + "," + PROVIDER + "," + TICKET_PREFIX + number + ","
                         + CAPTURED_MINOR + "," + price(number) + ",EUR\n")
                 .collect(Collectors.joining(
@@ -82,7 +82,7 @@ final class CancelledEvent implements AutoCloseable {
             return;
         }
         ticketsReceived.add(payment);
-        if (!stripe.moved(payment).isEmpty()) {
+        if (!stripe.paidOrPendingAmounts(payment).isEmpty()) {
             stripe.forgetKeys();
         }
         if (isBalanceEmpty) {
@@ -112,7 +112,7 @@ final class CancelledEvent implements AutoCloseable {
     void requestSingleRefund(Stack stack) {
         String payment;
         synchronized (this) {
-            payment = "pi_single" + singles++;
+            payment = "pi_single" + singleRefundCount++;
         }
         var amount = new Money(price(0), "EUR");
         stripe.capture(payment, amount.minor(), amount.currency());
@@ -127,16 +127,16 @@ final class CancelledEvent implements AutoCloseable {
         }
     }
 
-    synchronized boolean haveSinglesArrived() {
+    synchronized boolean haveSinglesReachedStripe() {
         return singlesRequestedAt.isEmpty();
     }
 
-    synchronized int singles() {
-        return singles;
+    synchronized int singleRefundCount() {
+        return singleRefundCount;
     }
 
     /** The longest time that a single refund took from its request until its arrival at Stripe. */
-    synchronized Duration slowestSingle() {
+    synchronized Duration longestSingleWait() {
         return Duration.ofNanos(longestSingleWaitNanos);
     }
 
@@ -167,8 +167,8 @@ final class CancelledEvent implements AutoCloseable {
         RefundTotal inFile = RefundTotal.ZERO;
         long paidTwice = 0;
         long differences = 0;
-        for (int number = 0; number < tickets; number++) {
-            List<Long> moved = stripe.moved(TICKET_PREFIX + number);
+        for (int number = 0; number < ticketCount; number++) {
+            List<Long> moved = stripe.paidOrPendingAmounts(TICKET_PREFIX + number);
             CsvRow line = byPayment.get(TICKET_PREFIX + number);
             atProvider = moved.stream().reduce(atProvider, RefundTotal::plusRefund, RefundTotal::plus);
             paidTwice += Math.max(0, moved.size() - 1);

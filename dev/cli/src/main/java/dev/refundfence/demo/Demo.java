@@ -118,7 +118,7 @@ final class Demo implements Callable<Integer> {
                 return runOnNewStack(event.addTo(plan), out, stack -> runMassDemo(event, stack, plan.folder(), out));
             }
         }
-        try (FakeProviderShop fake = provider.equals(LEDGER) ? null : new FakeProviderShop(provider)) {
+        try (DemoFakeProvider fake = provider.equals(LEDGER) ? null : new DemoFakeProvider(provider)) {
             return runOnNewStack(
                     fake == null ? plan : fake.addTo(plan), out, stack -> runFaultDemo(stack, fake, leaveReviews, out));
         }
@@ -177,7 +177,7 @@ final class Demo implements Callable<Integer> {
         }
     }
 
-    private boolean runFaultDemo(Stack stack, @Nullable FakeProviderShop fake, boolean leaveReviews, PrintStream out) {
+    private boolean runFaultDemo(Stack stack, @Nullable DemoFakeProvider fake, boolean leaveReviews, PrintStream out) {
         List<RefundRequest> requests =
                 ExampleFile.refunds(
                                 Folders.home().resolve("examples/refunds.csv"),
@@ -194,20 +194,20 @@ final class Demo implements Callable<Integer> {
                         "only-refunder is on; without it a person would decide each partial refund whose reply is lost");
             }
             fake.sendWebhooksTo(stack);
-            List<ShopPayment> taken = fake.payments(payments);
-            return new Demonstration(stack, fake, !noKill, out).run(fake.requests(requests, taken), taken);
+            List<ShopPayment> taken = fake.convertPayments(payments);
+            return new FaultDemo(stack, fake, !noKill, out).run(fake.convertRequests(requests, taken), taken);
         }
         DemoLedger ledger =
                 new DemoLedger(stack.ledger().url(), new Signer(LEDGER_CALLER, SigningSecret.of(stack.ledgerSecret())));
-        Demonstration demonstration = new Demonstration(stack, ledger, !noKill, out);
+        FaultDemo demonstration = new FaultDemo(stack, ledger, !noKill, out);
         boolean passed = demonstration.run(requests, payments);
         if (passed) {
             try (ApplicationTables tables = new ApplicationTables(stack.applicationSchema())) {
-                passed = new LateWorker(stack, ledger, tables, out).run();
+                passed = new LateWorkerDemo(stack, ledger, tables, out).run();
             }
         }
         if (passed && leaveReviews) {
-            demonstration.leaveTwoInReview();
+            demonstration.leaveTwoRefundsInReview();
         }
         return passed;
     }

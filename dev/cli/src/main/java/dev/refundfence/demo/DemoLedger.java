@@ -1,7 +1,7 @@
 package dev.refundfence.demo;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.refundfence.app.cli.SignedRequests;
+import dev.refundfence.app.cli.SigningInterceptor;
 import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.signature.Signer;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class DemoLedger implements FaultyProvider {
     DemoLedger(String baseUrl, Signer signer) {
         ledger = RestClient.builder()
                 .baseUrl(baseUrl)
-                .requestInterceptor(new SignedRequests(signer))
+                .requestInterceptor(new SigningInterceptor(signer))
                 .defaultHeader(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON_VALUE)
                 .build();
     }
@@ -31,13 +31,13 @@ final class DemoLedger implements FaultyProvider {
     /** Opens the shopper's wallet and debits the order from it. */
     @Override
     public void capture(ShopPayment order) {
-        String account = order.account();
+        String account = order.walletId();
         long amount = order.capturedMinor();
         String currency = order.currency();
         post("/ledger/v1/wallets", null, Map.of("account_id", account, "currency", currency, "balance_minor", amount));
         post(
                 "/ledger/v1/debits",
-                order.debit(),
+                order.providerReference(),
                 Map.of("account_id", account, "amount_minor", amount, "currency", currency));
     }
 
@@ -105,7 +105,7 @@ final class DemoLedger implements FaultyProvider {
         Map<String, RefundTotal> sums = new HashMap<>();
         for (ShopPayment order : orders) {
             // The first page is enough: it holds 100 refunds, and the demo makes at most three for a payment.
-            RefundTotal sum = get(RefundPage.class, "/ledger/v1/debits/{debit}/refunds", order.debit()).items().stream()
+            RefundTotal sum = get(RefundPage.class, "/ledger/v1/debits/{debit}/refunds", order.providerReference()).items().stream()
                     .filter(wanted)
                     .map(LedgerRefund::amountMinor)
                     .reduce(RefundTotal.ZERO, RefundTotal::plusRefund, RefundTotal::plus);

@@ -30,12 +30,12 @@ final class DemoOperators {
     private final RestClient approver;
 
     DemoOperators(Stack stack) {
-        proposer = login(stack, stack.operators().second());
-        approver = login(stack, stack.operators().first());
+        proposer = clientFor(stack, stack.operators().second());
+        approver = clientFor(stack, stack.operators().first());
     }
 
     /** Returns a client of the operator API that authenticates as {@code operator}. */
-    static RestClient login(Stack stack, StackOperators.Operator operator) {
+    static RestClient clientFor(Stack stack, StackOperators.Operator operator) {
         return RestClient.builder()
                 .baseUrl(stack.applicationUrl() + "/operator/v1")
                 .requestInterceptor(new BasicAuthenticationInterceptor(operator.name(), operator.secret()))
@@ -132,7 +132,7 @@ final class DemoOperators {
      * If the refund is in review, proposes to record it as paid in full, and leaves the approval to the user. That needs the provider's id
      * of the refund, which at the ledger (the demo's provider) is the idempotency key that the application sent.
      */
-    void proposeBooking(RefundRequest request) {
+    void proposeConfirmingPaid(RefundRequest request) {
         RefundKey key = new RefundKey(new Caller(request.caller()), new OperationKey(request.operationKey()));
         String refundId = ProviderKey.derive(key, ProviderKey.MAX_LENGTH).value();
         Map<String, Object> resolution = Map.of(

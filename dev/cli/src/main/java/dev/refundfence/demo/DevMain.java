@@ -37,8 +37,8 @@ public final class DevMain {
     static CommandLine commandLine() {
         CommandLine line = Main.commandLine();
         List<String> production = List.copyOf(line.getSubcommands().keySet());
-        line.addSubcommand(new Demo()).addSubcommand(new Up()).addSubcommand(new Down());
-        line.addSubcommand(new CommandLine(new TestPayment()).setCaseInsensitiveEnumValuesAllowed(true));
+        line.addSubcommand(new Demo()).addSubcommand(new UpCommand()).addSubcommand(new DownCommand());
+        line.addSubcommand(new CommandLine(new TestPaymentCommand()).setCaseInsensitiveEnumValuesAllowed(true));
         line.addSubcommand(new CommandLine(new BenchCommand()).setCaseInsensitiveEnumValuesAllowed(true));
         // Removes and re-adds the production commands so that the help lists them last: it keeps the order of adding.
         for (String name : production) {

@@ -23,11 +23,11 @@ final class ExampleFile {
     record ShopPayment(
             String paymentId, String provider, String providerPaymentId, long capturedMinor, String currency) {
 
-        String account() {
+        String walletId() {
             return providerPaymentId.substring(0, providerPaymentId.indexOf('/'));
         }
 
-        String debit() {
+        String providerReference() {
             return provider.equals("ledger")
                     ? providerPaymentId.substring(providerPaymentId.indexOf('/') + 1)
                     : providerPaymentId;

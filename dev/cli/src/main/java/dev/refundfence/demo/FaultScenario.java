@@ -33,7 +33,7 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
     /**
      * Returns the scenarios for a provider with idempotency keys. Some hit every n-th request; the others each hit one of {@code payments}.
      */
-    static List<FaultScenario> all(List<RefundRequest> requests, List<ShopPayment> payments, boolean hasLookUp) {
+    static List<FaultScenario> withIdempotencyKeys(List<RefundRequest> requests, List<ShopPayment> payments, boolean hasLookUp) {
         List<FaultScenario> scenarios = new ArrayList<>(List.of(
                 new FaultScenario(
                         Map.of("do", "cut_reply", "every", 10), "replies cut after the money moved", LOOKED_UP_OUTCOME),
@@ -55,7 +55,7 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
     }
 
     /** The scenarios for a provider without idempotency keys, which can only be asked how much of a payment is refunded in total. */
-    static List<FaultScenario> withoutKeys() {
+    static List<FaultScenario> withoutIdempotencyKeys() {
         String recognised = "told by the rise of the payment's total";
         return List.of(
                 new FaultScenario(
@@ -109,7 +109,7 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
                 .collect(Collectors.groupingBy(RefundRequest::paymentId, HashMap::new, Collectors.counting()));
         return payments.stream()
                 .filter(payment -> refunds.getOrDefault(payment.paymentId(), 0L) == 1)
-                .map(ShopPayment::debit)
+                .map(ShopPayment::providerReference)
                 .toList();
     }
 
@@ -120,14 +120,14 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
     static FaultScenario causingReview(ShopPayment payment) {
         return new FaultScenario(
                 List.of(
-                        Map.of("do", "wrong_amount", "by_minor", -500, "for_ref_tx", payment.debit(), "times", 1),
-                        Map.of("do", "hide", "for_ref_tx", payment.debit(), "times", 1),
-                        Map.of("do", "webhook_never", "for_ref_tx", payment.debit())),
+                        Map.of("do", "wrong_amount", "by_minor", -500, "for_ref_tx", payment.providerReference(), "times", 1),
+                        Map.of("do", "hide", "for_ref_tx", payment.providerReference(), "times", 1),
+                        Map.of("do", "webhook_never", "for_ref_tx", payment.providerReference())),
                 "answer with a wrong amount",
                 "waits for a person");
     }
 
-    boolean isReturn() {
+    boolean returnsMoney() {
         return "return".equals(faults.getFirst().get("do"));
     }
 }

@@ -70,8 +70,8 @@ final class MassDemo {
         this.event = event;
         this.tables = tables;
         this.out = out;
-        uploader = DemoOperators.login(stack, stack.operators().first());
-        approver = DemoOperators.login(stack, stack.operators().second());
+        uploader = DemoOperators.clientFor(stack, stack.operators().first());
+        approver = DemoOperators.clientFor(stack, stack.operators().second());
     }
 
     /**
@@ -86,11 +86,11 @@ final class MassDemo {
         }
         approve();
         if (killPhases.contains(Phase.ACCEPTANCE)) {
-            killDuring("the acceptance", "accepted_lines", event.tickets / 4);
+            killDuring("the acceptance", "accepted_lines", event.ticketCount / 4);
         }
         awaitPercentPaid(20);
         if (killPhases.contains(Phase.SENDS)) {
-            await("the single refunds", event::haveSinglesArrived);
+            await("the single refunds", event::haveSinglesReachedStripe);
             stack.application().kill();
             printProgress("kill -9 during the sends, after " + event.receivedTicketCount() + " lines");
             stack.application().start();
@@ -101,12 +101,12 @@ final class MassDemo {
         emptyBalanceAndTopUp();
 
         Comparison comparison = finish(result);
-        Map<String, Long> actions = tables.operatorActions();
-        long reviews = tables.resolutionsAndCases();
+        Map<String, Long> actions = tables.countOperatorActions();
+        long reviews = tables.countResolutionsAndCases();
         out.println("People, by the audit log: " + formatCounts(actions) + ". Decisions of reviews, and cases: "
                 + reviews + ".");
         return comparison.differences() == 0
-                && comparison.atProvider().count() == event.tickets
+                && comparison.atProvider().count() == event.ticketCount
                 && didPauseStopSends
                 && actions.equals(EXPECTED_ACTIONS)
                 && reviews == 0;
@@ -118,11 +118,11 @@ final class MassDemo {
                                 "/batches?caller={caller}&name=festival.csv",
                                 stack.caller().caller())
                         .contentType(MediaType.parseMediaType("text/csv"))
-                        .body(event.file())
+                        .body(event.refundsCsv())
                         .retrieve()
                         .body(Batch.class))
                 .id();
-        printProgress("an event is cancelled, and an operator has uploaded " + event.tickets + " refunds with their payments");
+        printProgress("an event is cancelled, and an operator has uploaded " + event.ticketCount + " refunds with their payments");
         // Printing the password is safe: it opens only the demo's application, which listens on loopback and ends with this process.
         out.println("        watch at " + stack.applicationUrl() + "/desk/batch?id=" + batchId + "\n        as "
                 + stack.operators().first().name() + ", password "
@@ -130,7 +130,7 @@ final class MassDemo {
     }
 
     void approve() {
-        await("the check", () -> tables.batchProgress(batchId, "checked_lines") == event.tickets);
+        await("the check", () -> tables.batchProgress(batchId, "checked_lines") == event.ticketCount);
         post(
                 "/batches/" + batchId + "/start",
                 Map.of("digest", Objects.requireNonNull(readBatch().digest())));
@@ -141,7 +141,7 @@ final class MassDemo {
         await(phase, () -> tables.batchProgress(batchId, counterColumn) >= afterLines);
         stack.application().kill();
         long reached = tables.batchProgress(batchId, counterColumn);
-        if (reached == event.tickets) {
+        if (reached == event.ticketCount) {
             throw new IllegalStateException(phase + " had ended before the kill; use more lines");
         }
         printProgress("kill -9 during " + phase + ", after " + reached + " lines");
@@ -149,7 +149,7 @@ final class MassDemo {
     }
 
     void awaitPercentPaid(int percent) {
-        watchUntil(batch -> 100 * batch.paid() >= (long) percent * event.tickets);
+        watchUntil(batch -> 100 * batch.paid() >= (long) percent * event.ticketCount);
     }
 
     /** Pauses the batch, sends several single refunds, and resumes it. Returns whether no refund of the batch began during the pause. */
@@ -158,7 +158,7 @@ final class MassDemo {
         // A request begun just before the pause may still reach Stripe. Waiting for one single refund gives the application time to record
         // such requests, so that they are counted as begun before the pause.
         sendSingleRefund();
-        long begun = tables.sendsBegun(batchId);
+        long begun = tables.countSendsBegun(batchId);
         for (int i = 1; i < SINGLES_DURING_PAUSE; i++) {
             sendSingleRefund();
         }
@@ -171,7 +171,7 @@ final class MassDemo {
 
     private void sendSingleRefund() {
         event.requestSingleRefund(stack);
-        await("a single refund", event::haveSinglesArrived);
+        await("a single refund", event::haveSinglesReachedStripe);
     }
 
     private void emptyBalanceAndTopUp() {
@@ -190,7 +190,7 @@ final class MassDemo {
     /** Waits for the batch's end, saves its result file, and prints how it compares with Stripe's records. */
     Comparison finish(Path result) throws IOException {
         watchUntil(batch -> batch.ended_at() != null);
-        await("the single refunds", event::haveSinglesArrived);
+        await("the single refunds", event::haveSinglesReachedStripe);
         printProgress("the batch has ended");
         Files.write(
                 result,
@@ -214,8 +214,8 @@ final class MassDemo {
                 comparison.differences(),
                 comparison.paidTwice(),
                 event.lostReplies(),
-                event.singles(),
-                event.slowestSingle().toMillis() / 1e3);
+                event.singleRefundCount(),
+                event.longestSingleWait().toMillis() / 1e3);
         return comparison;
     }
 
@@ -223,7 +223,7 @@ final class MassDemo {
     private void watchUntil(Predicate<Batch> isDone) {
         long movedAt = System.nanoTime();
         long singleAt = movedAt;
-        try (ProgressDisplay bar = new ProgressDisplay("paid", event.tickets)) {
+        try (ProgressDisplay bar = new ProgressDisplay("paid", event.ticketCount)) {
             Batch batch = readBatch();
             bar.stepTo(batch.paid());
             while (!isDone.test(batch)) {
@@ -239,7 +239,7 @@ final class MassDemo {
                 movedAt = next.equals(batch) ? movedAt : System.nanoTime();
                 batch = next;
                 bar.stepTo(batch.paid());
-                bar.setMessage("(" + event.singles() + " single refunds beside them)");
+                bar.setMessage("(" + event.singleRefundCount() + " single refunds beside them)");
             }
         }
     }

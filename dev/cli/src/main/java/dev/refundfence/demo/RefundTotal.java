@@ -5,22 +5,22 @@ import java.math.BigDecimal;
 import java.util.Locale;
 
 /** A number of refunds and their total, in minor units of one currency. */
-record RefundTotal(long count, long minor) {
+record RefundTotal(long count, long totalMinor) {
 
     static final RefundTotal ZERO = new RefundTotal(0, 0);
 
     RefundTotal plus(RefundTotal other) {
-        return new RefundTotal(count + other.count, minor + other.minor);
+        return new RefundTotal(count + other.count, totalMinor + other.totalMinor);
     }
 
     RefundTotal plusRefund(long amountMinor) {
-        return new RefundTotal(count + 1, minor + amountMinor);
+        return new RefundTotal(count + 1, totalMinor + amountMinor);
     }
 
     /** The total and the count, such as {@code 1,179.61 (9)}. Whole Taiwan dollars are written without cents. */
     String format(String currency) {
-        BigDecimal amount = BigDecimal.valueOf(minor, Money.decimals(currency));
-        int decimals = currency.equals("TWD") && minor % 100 == 0 ? 0 : amount.scale();
+        BigDecimal amount = BigDecimal.valueOf(totalMinor, Money.decimals(currency));
+        int decimals = currency.equals("TWD") && totalMinor % 100 == 0 ? 0 : amount.scale();
         return count == 0 ? "-" : String.format(Locale.ROOT, "%,." + decimals + "f (%d)", amount, count);
     }
 }

@@ -10,20 +10,20 @@ import java.util.TreeSet;
  * The demo's result. It compares three independent records: what was requested, what the provider paid, and what the application recorded
  * as paid (booked). Except for {@code states}, each map's key is the payment's id.
  *
- * @param payments each payment's currency
+ * @param currencyByPayment each payment's currency
  * @param requested the accepted refund requests
  * @param paid the refunds that the provider paid, without returned ones
  * @param returned the refunds whose money came back to the provider
  * @param booked the refunds that the application booked, without returned ones
- * @param states how many refunds are in each state
+ * @param countsByState how many refunds are in each state
  */
 record Report(
-        Map<String, String> payments,
+        Map<String, String> currencyByPayment,
         Map<String, RefundTotal> requested,
         Map<String, RefundTotal> paid,
         Map<String, RefundTotal> returned,
         Map<String, RefundTotal> booked,
-        Map<String, Long> states) {
+        Map<String, Long> countsByState) {
 
     private static final String ROW_FORMAT = "  %-3s %20s %22s %16s %20s%n";
     private static final int MAX_PRINTED_DIFFERENCES = 10;
@@ -31,14 +31,14 @@ record Report(
 
     /** Counts the payments for which the requested, paid and booked refunds do not agree. */
     long differences() {
-        return payments.keySet().stream()
+        return currencyByPayment.keySet().stream()
                 .filter(payment -> !recordsAgree(payment))
                 .count();
     }
 
     /** Counts the refunds at the provider beyond those that were requested. */
     long duplicates() {
-        return payments.keySet().stream()
+        return currencyByPayment.keySet().stream()
                 .mapToLong(payment -> Math.max(
                         0,
                         totalFor(paid, payment)
@@ -48,12 +48,12 @@ record Report(
                 .sum();
     }
 
-    boolean isClean() {
-        return differences() == 0 && duplicates() == 0 && countOpen(states) == 0 && countInReview() == 0;
+    boolean passed() {
+        return differences() == 0 && duplicates() == 0 && countOpen(countsByState) == 0 && countInReview() == 0;
     }
 
     /** Counts the refunds that are still waiting, running or in manual review. */
-    static long undecided(Map<String, Long> states) {
+    static long countUnfinished(Map<String, Long> states) {
         return countOpen(states) + states.getOrDefault(REVIEW_STATE, 0L);
     }
 
@@ -62,13 +62,13 @@ record Report(
     }
 
     private long countInReview() {
-        return states.getOrDefault(REVIEW_STATE, 0L);
+        return countsByState.getOrDefault(REVIEW_STATE, 0L);
     }
 
     void print(PrintStream out) {
         out.printf("%nThree independent records must agree. Each sum has its number of refunds in brackets.%n");
         out.printf(ROW_FORMAT, "", "asked for", "paid by the provider", "came back", "booked by us");
-        for (String currency : new TreeSet<>(payments.values())) {
+        for (String currency : new TreeSet<>(currencyByPayment.values())) {
             out.printf(
                     ROW_FORMAT,
                     currency,
@@ -80,15 +80,15 @@ record Report(
         out.printf(
                 Locale.ROOT,
                 "%nopen: %d   in review: %d   differences: %d   duplicates: %d%n",
-                countOpen(states),
+                countOpen(countsByState),
                 countInReview(),
                 differences(),
                 duplicates());
-        payments.keySet().stream()
+        currencyByPayment.keySet().stream()
                 .filter(payment -> !recordsAgree(payment))
                 .sorted()
                 .limit(MAX_PRINTED_DIFFERENCES)
-                .forEach(payment -> printDifference(out, payment, Objects.requireNonNull(payments.get(payment))));
+                .forEach(payment -> printDifference(out, payment, Objects.requireNonNull(currencyByPayment.get(payment))));
     }
 
     private void printDifference(PrintStream out, String payment, String currency) {
@@ -103,8 +103,8 @@ record Report(
     }
 
     private String formatTotal(Map<String, RefundTotal> sums, String currency) {
-        return payments.keySet().stream()
-                .filter(payment -> currency.equals(payments.get(payment)))
+        return currencyByPayment.keySet().stream()
+                .filter(payment -> currency.equals(currencyByPayment.get(payment)))
                 .map(payment -> totalFor(sums, payment))
                 .reduce(RefundTotal.ZERO, RefundTotal::plus)
                 .format(currency);

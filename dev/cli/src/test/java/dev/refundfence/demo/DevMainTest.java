@@ -48,7 +48,7 @@ class DevMainTest {
 
     @Test
     void stack_whose_application_has_ended_is_a_missing_service_with_the_remedy() throws IOException {
-        StackState.ofThisProcess(Map.of("application", "http://127.0.0.1:" + Ports.free()))
+        StackState.ofThisProcess(Map.of("application", "http://127.0.0.1:" + Ports.reserveFree()))
                 .save(Files.createDirectories(home.resolve(".cache/stack")));
 
         assertThat(run("up")).isEqualTo(ExitStatus.SERVICE_MISSING);

@@ -99,14 +99,14 @@ class FakeProviderDemoIT {
     @Timeout(900)
     void with_a_fifth_of_the_replies_lost_none_is_paid_twice_or_lost_or_needs_a_person(
             String provider, @TempDir Path folder) throws Exception {
-        try (var shop = new FakeProviderShop(provider);
+        try (var shop = new DemoFakeProvider(provider);
                 Stack stack =
                         Stack.start(Progress.to(System.out), shop.addTo(Demo.plan(folder)), DatabaseStartup::migrate);
                 var records = new ApplicationTables(stack.applicationSchema())) {
             if (!shop.hasLookUp()) {
                 shop.sendWebhooksTo(stack);
             }
-            List<ShopPayment> payments = shop.payments(IntStream.range(0, REFUNDS)
+            List<ShopPayment> payments = shop.convertPayments(IntStream.range(0, REFUNDS)
                     .mapToObj(number -> new ShopPayment("pay-" + number, "", "", 10_000, "EUR"))
                     .toList());
             List<RefundRequest> requests = payments.stream()
@@ -117,15 +117,15 @@ class FakeProviderDemoIT {
                     List.of(Map.of("do", "cut_reply", "every", 5)), "replies lost at " + provider, "");
 
             var said = new ByteArrayOutputStream();
-            boolean clean = new Demonstration(stack, shop, false, new PrintStream(said, true, StandardCharsets.UTF_8))
+            boolean clean = new FaultDemo(stack, shop, false, new PrintStream(said, true, StandardCharsets.UTF_8))
                     .run(requests, payments, any -> List.of(lost));
 
             String text = said.toString(StandardCharsets.UTF_8);
-            System.out.println(text + "needed a person: " + records.everInReview());
+            System.out.println(text + "needed a person: " + records.reviewCount());
             assertThat(clean).as(text).isTrue();
             assertThat(text).containsPattern("[1-9]\\d* +replies lost at");
             assertThat(shop.paidByPayment(payments).values()).containsOnly(new RefundTotal(1, 3_000));
-            assertThat(records.everInReview()).isZero();
+            assertThat(records.reviewCount()).isZero();
         }
     }
 }

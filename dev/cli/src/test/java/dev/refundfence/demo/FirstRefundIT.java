@@ -81,7 +81,7 @@ class FirstRefundIT {
 
     @Test
     void the_python_example_refunds_once() throws Exception {
-        Optional<Path> python = PythonPackages.python(
+        Optional<Path> python = PythonPackages.pythonWith(
                 "python-client", Files.readAllLines(Folders.home().resolve("examples/python/requirements.txt")));
         assumeTrue(python.isPresent(), "there is no python3 on the PATH");
 
@@ -90,7 +90,7 @@ class FirstRefundIT {
 
     @Test
     void the_node_example_refunds_once() throws Exception {
-        assumeTrue(Processes.onPath("npm").isPresent(), "there is no npm on the PATH");
+        assumeTrue(Processes.findOnPath("npm").isPresent(), "there is no npm on the PATH");
         project.run("cd examples/node && npm ci --no-audit");
 
         refundsOnce("node", "node examples/node/refund.mjs");

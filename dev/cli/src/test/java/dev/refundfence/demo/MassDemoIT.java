@@ -48,10 +48,10 @@ class MassDemoIT {
             assertThat(comparison.outcomes()).isEqualTo(Map.of("paid", (long) LINES));
             assertThat(comparison.atProvider()).isEqualTo(comparison.inFile());
             assertThat(event.lostReplies()).isGreaterThanOrEqualTo(LINES / 5);
-            assertThat(records.operatorActions())
+            assertThat(records.countOperatorActions())
                     .containsOnlyKeys("upload_batch", "approve_batch", "pause_batch", "resume_batch", "report_top_up")
                     .allSatisfy((action, times) -> assertThat(times).as(action).isOne());
-            assertThat(records.resolutionsAndCases()).isZero();
+            assertThat(records.countResolutionsAndCases()).isZero();
             assertThat(clean)
                     .as("the demo's own verdict, which includes the pause")
                     .isTrue();
@@ -78,7 +78,7 @@ class MassDemoIT {
             assertThat(comparison.outcomes()).containsOnlyKeys("paid", "cancelled");
             assertThat(comparison.differences()).as("differences").isZero();
             assertThat(comparison.atProvider()).isEqualTo(comparison.inFile());
-            assertThat(records.resolutionsAndCases()).isZero();
+            assertThat(records.countResolutionsAndCases()).isZero();
         }
     }
 

@@ -15,7 +15,7 @@ record ProjectCopy(Path folder, int shopPort) {
 
     /** Shares only the downloaded servers with the project. */
     static ProjectCopy make() throws IOException, InterruptedException {
-        ProjectCopy copy = new ProjectCopy(Folders.temporary("refunds-copy"), Ports.free());
+        ProjectCopy copy = new ProjectCopy(Folders.temporary("refunds-copy"), Ports.reserveFree());
         copy.run("""
                 (cd '%1$s' && tar -c --exclude=target --exclude=.cache --exclude=.git --exclude=node_modules .) | tar -x
                 mkdir -p .cache '%1$s/.cache/conda-forge'

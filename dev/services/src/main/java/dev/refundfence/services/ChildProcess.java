@@ -62,7 +62,7 @@ public final class ChildProcess {
     public static ChildProcess start(Command command, Duration stopTimeout) {
         List<String> line = new ArrayList<>();
         // setsid keeps the terminal's Ctrl-C from the child, so that this JVM can stop its children in order.
-        Processes.onPath("setsid").ifPresent(setsid -> line.add(setsid.toString()));
+        Processes.findOnPath("setsid").ifPresent(setsid -> line.add(setsid.toString()));
         line.addAll(List.of("sh", "-c", DIE_WITH_PARENT_SCRIPT, command.name()));
         line.addAll(command.arguments());
         ProcessBuilder builder = new ProcessBuilder(line)
@@ -154,7 +154,7 @@ public final class ChildProcess {
                     throw new ServiceMissingException(command.name() + " does not answer at port " + port + "; " + log()
                             + " says: " + errorSummary());
                 }
-                Processes.pause();
+                Processes.sleepBetweenPolls();
             }
         } catch (ServiceMissingException e) {
             stop();
@@ -177,7 +177,7 @@ public final class ChildProcess {
     }
 
     /** Suspends the process with SIGSTOP, or resumes it with SIGCONT, if it is alive. Java's process API can send neither signal. */
-    void freeze(boolean frozen) {
+    void setSuspended(boolean frozen) {
         if (isAlive()) {
             run(List.of("sh", "-c", "kill -" + (frozen ? "STOP " : "CONT ") + pid()), log(), Duration.ofSeconds(10));
         }

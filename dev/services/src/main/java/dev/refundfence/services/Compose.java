@@ -35,7 +35,7 @@ final class Compose {
         }
         project = Folders.lines(name).getFirst();
         // The project's .env is not used: it has the secrets of a "docker compose up" that is run by hand.
-        variables = secrets(plan.folder().resolve("compose.env"), log);
+        variables = readOrCreateSecrets(plan.folder().resolve("compose.env"), log);
         plan.ports().forEach((port, number) -> variables.put(port.variable(), "" + number));
     }
 
@@ -86,7 +86,7 @@ final class Compose {
     }
 
     /** Reads the secrets in the file, after generating the missing ones. */
-    static Map<String, String> secrets(Path file, Path log) {
+    static Map<String, String> readOrCreateSecrets(Path file, Path log) {
         ChildProcess.run(
                 List.of("sh", "" + Folders.home().resolve("deploy/make-secrets"), "" + file), log, DOWN_TIMEOUT);
         Map<String, String> secrets = new HashMap<>();

@@ -37,15 +37,15 @@ public enum CondaForge {
     /** Prints the path of the program that the first argument names, such as {@code HELM}. The script {@code .ci/release} runs this. */
     public static void main(String[] arguments) {
         System.out.println(valueOf(arguments[0])
-                .find(Progress.to(System.err))
+                .findOrInstall(Progress.to(System.err))
                 .orElseThrow(() -> new ServiceMissingException(NO_INSTALLER)));
     }
 
     /**
      * The program on the PATH if there is one. Otherwise it is installed from conda-forge; empty without an installer.
      */
-    public Optional<Path> find(Progress progress) {
-        return Processes.onPath(program).or(() -> program(progress));
+    public Optional<Path> findOrInstall(Progress progress) {
+        return Processes.findOnPath(program).or(() -> program(progress));
     }
 
     /**
@@ -55,7 +55,7 @@ public enum CondaForge {
      */
     Optional<Path> program(Progress progress) {
         Optional<Path> installer = Stream.of("micromamba", "mamba", "conda")
-                .flatMap(name -> Processes.onPath(name).stream())
+                .flatMap(name -> Processes.findOnPath(name).stream())
                 .findFirst();
         return program(progress, Folders.cache().resolve("conda-forge"), installer);
     }

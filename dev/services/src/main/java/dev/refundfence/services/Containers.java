@@ -68,14 +68,14 @@ final class Containers {
         GenericContainer<?> container = new GenericContainer<>(byDigest(TEMPORAL_IMAGE));
         container.setCommand(TemporalProcess.arguments("0.0.0.0", port, options.withUi() ? uiPort : 0)
                 .toArray(String[]::new));
-        TemporalProcess.ENVIRONMENT.forEach(container::addEnv);
+        TemporalProcess.GO_ENVIRONMENT.forEach(container::addEnv);
         List<String> bindings = new ArrayList<>(List.of(loopbackBinding(port, port)));
         if (options.withUi()) {
             bindings.add(loopbackBinding(uiPort, uiPort));
         }
         container.setPortBindings(bindings);
         String address = "127.0.0.1:" + port;
-        ServerControl control = startContainer(container, new TemporalProbe(address)::hasNamespace);
+        ServerControl control = startContainer(container, new TemporalAdminClient(address)::hasNamespace);
         return Optional.of(new TemporalServer(
                 address, options.withUi() ? "http://127.0.0.1:" + uiPort : null, ServerSource.DOCKER, control));
     }
@@ -109,7 +109,7 @@ final class Containers {
             public void kill() {
                 docker.killContainerCmd(container.getContainerId()).exec();
                 while (container.isRunning()) {
-                    Processes.pause();
+                    Processes.sleepBetweenPolls();
                 }
             }
 
@@ -126,7 +126,7 @@ final class Containers {
             if (!container.isRunning() || System.nanoTime() - deadline > 0) {
                 throw new ServiceMissingException("the container does not answer; it says: " + container.getLogs());
             }
-            Processes.pause();
+            Processes.sleepBetweenPolls();
         }
     }
 

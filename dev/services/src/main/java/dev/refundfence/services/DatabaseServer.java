@@ -61,7 +61,7 @@ public final class DatabaseServer implements AutoCloseable {
                 source -> switch (source) {
                     case DOCKER -> Containers.mysql(progress, options);
                     case PATH ->
-                        Processes.onPath("mysqld")
+                        Processes.findOnPath("mysqld")
                                 .map(mysqld -> InstalledDatabase.start(progress, options, mysqld, source));
                     case CONDA_FORGE ->
                         CondaForge.MYSQL

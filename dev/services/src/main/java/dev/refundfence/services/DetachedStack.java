@@ -51,7 +51,7 @@ public final class DetachedStack {
                 AtExit.remove(stop);
                 throw new ServiceMissingException("the stack did not come up; its output is in " + log);
             }
-            Processes.pause();
+            Processes.sleepBetweenPolls();
         }
     }
 
@@ -71,8 +71,8 @@ public final class DetachedStack {
 
     private static Process launchOwner(Path folder, List<String> arguments, Path log) {
         List<String> command = new ArrayList<>();
-        Processes.onPath("setsid").ifPresent(setsid -> command.add(setsid.toString()));
-        command.addAll(Processes.java(List.of("-Drefunds.home=" + Folders.home(), "-cp", copiedClassPath(folder))));
+        Processes.findOnPath("setsid").ifPresent(setsid -> command.add(setsid.toString()));
+        command.addAll(Processes.javaCommand(List.of("-Drefunds.home=" + Folders.home(), "-cp", copiedClassPath(folder))));
         command.addAll(arguments);
         try {
             // The owner gets no pipe to this JVM, because it must outlive this JVM.

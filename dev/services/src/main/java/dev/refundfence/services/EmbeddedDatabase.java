@@ -45,7 +45,7 @@ final class EmbeddedDatabase {
     private static DBConfiguration configuration(DatabaseOptions options) {
         DBConfigurationBuilder builder = DBConfigurationBuilder.newBuilder();
         builder.setBaseDir(options.folder().resolve("base").toFile());
-        builder.setDataDir(MysqlProcess.data(options).toFile());
+        builder.setDataDir(MysqlProcess.dataFolder(options).toFile());
         builder.setTmpDir(Folders.create(options.folder().resolve("tmp")).toString());
         builder.setDeletingTemporaryBaseAndDataDirsOnShutdown(false);
         // This configuration is used for the installation only. Running as root needs an explicit option.
@@ -55,7 +55,7 @@ final class EmbeddedDatabase {
 
     private static void install(Progress progress, DBConfiguration configuration, DatabaseOptions options) {
         progress.say("database: unpacking the embedded MariaDB (once)");
-        Folders.create(MysqlProcess.data(options));
+        Folders.create(MysqlProcess.dataFolder(options));
         try {
             DB.newEmbeddedDB(configuration);
         } catch (ManagedProcessException e) {

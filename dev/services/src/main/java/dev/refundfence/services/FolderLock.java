@@ -47,7 +47,7 @@ final class FolderLock implements AutoCloseable {
             try {
                 return acquire(folder);
             } catch (FolderInUseException notYet) {
-                Processes.pause();
+                Processes.sleepBetweenPolls();
             }
         }
     }

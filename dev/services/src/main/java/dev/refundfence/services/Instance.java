@@ -48,8 +48,8 @@ public final class Instance {
 
         /** A copy for another instance, with free ports and its own log. */
         LaunchSpec forAnotherInstance(String name, Map<String, String> overrides) {
-            int port = Ports.free();
-            int management = Ports.free();
+            int port = Ports.reserveFree();
+            int management = Ports.reserveFree();
             Map<String, String> variables = new HashMap<>(environment);
             variables.putAll(overrides);
             variables.put("SERVER_PORT", "" + port);
@@ -91,7 +91,7 @@ public final class Instance {
     public synchronized void launch() {
         progress.say(spec.name() + ": starting");
         // The heap is limited, because all services of a stack share one machine.
-        List<String> command = Processes.java(List.of("-Xmx512m"));
+        List<String> command = Processes.javaCommand(List.of("-Xmx512m"));
         command.addAll(spec.arguments());
         child = ChildProcess.start(
                 new ChildProcess.Command(spec.name(), command, spec.environment(), spec.log()), STOP_TIMEOUT);
@@ -122,7 +122,7 @@ public final class Instance {
                 progress.say(spec.name() + ": still starting after "
                         + Duration.ofNanos(now - launchedAtNanos).toSeconds() + " s");
             }
-            Processes.pause();
+            Processes.sleepBetweenPolls();
         }
         hasBecomeReady = true;
         progress.reportStarted(
@@ -200,7 +200,7 @@ public final class Instance {
 
     private synchronized void freeze(boolean frozen) {
         if (child != null) {
-            child.freeze(frozen);
+            child.setSuspended(frozen);
         }
     }
 }

@@ -34,7 +34,7 @@ public final class Jars {
      * The Java arguments that run the production jar of the ledger (this project's own payment provider) with the fault injection jar on
      * its class path. Both jars are first copied into the folder.
      */
-    static List<String> ledgerWithFaults(Path folder) {
+    static List<String> ledgerArgumentsWithFaults(Path folder) {
         Path ledger = unpack(ledger(), folder);
         Path faults = copy(Folders.home().resolve("dev/ledger-faults/target/ledger-faults.jar"), folder);
         try (JarFile jar = new JarFile(ledger.toFile())) {
@@ -132,7 +132,7 @@ public final class Jars {
 
     /** Unpacks the jar with the {@code extract} tool that Spring Boot puts into each executable jar. */
     private static void extract(Path jar, Path folder) {
-        List<String> tool = Processes.java(List.of("-XX:TieredStopAtLevel=1", "-Djarmode=tools", "-jar", "" + jar));
+        List<String> tool = Processes.javaCommand(List.of("-XX:TieredStopAtLevel=1", "-Djarmode=tools", "-jar", "" + jar));
         tool.addAll(List.of("extract", "--destination", "" + folder));
         ChildProcess.run(tool, folder.resolveSibling("extract.log"), Duration.ofMinutes(3));
     }

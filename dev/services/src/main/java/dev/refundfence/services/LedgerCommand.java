@@ -17,7 +17,7 @@ public final class LedgerCommand {
      * @throws ServiceMissingException if the ledger's jar or a database is missing, or another run uses the folder
      */
     public static int run(Progress progress, Path folder, List<String> arguments) throws InterruptedException {
-        List<String> program = Jars.ledgerWithFaults(folder.resolve("ledger-command"));
+        List<String> program = Jars.ledgerArgumentsWithFaults(folder.resolve("ledger-command"));
         if (System.getenv().containsKey("LEDGER_DB_URL")) {
             return run(program, arguments, Map.of());
         }
@@ -30,11 +30,11 @@ public final class LedgerCommand {
         }
         DatabaseOptions options = DatabaseOptions.persistent(folder.resolve("database"));
         try (DatabaseServer database = DatabaseServer.start(progress, options)) {
-            return run(program, arguments, environment(database.createSchema("ledger")));
+            return run(program, arguments, databaseVariables(database.createSchema("ledger")));
         }
     }
 
-    static Map<String, String> environment(SchemaAccess schema) {
+    static Map<String, String> databaseVariables(SchemaAccess schema) {
         return Map.of(
                 "LEDGER_DB_URL", schema.url(),
                 "LEDGER_DB_USER", schema.migrationUser(),
@@ -43,7 +43,7 @@ public final class LedgerCommand {
 
     private static int run(List<String> program, List<String> arguments, Map<String, String> environment)
             throws InterruptedException {
-        List<String> command = Processes.java(program);
+        List<String> command = Processes.javaCommand(program);
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         builder.environment().putAll(environment);

@@ -33,7 +33,7 @@ public final class LoginFile {
         logins.setProperty("database.url", settings.applicationSchema.url());
         logins.setProperty("database.user", settings.applicationSchema.user());
         logins.setProperty("database.password", settings.applicationSchema.password());
-        logins.putAll(LedgerCommand.environment(settings.ledgerSchema));
+        logins.putAll(LedgerCommand.databaseVariables(settings.ledgerSchema));
         try (Writer out = Files.newBufferedWriter(createPrivate(path(folder)))) {
             logins.store(out, null);
         } catch (IOException e) {
@@ -43,7 +43,7 @@ public final class LoginFile {
 
     /** The secret with which the stack's only caller, the shop, signs its requests to the application. */
     public static String callerSecret(Path folder) {
-        return Folders.properties(path(folder)).getProperty("caller." + StackCaller.CALLER, "");
+        return Folders.properties(path(folder)).getProperty("caller." + StackCaller.NAME, "");
     }
 
     /** The secret that signs requests to the ledger (the stack's payment provider) under the client name {@code refunds}. */

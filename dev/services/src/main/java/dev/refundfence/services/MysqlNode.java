@@ -23,7 +23,7 @@ public final class MysqlNode implements AutoCloseable {
     private final Path mysqld;
     private final Path folder;
     private final String password;
-    private final int port = Ports.free();
+    private final int port = Ports.reserveFree();
     private List<String> extraOptions = List.of();
     private @Nullable ChildProcess child;
 
@@ -38,7 +38,7 @@ public final class MysqlNode implements AutoCloseable {
      * {@code mysqld}.
      */
     public static Optional<MysqlNode> initialise(Progress progress) {
-        return CondaForge.MYSQL.find(progress).map(mysqld -> {
+        return CondaForge.MYSQL.findOrInstall(progress).map(mysqld -> {
             MysqlNode node = new MysqlNode(mysqld, Randoms.alphanumeric(24));
             Path users = node.folder.resolve("users.sql");
             Folders.write(LoginFile.createPrivate(users), """
@@ -66,7 +66,7 @@ public final class MysqlNode implements AutoCloseable {
     }
 
     /** Sets additional {@code mysqld} options for all later starts. */
-    public void configure(List<String> mysqldOptions) {
+    public void setExtraOptions(List<String> mysqldOptions) {
         extraOptions = List.copyOf(mysqldOptions);
     }
 
@@ -134,8 +134,8 @@ public final class MysqlNode implements AutoCloseable {
     }
 
     /** Suspends (true) or resumes (false) the server's process, to simulate a stalled machine. */
-    public void freeze(boolean frozen) {
-        Objects.requireNonNull(child, "not started").freeze(frozen);
+    public void setSuspended(boolean frozen) {
+        Objects.requireNonNull(child, "not started").setSuspended(frozen);
     }
 
     Optional<ProcessHandle> process() {

@@ -28,9 +28,9 @@ final class MysqlProcess implements ServerControl {
      * The server's program and what it needs to run.
      *
      * @param command the program and its first arguments
-     * @param mysql true for MySQL and false for MariaDB, which does not support some of the options
+     * @param isMysql true for MySQL and false for MariaDB, which does not support some of the options
      */
-    record Program(List<String> command, Map<String, String> environment, boolean mysql) {}
+    record Program(List<String> command, Map<String, String> environment, boolean isMysql) {}
 
     private final Program program;
     private final DatabaseOptions options;
@@ -80,16 +80,16 @@ final class MysqlProcess implements ServerControl {
             fillDataFolderOnce(template, install);
         }
         fillDataFolderOnce(options, () -> {
-            Folders.copy(data(template), data(options));
+            Folders.copy(dataFolder(template), dataFolder(options));
             // Without auto.cnf, MySQL gives the copy a server_uuid of its own.
-            Folders.delete(data(options).resolve("auto.cnf"));
+            Folders.delete(dataFolder(options).resolve("auto.cnf"));
         });
     }
 
     private static void fillDataFolderOnce(DatabaseOptions options, Runnable fill) {
         if (!isInitialised(options.folder())) {
             // An interrupted run may have left an incomplete folder.
-            Folders.delete(data(options));
+            Folders.delete(dataFolder(options));
             fill.run();
             Folders.write(options.folder().resolve(INITIALISED_MARKER), "");
         }
@@ -99,7 +99,7 @@ final class MysqlProcess implements ServerControl {
         return Files.exists(folder.resolve(INITIALISED_MARKER));
     }
 
-    static Path data(DatabaseOptions options) {
+    static Path dataFolder(DatabaseOptions options) {
         return options.folder().resolve("data");
     }
 
@@ -125,7 +125,7 @@ final class MysqlProcess implements ServerControl {
         Path initSql = writeInitSql(address.password());
         ChildProcess started = ChildProcess.start(
                 new ChildProcess.Command(
-                        program.mysql() ? "mysqld" : "mariadbd",
+                        program.isMysql() ? "mysqld" : "mariadbd",
                         arguments(initSql),
                         program.environment(),
                         log(options)),
@@ -159,7 +159,7 @@ final class MysqlProcess implements ServerControl {
         List<String> arguments = new ArrayList<>(program.command());
         arguments.addAll(rootUserOption());
         arguments.addAll(List.of(
-                "--datadir=" + data(options),
+                "--datadir=" + dataFolder(options),
                 tmpdirOption(options),
                 "--port=" + port,
                 "--bind-address=127.0.0.1",
@@ -170,7 +170,7 @@ final class MysqlProcess implements ServerControl {
                 "--init-file=" + initSql,
                 // Otherwise the login of user@127.0.0.1 depends on the host name that this machine gives that address.
                 "--skip-name-resolve"));
-        if (program.mysql()) {
+        if (program.isMysql()) {
             arguments.addAll(List.of("--mysqlx=OFF", "--performance-schema=OFF", "--secure-file-priv=NULL"));
             arguments.addAll(options.durable() ? List.of() : NO_FLUSH_OPTIONS);
         } else {
@@ -205,7 +205,7 @@ final class MysqlProcess implements ServerControl {
                 .filter(pid -> pid.matches("\\d{1,10}"))
                 .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)))
                 // The process id may have been reused, so the command line must name our data folder.
-                .filter(process -> commandLine(process).contains(data(options).toString()));
+                .filter(process -> commandLine(process).contains(dataFolder(options).toString()));
         if (leftover.isPresent() && !Processes.terminate(leftover.get(), Duration.ofSeconds(20))) {
             leftover.get().destroyForcibly();
             leftover.get().onExit().join();

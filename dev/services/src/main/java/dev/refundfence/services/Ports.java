@@ -32,7 +32,7 @@ public final class Ports {
      *
      * @throws UncheckedIOException if none is found
      */
-    public static synchronized int free() {
+    public static synchronized int reserveFree() {
         for (int tries = 1; ; tries++) {
             int port = ThreadLocalRandom.current().nextInt(RANGE_START, RANGE_END);
             try {
@@ -49,7 +49,7 @@ public final class Ports {
 
     /** The port itself, or a free one for 0. */
     static int orFree(int port) {
-        return port == 0 ? free() : port;
+        return port == 0 ? reserveFree() : port;
     }
 
     /** Whether a process listens on the port. */

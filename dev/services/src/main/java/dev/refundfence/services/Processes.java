@@ -17,7 +17,7 @@ public final class Processes {
     private Processes() {}
 
     /** The first executable file of that name on the PATH. */
-    public static Optional<Path> onPath(String name) {
+    public static Optional<Path> findOnPath(String name) {
         String path = System.getenv().getOrDefault("PATH", "");
         return Arrays.stream(path.split(File.pathSeparator, -1))
                 .filter(folder -> !folder.isBlank())
@@ -27,7 +27,7 @@ public final class Processes {
     }
 
     /** The command that runs the current JDK with these arguments. The caller may add more. */
-    static List<String> java(List<String> arguments) {
+    static List<String> javaCommand(List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(ProcessHandle.current().info().command().orElse("java"));
         // Temporal's shaded Netty loads a native library.
@@ -50,7 +50,7 @@ public final class Processes {
      *
      * @throws ServiceMissingException if the thread is interrupted
      */
-    static void pause() {
+    static void sleepBetweenPolls() {
         try {
             Thread.sleep(POLL_MILLIS);
         } catch (InterruptedException e) {

@@ -19,7 +19,7 @@ public final class PythonPackages {
      * @param pinned the lines of a requirements file, with hashes. They must include all dependencies.
      * @throws ServiceMissingException if the installation fails
      */
-    public static Optional<Path> python(String name, List<String> pinned) {
+    public static Optional<Path> pythonWith(String name, List<String> pinned) {
         // Each set of pinned versions gets its own folder, because pip does not check the hashes of installed packages.
         Path folder = Folders.cache().resolve(name + "-" + Integer.toHexString(pinned.hashCode()));
         Path installed = folder.resolve("installed.txt");
@@ -27,7 +27,7 @@ public final class PythonPackages {
         if (Folders.lines(installed).equals(pinned)) {
             return Optional.of(python);
         }
-        return Processes.onPath("python3").map(found -> {
+        return Processes.findOnPath("python3").map(found -> {
             install(found, folder, pinned);
             // This marker file is written last, so that an interrupted installation is repeated.
             Folders.write(installed, String.join("\n", pinned));

@@ -87,7 +87,7 @@ public final class Router implements AutoCloseable {
             for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
                 LockSupport.parkNanos(wait.toNanos());
                 while (partitioned) {
-                    Processes.pause();
+                    Processes.sleepBetweenPolls();
                 }
                 to.getOutputStream().write(bytes, 0, count);
             }

@@ -18,11 +18,11 @@ enum ServerSource {
     EMBEDDED;
 
     /** The environment variable that limits and orders the sources, as in {@code TEST_SERVERS=docker,conda-forge}. */
-    static final String VARIABLE = "TEST_SERVERS";
+    static final String ENVIRONMENT_VARIABLE = "TEST_SERVERS";
 
-    /** The sources that the environment variable {@link #VARIABLE} names; all if it is not set. */
+    /** The sources that the environment variable {@link #ENVIRONMENT_VARIABLE} names; all if it is not set. */
     static List<ServerSource> allowed() {
-        return parse(System.getenv().getOrDefault(VARIABLE, ""));
+        return parse(System.getenv().getOrDefault(ENVIRONMENT_VARIABLE, ""));
     }
 
     static List<ServerSource> parse(String ids) {
@@ -35,7 +35,7 @@ enum ServerSource {
         return Stream.of(values())
                 .filter(source -> source.toString().equals(id))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(VARIABLE + " names \"" + id + "\"; it takes any of "
+                .orElseThrow(() -> new IllegalArgumentException(ENVIRONMENT_VARIABLE + " names \"" + id + "\"; it takes any of "
                         + Stream.of(values()).map(ServerSource::toString).collect(Collectors.joining(","))));
     }
 
@@ -69,7 +69,7 @@ enum ServerSource {
                 "no " + server + " could be started (" + String.join("; ", tried) + "). " + fix);
     }
 
-    /** The source's name in {@link #VARIABLE} and in messages, such as {@code conda-forge}. */
+    /** The source's name in {@link #ENVIRONMENT_VARIABLE} and in messages, such as {@code conda-forge}. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -15,13 +15,13 @@ import java.util.HexFormat;
  */
 public record StackCaller(String caller, String secret, String bearerKey) {
 
-    public static final String CALLER = "shop";
+    public static final String NAME = "shop";
 
     // A signing secret needs at least 32 bytes.
     private static final int SECRET_LENGTH = 64;
 
     static StackCaller generate() {
-        return new StackCaller(CALLER, Randoms.alphanumeric(SECRET_LENGTH), Randoms.alphanumeric(SECRET_LENGTH));
+        return new StackCaller(NAME, Randoms.alphanumeric(SECRET_LENGTH), Randoms.alphanumeric(SECRET_LENGTH));
     }
 
     String bearerKeyHash() {

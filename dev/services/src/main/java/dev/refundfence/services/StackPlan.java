@@ -22,7 +22,7 @@ public record StackPlan(
         List<String> program) {
 
     /** The environment variable from which every JVM reads additional options. */
-    static final String JAVA_OPTIONS = "JAVA_TOOL_OPTIONS";
+    static final String JAVA_OPTIONS_VARIABLE = "JAVA_TOOL_OPTIONS";
 
     private static final String SHORT_LIVED_JVM_OPTIONS =
             Folders.lines(Folders.home().resolve(".mvn/short-lived.options")).stream()
@@ -67,9 +67,9 @@ public record StackPlan(
     public static StackPlan temporary(Path folder) {
         return new StackPlan(
                 folder,
-                StackPort.free(),
+                StackPort.reserveFreePorts(),
                 TemporalOptions.Storage.MEMORY_WITH_UI,
-                Map.of(JAVA_OPTIONS, SHORT_LIVED_JVM_OPTIONS));
+                Map.of(JAVA_OPTIONS_VARIABLE, SHORT_LIVED_JVM_OPTIONS));
     }
 
     /** A copy with one more environment variable for the application. */

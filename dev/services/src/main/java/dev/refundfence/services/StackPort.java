@@ -39,10 +39,10 @@ public enum StackPort {
     }
 
     /** A free port for each service, so that the stack can run beside another one. */
-    public static Map<StackPort, Integer> free() {
+    public static Map<StackPort, Integer> reserveFreePorts() {
         Map<StackPort, Integer> ports = new EnumMap<>(StackPort.class);
         for (StackPort port : values()) {
-            ports.put(port, Ports.free());
+            ports.put(port, Ports.reserveFree());
         }
         return ports;
     }

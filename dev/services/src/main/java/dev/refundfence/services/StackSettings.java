@@ -47,10 +47,10 @@ final class StackSettings {
      * All of the application's environment variables. Call it once, because each call generates a new key for operators' browser sessions.
      */
     Map<String, String> applicationEnvironment(TemporalServer temporal) {
-        Map<String, String> environment = new HashMap<>(applicationVariables(temporal.address()));
+        Map<String, String> environment = new HashMap<>(connectionVariables(temporal.address()));
         environment.putAll(operators.variables());
         environment.put(
-                "REFUNDS_CALLERS_" + StackCaller.CALLER.toUpperCase(Locale.ROOT) + "_BEARERKEYHASHES_0",
+                "REFUNDS_CALLERS_" + StackCaller.NAME.toUpperCase(Locale.ROOT) + "_BEARERKEYHASHES_0",
                 caller.bearerKeyHash());
         temporal.uiUrl().ifPresent(url -> environment.put("REFUNDS_DESK_TEMPORAL_UI", url));
         // The application looks for plugins beside its jar, but it runs from a copy of that jar.
@@ -74,7 +74,7 @@ final class StackSettings {
                 plan.folder().resolve("application.log"));
     }
 
-    Map<String, String> applicationVariables(String temporalAddress) {
+    Map<String, String> connectionVariables(String temporalAddress) {
         return Map.ofEntries(
                 Map.entry("REFUNDS_DB_URL", applicationSchema.url()),
                 Map.entry("REFUNDS_DB_USER", applicationSchema.user()),
@@ -96,10 +96,10 @@ final class StackSettings {
         // The dev profile lets tests and demos inject faults into the ledger.
         environment.put("SPRING_PROFILES_ACTIVE", "dev");
         // The ledger gets the same JVM options as the application, and none of its other settings.
-        environment.put(StackPlan.JAVA_OPTIONS, plan.settings().getOrDefault(StackPlan.JAVA_OPTIONS, ""));
+        environment.put(StackPlan.JAVA_OPTIONS_VARIABLE, plan.settings().getOrDefault(StackPlan.JAVA_OPTIONS_VARIABLE, ""));
         return new Instance.LaunchSpec(
                 "ledger",
-                Jars.ledgerWithFaults(plan.folder()),
+                Jars.ledgerArgumentsWithFaults(plan.folder()),
                 environment,
                 plan.port(StackPort.LEDGER),
                 plan.port(StackPort.LEDGER_MANAGEMENT),
@@ -108,7 +108,7 @@ final class StackSettings {
 
     /** The ledger's environment variables. It migrates its schema itself, so it logs in as the schema's migration user. */
     Map<String, String> ledgerVariables() {
-        Map<String, String> variables = new HashMap<>(LedgerCommand.environment(ledgerSchema));
+        Map<String, String> variables = new HashMap<>(LedgerCommand.databaseVariables(ledgerSchema));
         variables.put("LEDGER_CALLERS_REFUNDS_SECRETS_0", ledgerSecret);
         variables.put(
                 "LEDGER_CALLERS_REFUNDS_WEBHOOK_URL",

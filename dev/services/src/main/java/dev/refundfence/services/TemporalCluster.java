@@ -42,7 +42,7 @@ public final class TemporalCluster implements AutoCloseable {
                 MysqlNode.initialise(progress)
                         .orElseThrow(() -> new ServiceMissingException("Temporal's production server needs a mysqld")));
         progress.say("temporal: starting " + size + " production nodes on MySQL, logs in " + cluster.folder);
-        cluster.database.configure(List.of(
+        cluster.database.setExtraOptions(List.of(
                 "--max-connections=500", "--skip-log-bin", "--performance-schema=OFF", "--innodb-buffer-pool-size=1G"));
         cluster.database.start();
         SCHEMAS.forEach(cluster::createSchema);
@@ -50,7 +50,7 @@ public final class TemporalCluster implements AutoCloseable {
             cluster.writeConfig(node);
             cluster.restart(node);
         }
-        new TemporalProbe("127.0.0.1:" + cluster.port(0)).registerSearchAttributes();
+        new TemporalAdminClient("127.0.0.1:" + cluster.port(0)).registerSearchAttributes();
         return cluster;
     }
 
@@ -81,7 +81,7 @@ public final class TemporalCluster implements AutoCloseable {
     }
 
     private void writeConfig(int node) {
-        frontendPorts.add(Ports.free());
+        frontendPorts.add(Ports.reserveFree());
         Path dynamic = folder.resolve("dynamic.yaml");
         Folders.write(
                 dynamic,
@@ -96,7 +96,7 @@ public final class TemporalCluster implements AutoCloseable {
                 .collect(Collectors.joining("\n"));
         String services = Stream.of("frontend", "matching", "history", "worker")
                 .map(name -> "  %s: {rpc: {grpcPort: %s, membershipPort: %s, bindOnLocalHost: true}}"
-                        .formatted(name, name.equals("frontend") ? port(node) : Ports.free(), Ports.free()))
+                        .formatted(name, name.equals("frontend") ? port(node) : Ports.reserveFree(), Ports.reserveFree()))
                 .collect(Collectors.joining("\n"));
         Folders.write(LoginFile.createPrivate(folder.resolve(node + ".yaml")), """
             log: {stdout: true, level: error}
@@ -130,10 +130,10 @@ public final class TemporalCluster implements AutoCloseable {
                 "start");
         ChildProcess child = ChildProcess.start(
                 new ChildProcess.Command(
-                        "temporal", command, TemporalProcess.ENVIRONMENT, folder.resolve(node + ".log")),
+                        "temporal", command, TemporalProcess.GO_ENVIRONMENT, folder.resolve(node + ".log")),
                 Duration.ofSeconds(15));
         nodes.put(node, child);
-        child.awaitReady(port(node), TIMEOUT, new TemporalProbe("127.0.0.1:" + port(node))::tryToRegisterNamespace);
+        child.awaitReady(port(node), TIMEOUT, new TemporalAdminClient("127.0.0.1:" + port(node))::tryToRegisterNamespace);
     }
 
     /** The port of the node's frontend service, on the loopback address. */
@@ -146,8 +146,8 @@ public final class TemporalCluster implements AutoCloseable {
     }
 
     /** Suspends (true) or resumes (false) the node's process, to simulate a stalled machine. */
-    public void freeze(int node, boolean frozen) {
-        Objects.requireNonNull(nodes.get(node)).freeze(frozen);
+    public void setSuspended(int node, boolean frozen) {
+        Objects.requireNonNull(nodes.get(node)).setSuspended(frozen);
     }
 
     /** The processes of the cluster's nodes and of its database. */

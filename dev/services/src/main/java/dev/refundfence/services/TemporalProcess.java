@@ -21,7 +21,7 @@ final class TemporalProcess implements ServerControl {
             "matching.numTaskqueueWritePartitions=1");
 
     /** Settings of the Go runtime that trade memory, up to 2 GiB, for fewer garbage collections. */
-    static final Map<String, String> ENVIRONMENT = Map.of("GOGC", "400", "GOMEMLIMIT", "2GiB");
+    static final Map<String, String> GO_ENVIRONMENT = Map.of("GOGC", "400", "GOMEMLIMIT", "2GiB");
 
     private final ChildProcess.Command command;
     private final int port;
@@ -41,7 +41,7 @@ final class TemporalProcess implements ServerControl {
             commandLine.addAll(List.of("--db-filename", "" + options.folder().resolve("temporal.db")));
         }
         Path log = Folders.create(options.folder()).resolve("temporal.log");
-        var process = new TemporalProcess(new ChildProcess.Command("temporal", commandLine, ENVIRONMENT, log), port);
+        var process = new TemporalProcess(new ChildProcess.Command("temporal", commandLine, GO_ENVIRONMENT, log), port);
         process.start();
         return new TemporalServer(
                 "127.0.0.1:" + port, options.withUi() ? "http://127.0.0.1:" + uiPort : null, source, process);
@@ -61,7 +61,7 @@ final class TemporalProcess implements ServerControl {
     @Override
     public void start() {
         child = ChildProcess.start(command, Duration.ofSeconds(15));
-        child.awaitReady(port, START_TIMEOUT, new TemporalProbe("127.0.0.1:" + port)::hasNamespace);
+        child.awaitReady(port, START_TIMEOUT, new TemporalAdminClient("127.0.0.1:" + port)::hasNamespace);
     }
 
     @Override

@@ -24,7 +24,7 @@ public final class TemporalServer implements AutoCloseable {
             "RefundAmountMinor", "Int")));
 
     /** The id of the workflow in which the application records which database a Temporal namespace belongs to. */
-    public static final String OWNER_WORKFLOW = "refund-fence-database";
+    public static final String DATABASE_BINDING_WORKFLOW_ID = "refund-fence-database";
 
     /** The only namespace that a new server has. */
     static final String NAMESPACE = "default";
@@ -61,7 +61,7 @@ public final class TemporalServer implements AutoCloseable {
                 progress,
                 source -> switch (source) {
                     case DOCKER -> Containers.temporal(progress, options);
-                    case PATH -> Processes.onPath("temporal").map(tool -> TemporalProcess.start(tool, options, source));
+                    case PATH -> Processes.findOnPath("temporal").map(tool -> TemporalProcess.start(tool, options, source));
                     case CONDA_FORGE ->
                         CondaForge.TEMPORAL.program(progress).map(tool -> TemporalProcess.start(tool, options, source));
                     case EMBEDDED -> Optional.of(inJvm(options.port()));

@@ -84,7 +84,7 @@ class ComposeTest {
         StackPlan plan = new StackPlan(Path.of("f"), Map.of(), TemporalOptions.Storage.FILE_WITH_UI, Map.of());
         StackSettings settings = new StackSettings(plan, SCHEMA, SCHEMA);
         Set<String> application =
-                new TreeSet<>(settings.applicationVariables("t").keySet());
+                new TreeSet<>(settings.connectionVariables("t").keySet());
         application.addAll(StackOperators.generate().variables().keySet());
         application.addAll(StackPlan.persistent(Path.of("f")).settings().keySet());
         application.add("REFUNDS_REVIEW_ALLOW_PLAIN_HTTP");
@@ -118,10 +118,10 @@ class ComposeTest {
     void secrets_have_no_default_and_are_made_once_each_its_own_for_the_owner_only(@TempDir Path folder)
             throws IOException {
         Path file = Files.writeString(folder.resolve(".env"), "STACK_GRAFANA_PORT=3001");
-        Map<String, String> made = Compose.secrets(file, folder.resolve("log"));
+        Map<String, String> made = Compose.readOrCreateSecrets(file, folder.resolve("log"));
 
         assertThat(made.values()).hasSize(11).doesNotHaveDuplicates().allMatch(secret -> secret.length() >= 48);
-        assertThat(Compose.secrets(file, folder.resolve("log"))).isEqualTo(made);
+        assertThat(Compose.readOrCreateSecrets(file, folder.resolve("log"))).isEqualTo(made);
         assertThat(Files.readAllLines(file)).contains("STACK_GRAFANA_PORT=3001");
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         String required = "(\\{noop})?\\$\\{(" + String.join("|", made.keySet()) + "):\\?run deploy/make-secrets}";

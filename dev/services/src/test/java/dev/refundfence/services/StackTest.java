@@ -77,7 +77,7 @@ class StackTest {
     @Test
     void busy_port_is_named_with_the_setting_that_changes_it() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Map<StackPort, Integer> ports = StackPort.free();
+            Map<StackPort, Integer> ports = StackPort.reserveFreePorts();
             ports.put(StackPort.LEDGER, taken.getLocalPort());
             StackPlan plan = new StackPlan(home, ports, TemporalOptions.Storage.MEMORY, Map.of());
             assertThatThrownBy(() -> Stack.start(line -> {}, plan, NO_MIGRATION))
@@ -114,7 +114,7 @@ class StackTest {
     /** Waits until the stack is up, and gives all its processes. */
     private List<ProcessHandle> parts(Process owner) {
         while (owner.isAlive() && !isUp()) {
-            Processes.pause();
+            Processes.sleepBetweenPolls();
         }
         assertThat(Folders.lines(home.resolve("owner.log"))).anyMatch(line -> line.startsWith("stack is up"));
         Folders.delete(home.resolve("owner.log"));

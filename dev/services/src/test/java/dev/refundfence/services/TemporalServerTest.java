@@ -44,7 +44,7 @@ class TemporalServerTest {
     void test_server_inside_the_jvm_answers_and_has_no_ui() {
         try (TemporalServer server = TemporalServer.inJvm(0)) {
             assertThat(server.uiUrl()).isEmpty();
-            assertThat(new TemporalProbe(server.address()).hasNamespace()).isTrue();
+            assertThat(new TemporalAdminClient(server.address()).hasNamespace()).isTrue();
         }
     }
 
@@ -53,7 +53,7 @@ class TemporalServerTest {
     void killed_server_comes_back_at_its_address_with_its_ui(@TempDir Path folder) throws Exception {
         TemporalOptions place = new TemporalOptions(folder, 0, 0, TemporalOptions.Storage.MEMORY_WITH_UI);
         try (TemporalServer server = TemporalServer.start(line -> {}, place)) {
-            TemporalProbe probe = new TemporalProbe(server.address());
+            TemporalAdminClient probe = new TemporalAdminClient(server.address());
 
             server.kill();
             assertThat(probe.hasNamespace()).isFalse();

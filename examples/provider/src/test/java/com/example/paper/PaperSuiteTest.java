@@ -35,7 +35,7 @@ class PaperSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction refusal() {
+    protected Reaction refusalReply() {
         return answering(422, "{\"error\":\"refused\"}");
     }
 

@@ -93,15 +93,15 @@ final class EntryRows {
 
     /** Writes the first result into an entry that this transaction inserted. */
     void writeFirstResult(EntryKey key, Cause cause, EntryResult answer) {
-        StateTable.ENTRIES.require(null, cause, answer.status());
+        StateTable.ENTRIES.requireAllowed(null, cause, answer.status());
         // A tombstone is inserted with its final status; only its response is missing.
         Status expectedStatus = cause == Cause.TOMBSTONE ? Status.CANCELLED : Status.PENDING;
         storeResult(key, expectedStatus, answer);
     }
 
     /** Stores an existing entry's new status and result. Throws if its status is no longer the one in {@code seen}. */
-    void change(StoredEntry seen, Cause cause, EntryResult answer) {
-        StateTable.ENTRIES.require(seen.status(), cause, answer.status());
+    void updateStatus(StoredEntry seen, Cause cause, EntryResult answer) {
+        StateTable.ENTRIES.requireAllowed(seen.status(), cause, answer.status());
         storeResult(seen.key(), seen.status(), answer);
     }
 
@@ -127,7 +127,7 @@ final class EntryRows {
      */
     void updateTotals(StoredEntry debit, Cause cause, Totals updated) {
         Totals seen = debit.totals();
-        StateTable.DEBITS.require(seen.state(), cause, updated.state());
+        StateTable.DEBITS.requireAllowed(seen.state(), cause, updated.state());
         int rows = sql.update(WALLET_TX)
                 .set(WALLET_TX.REFUNDED_MINOR, updated.refundedMinor())
                 .set(WALLET_TX.PENDING_MINOR, updated.pendingMinor())

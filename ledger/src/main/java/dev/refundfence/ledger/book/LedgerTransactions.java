@@ -26,7 +26,7 @@ public final class LedgerTransactions extends TransactionRunner {
         try {
             return super.run(work);
         } catch (DatabaseFailedException failure) {
-            if (failure.isOverload()) {
+            if (failure.isPoolExhausted()) {
                 throw new Busy(String.valueOf(failure.getMessage()), failure);
             }
             if (isLockConflict(errorCode(failure))) {

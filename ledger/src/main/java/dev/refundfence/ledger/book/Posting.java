@@ -1,6 +1,6 @@
 package dev.refundfence.ledger.book;
 
-import dev.refundfence.ledger.book.Book.BookingResult;
+import dev.refundfence.ledger.book.Bookkeeper.BookingResult;
 import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.StateTable.Cause;
@@ -27,7 +27,7 @@ final class Posting {
     }
 
     /** Reserves the request's key by inserting its entry, and continues only if that succeeds. */
-    static BookingResult post(DSLContext sql, EntryRequest request, Execution execution) {
+    static BookingResult post(DSLContext sql, EntryRequest request, RefundTiming execution) {
         if (!new EntryRows(sql).insert(request)) {
             return new BookingResult.InProgress();
         }
@@ -50,13 +50,13 @@ final class Posting {
         return moveAndStoreResult(status, balance, status == Status.OK ? -movement.amountMinor() : 0);
     }
 
-    private BookingResult postRefund(EntryKey debitKey, Execution execution) {
+    private BookingResult postRefund(EntryKey debitKey, RefundTiming execution) {
         return entries.exists(debitKey) ? refundExistingDebit(debitKey, execution) : cancelMissingDebit(debitKey);
     }
 
-    private BookingResult refundExistingDebit(EntryKey debitKey, Execution execution) {
+    private BookingResult refundExistingDebit(EntryKey debitKey, RefundTiming execution) {
         StoredEntry debit = entries.lock(debitKey);
-        Optional<Refusal> refusal = Rules.requireMatchingDebit(debit, movement);
+        Optional<Refusal> refusal = Rules.refuseUnlessMatchingDebit(debit, movement);
         if (refusal.isPresent()) {
             return new BookingResult.Refused(refusal.get());
         }
@@ -104,7 +104,7 @@ final class Posting {
             return new BookingResult.Refused(Rules.unknownDebit(debitKey));
         }
         StoredEntry debit = entries.lock(debitKey);
-        Optional<Refusal> refusal = Rules.requireDebit(debit);
+        Optional<Refusal> refusal = Rules.refuseUnlessDebit(debit);
         if (refusal.isPresent()) {
             return new BookingResult.Refused(refusal.get());
         }
@@ -138,7 +138,7 @@ final class Posting {
 
     private BookingResult moveAndStoreResult(Status status, long balance, long balanceChange) {
         if (balanceChange != 0) {
-            wallets.add(request.key().caller(), movement.accountId(), balanceChange);
+            wallets.addToBalance(request.key().caller(), movement.accountId(), balanceChange);
         }
         EntryResult answer = new EntryResult(
                 request.op(),

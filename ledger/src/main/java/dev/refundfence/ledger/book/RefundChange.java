@@ -1,7 +1,7 @@
 package dev.refundfence.ledger.book;
 
-import dev.refundfence.ledger.book.Book.ChangeResult;
-import dev.refundfence.ledger.book.Book.ChangeResult.NotAppliedReason;
+import dev.refundfence.ledger.book.Bookkeeper.ChangeResult;
+import dev.refundfence.ledger.book.Bookkeeper.ChangeResult.NotAppliedReason;
 import dev.refundfence.ledger.book.StateTable.Cause;
 import dev.refundfence.ledger.book.StoredEntry.Totals;
 import java.util.Optional;
@@ -33,7 +33,7 @@ final class RefundChange {
         long balance = wallets.lock(refund.key().caller(), refund.movement().accountId())
                 .orElseThrow()
                 .balanceMinor();
-        Optional<NotAppliedReason> whyNot = Rules.obstacle(transition, refund, balance);
+        Optional<NotAppliedReason> whyNot = Rules.whyNotApplicable(transition, refund, balance);
         return whyNot.isPresent()
                 ? new ChangeResult.NotApplied(refund.currentResult(), whyNot.get())
                 : new ChangeResult.Applied(moveMoneyAndStoreStatus(refund, debit, balance));
@@ -44,11 +44,11 @@ final class RefundChange {
         long balanceChange = transition.balanceChange(amount);
         entries.updateTotals(debit, transition.cause, transition.applyTo(debit.totals(), amount));
         if (balanceChange != 0) {
-            wallets.add(refund.key().caller(), refund.movement().accountId(), balanceChange);
+            wallets.addToBalance(refund.key().caller(), refund.movement().accountId(), balanceChange);
         }
         // The last argument is the refund's refunded amount: its full amount after SUCCEED, and 0 after FAIL or RETURN.
-        EntryResult answer = refund.replay().withStatus(transition.to, balance + balanceChange, Math.max(balanceChange, 0));
-        entries.change(refund, transition.cause, answer);
+        EntryResult answer = refund.replayedResult().withStatus(transition.to, balance + balanceChange, Math.max(balanceChange, 0));
+        entries.updateStatus(refund, transition.cause, answer);
         return answer;
     }
 

@@ -12,7 +12,7 @@ import dev.refundfence.http.ProblemException;
 public record Refusal(Reason reason, String detail) {
 
     /** Ends an HTTP request with this refusal. */
-    public ProblemException problem() {
+    public ProblemException toException() {
         return new ProblemException(reason, detail);
     }
 

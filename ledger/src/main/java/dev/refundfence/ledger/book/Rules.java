@@ -1,7 +1,7 @@
 package dev.refundfence.ledger.book;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.ledger.book.Book.ChangeResult.NotAppliedReason;
+import dev.refundfence.ledger.book.Bookkeeper.ChangeResult.NotAppliedReason;
 import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.ledger.book.RefundChange.Transition;
 import dev.refundfence.ledger.book.Refusal.Reason;
@@ -103,23 +103,23 @@ final class Rules {
      * @param refund the locked row
      * @param balanceMinor the balance of its locked wallet
      */
-    static Optional<NotAppliedReason> obstacle(Transition transition, StoredEntry refund, long balanceMinor) {
+    static Optional<NotAppliedReason> whyNotApplicable(Transition transition, StoredEntry refund, long balanceMinor) {
         long balanceChange = transition.balanceChange(refund.movement().amountMinor());
         if (refund.status() != transition.from) {
-            return Optional.of(NotAppliedReason.STATUS);
+            return Optional.of(NotAppliedReason.WRONG_STATUS);
         }
         if (balanceChange < 0 && refund.totals().refundedMinor() == 0) {
-            return Optional.of(NotAppliedReason.NOTHING_MOVED);
+            return Optional.of(NotAppliedReason.NOTHING_WAS_PAID);
         }
-        return balanceMinor + balanceChange < 0 ? Optional.of(NotAppliedReason.WALLET_HOLDS_LESS) : Optional.empty();
+        return balanceMinor + balanceChange < 0 ? Optional.of(NotAppliedReason.BALANCE_TOO_LOW) : Optional.empty();
     }
 
     /** Refuses a refund unless it references a debit of the same wallet and currency. */
-    static Optional<Refusal> requireMatchingDebit(StoredEntry referenced, Movement refund) {
+    static Optional<Refusal> refuseUnlessMatchingDebit(StoredEntry referenced, Movement refund) {
         String reference = describeReference(referenced.key());
         Movement debit = referenced.movement();
         if (referenced.op() != Op.DEBIT) {
-            return requireDebit(referenced);
+            return refuseUnlessDebit(referenced);
         }
         if (!debit.accountId().equals(refund.accountId())) {
             return refuse(Reason.ACCOUNT_MISMATCH, reference + " belongs to another account; send the debit's account_id");
@@ -131,7 +131,7 @@ final class Rules {
     }
 
     /** Refuses a reference to anything but a debit. */
-    static Optional<Refusal> requireDebit(StoredEntry referenced) {
+    static Optional<Refusal> refuseUnlessDebit(StoredEntry referenced) {
         return referenced.op() == Op.DEBIT
                 ? Optional.empty()
                 : refuse(

@@ -19,48 +19,48 @@ final class StateTable<S> {
      * @param cause the event that triggers the change
      * @param to the state after
      */
-    record Row<S>(@Nullable S from, Cause cause, S to) {}
+    record AllowedChange<S>(@Nullable S from, Cause cause, S to) {}
 
     /** The statuses that a new debit, refund or settlement can get, and the later changes of a refund's status. */
     static final StateTable<Status> ENTRIES = new StateTable<>(
             "an entry",
             List.of(
-                    new Row<>(null, Cause.DEBIT, Status.OK),
-                    new Row<>(null, Cause.DEBIT, Status.INSUFFICIENT_FUNDS),
-                    new Row<>(null, Cause.TOMBSTONE, Status.CANCELLED),
-                    new Row<>(null, Cause.REFUND, Status.OK),
-                    new Row<>(null, Cause.REFUND, Status.PENDING),
-                    new Row<>(null, Cause.REFUND, Status.NOTHING_TO_REFUND),
-                    new Row<>(null, Cause.REFUND, Status.EXCEEDS_REFUNDABLE),
-                    new Row<>(null, Cause.REFUND, Status.ALREADY_SETTLED),
-                    new Row<>(null, Cause.SETTLE, Status.OK),
-                    new Row<>(null, Cause.SETTLE, Status.NOTHING_TO_SETTLE),
-                    new Row<>(null, Cause.SETTLE, Status.ALREADY_REFUNDED),
-                    new Row<>(null, Cause.SETTLE, Status.ALREADY_SETTLED),
-                    new Row<>(Status.PENDING, Cause.FINISH_OK, Status.OK),
-                    new Row<>(Status.PENDING, Cause.FINISH_FAILED, Status.FAILED),
-                    new Row<>(Status.OK, Cause.RETURN, Status.RETURNED)));
+                    new AllowedChange<>(null, Cause.DEBIT, Status.OK),
+                    new AllowedChange<>(null, Cause.DEBIT, Status.INSUFFICIENT_FUNDS),
+                    new AllowedChange<>(null, Cause.TOMBSTONE, Status.CANCELLED),
+                    new AllowedChange<>(null, Cause.REFUND, Status.OK),
+                    new AllowedChange<>(null, Cause.REFUND, Status.PENDING),
+                    new AllowedChange<>(null, Cause.REFUND, Status.NOTHING_TO_REFUND),
+                    new AllowedChange<>(null, Cause.REFUND, Status.EXCEEDS_REFUNDABLE),
+                    new AllowedChange<>(null, Cause.REFUND, Status.ALREADY_SETTLED),
+                    new AllowedChange<>(null, Cause.SETTLE, Status.OK),
+                    new AllowedChange<>(null, Cause.SETTLE, Status.NOTHING_TO_SETTLE),
+                    new AllowedChange<>(null, Cause.SETTLE, Status.ALREADY_REFUNDED),
+                    new AllowedChange<>(null, Cause.SETTLE, Status.ALREADY_SETTLED),
+                    new AllowedChange<>(Status.PENDING, Cause.FINISH_OK, Status.OK),
+                    new AllowedChange<>(Status.PENDING, Cause.FINISH_FAILED, Status.FAILED),
+                    new AllowedChange<>(Status.OK, Cause.RETURN, Status.RETURNED)));
 
     /** How refunds and a settlement change the state of a successful debit, which starts as {@code OPEN}. */
     static final StateTable<DebitState> DEBITS = new StateTable<>(
             "a debit",
             List.of(
-                    new Row<>(DebitState.OPEN, Cause.REFUND, DebitState.REFUNDED),
-                    new Row<>(DebitState.REFUNDED, Cause.REFUND, DebitState.REFUNDED),
-                    new Row<>(DebitState.REFUNDED, Cause.FINISH_OK, DebitState.REFUNDED),
-                    new Row<>(DebitState.REFUNDED, Cause.FINISH_FAILED, DebitState.REFUNDED),
-                    new Row<>(DebitState.REFUNDED, Cause.FINISH_FAILED, DebitState.OPEN),
-                    new Row<>(DebitState.REFUNDED, Cause.RETURN, DebitState.REFUNDED),
-                    new Row<>(DebitState.REFUNDED, Cause.RETURN, DebitState.OPEN),
-                    new Row<>(DebitState.OPEN, Cause.SETTLE, DebitState.SETTLED)));
+                    new AllowedChange<>(DebitState.OPEN, Cause.REFUND, DebitState.REFUNDED),
+                    new AllowedChange<>(DebitState.REFUNDED, Cause.REFUND, DebitState.REFUNDED),
+                    new AllowedChange<>(DebitState.REFUNDED, Cause.FINISH_OK, DebitState.REFUNDED),
+                    new AllowedChange<>(DebitState.REFUNDED, Cause.FINISH_FAILED, DebitState.REFUNDED),
+                    new AllowedChange<>(DebitState.REFUNDED, Cause.FINISH_FAILED, DebitState.OPEN),
+                    new AllowedChange<>(DebitState.REFUNDED, Cause.RETURN, DebitState.REFUNDED),
+                    new AllowedChange<>(DebitState.REFUNDED, Cause.RETURN, DebitState.OPEN),
+                    new AllowedChange<>(DebitState.OPEN, Cause.SETTLE, DebitState.SETTLED)));
 
     private final String subject;
-    private final List<Row<S>> rows;
-    private final Set<Row<S>> allowed;
+    private final List<AllowedChange<S>> allowedChanges;
+    private final Set<AllowedChange<S>> allowed;
 
-    StateTable(String subject, List<Row<S>> rows) {
+    StateTable(String subject, List<AllowedChange<S>> rows) {
         this.subject = subject;
-        this.rows = List.copyOf(rows);
+        this.allowedChanges = List.copyOf(rows);
         this.allowed = Set.copyOf(rows);
         if (allowed.size() < rows.size()) {
             throw new IllegalStateException("a transition of " + subject + " is listed twice");
@@ -68,13 +68,13 @@ final class StateTable<S> {
     }
 
     /** The allowed transitions, in the order in which they were declared. */
-    List<Row<S>> rows() {
-        return rows;
+    List<AllowedChange<S>> allowedChanges() {
+        return allowedChanges;
     }
 
     /** Throws if the table has no such row. That is a bug, and the transaction rolls back. */
-    void require(@Nullable S from, Cause cause, S to) {
-        if (!allowed.contains(new Row<>(from, cause, to))) {
+    void requireAllowed(@Nullable S from, Cause cause, S to) {
+        if (!allowed.contains(new AllowedChange<>(from, cause, to))) {
             throw new IllegalStateException("no transition of " + subject + " from " + (from == null ? "nothing" : from)
                     + " by " + cause + " to " + to);
         }

@@ -30,16 +30,16 @@ record StoredEntry(
     }
 
     /** The result stored at the last status change, marked as a replay. */
-    EntryResult replay() {
+    EntryResult replayedResult() {
         if (response == null) {
             throw new IllegalStateException("a committed entry has no answer: " + key);
         }
         return StoredJson.read(response).asReplay();
     }
 
-    /** Like {@link #replay}, with the current refunded amount. */
+    /** Like {@link #replayedResult}, with the current refunded amount. */
     EntryResult currentResult() {
-        return replay().withRefunded(totals.refundedMinor());
+        return replayedResult().withRefunded(totals.refundedMinor());
     }
 
     /**

@@ -52,7 +52,7 @@ final class WalletRows {
     }
 
     /** Adds to the balance of a locked wallet. As a second guard, a CHECK constraint rejects a negative balance. */
-    void add(String caller, String accountId, long amountMinor) {
+    void addToBalance(String caller, String accountId, long amountMinor) {
         int rows = sql.update(WALLETS)
                 .set(WALLETS.BALANCE_MINOR, WALLETS.BALANCE_MINOR.plus(amountMinor))
                 .where(hasKey(caller, accountId))

@@ -5,13 +5,13 @@ import static dev.refundfence.http.SignedPaths.IDEMPOTENCY_KEY;
 
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.ledger.book.Book;
-import dev.refundfence.ledger.book.Book.BookingResult;
+import dev.refundfence.ledger.book.Bookkeeper;
+import dev.refundfence.ledger.book.Bookkeeper.BookingResult;
 import dev.refundfence.ledger.book.EntryKey;
 import dev.refundfence.ledger.book.EntryRequest;
 import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.ledger.book.EntryResult;
-import dev.refundfence.ledger.book.Execution;
+import dev.refundfence.ledger.book.RefundTiming;
 import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.Status;
 import io.swagger.v3.oas.annotations.Operation;
@@ -35,13 +35,13 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/ledger/v1")
 class BookController {
 
-    private final Book book;
-    private final Function<EntryRequest, Execution> refundTiming;
+    private final Bookkeeper book;
+    private final Function<EntryRequest, RefundTiming> refundTiming;
 
-    BookController(Book book, ObjectProvider<Function<EntryRequest, Execution>> refundTiming) {
+    BookController(Bookkeeper book, ObjectProvider<Function<EntryRequest, RefundTiming>> refundTiming) {
         this.book = book;
         // Without this optional bean every refund completes during its request. Fault injection supplies one to make refunds pending.
-        this.refundTiming = refundTiming.getIfAvailable(() -> request -> Execution.AT_ONCE);
+        this.refundTiming = refundTiming.getIfAvailable(() -> request -> RefundTiming.AT_ONCE);
     }
 
     record DebitBody(String accountId, long amountMinor, String currency) {}
@@ -91,7 +91,7 @@ class BookController {
     }
 
     private EntryResult bookAndRespond(EntryRequest request, HttpServletResponse response) {
-        return switch (book.book(request, refundTiming.apply(request))) {
+        return switch (book.bookOnce(request, refundTiming.apply(request))) {
             case BookingResult.Stored stored -> {
                 EntryResult answer = stored.answer();
                 response.setStatus((answer.status() == Status.PENDING ? HttpStatus.ACCEPTED : HttpStatus.OK).value());
@@ -102,7 +102,7 @@ class BookController {
                         Reason.REQUEST_IN_PROGRESS,
                         "another request with Idempotency-Key " + request.key().txId()
                                 + " is being executed; send the same request again to get its result");
-            case BookingResult.Refused refused -> throw refused.refusal().problem();
+            case BookingResult.Refused refused -> throw refused.refusal().toException();
         };
     }
 }

@@ -5,7 +5,7 @@ import static dev.refundfence.http.SignedPaths.CALLER;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.ledger.book.Book;
+import dev.refundfence.ledger.book.Bookkeeper;
 import dev.refundfence.ledger.book.EntryKey;
 import dev.refundfence.ledger.book.EntryResult;
 import io.swagger.v3.oas.annotations.Operation;
@@ -26,9 +26,9 @@ class LookUpController {
     private static final int MAX_PAGE_SIZE = 500;
     private static final String DEFAULT_PAGE_SIZE = "100";
 
-    private final Book book;
+    private final Bookkeeper book;
 
-    LookUpController(Book book) {
+    LookUpController(Bookkeeper book) {
         this.book = book;
     }
 

@@ -45,7 +45,7 @@ class WalletsController {
             case OpenResult.NewlyOpened created ->
                 Created.at("/ledger/v1/wallets/" + account).body(created.wallet());
             case OpenResult.AlreadyExists existing -> ResponseEntity.ok(existing.wallet());
-            case OpenResult.Refused refused -> throw refused.refusal().problem();
+            case OpenResult.Refused refused -> throw refused.refusal().toException();
         };
     }
 

@@ -5,7 +5,7 @@ import static dev.refundfence.ledger.book.Sessions.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.book.Book.Ending;
+import dev.refundfence.ledger.book.Bookkeeper.PendingOutcome;
 import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.ledger.http.LedgerClient;
 import dev.refundfence.ledger.http.LedgerClient.Reply;
@@ -95,13 +95,13 @@ class ArticleNumbersTest {
     void pending_refund_is_202_until_it_ends_and_then_200() {
         caller.debit("pay-1", 100);
         EntryKey refund = new EntryKey(caller.caller(), "refund-1");
-        ledger.book().book(new EntryRequest.Refund(refund, "pay-1", new Movement("w", 100, "TWD")), Execution.PENDING);
+        ledger.book().bookOnce(new EntryRequest.Refund(refund, "pay-1", new Movement("w", 100, "TWD")), RefundTiming.PENDING);
         Reply pending = caller.refund("refund-1", "pay-1", 100);
         assertThat(pending.status()).isEqualTo(202);
         assertThat(pending.text("status")).isEqualTo("PENDING");
         assertThat(caller.get("/ledger/v1/transactions/refund-1").status()).isEqualTo(200);
         assertThat(balance()).isEqualTo(900);
-        ledger.book().finish(refund, Ending.OK);
+        ledger.book().finishPendingRefund(refund, PendingOutcome.OK);
         assertThat(replayed(caller.refund("refund-1", "pay-1", 100))).isTrue();
         assertThat(balance()).isEqualTo(1000);
     }

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.book.Book.BookingResult;
-import dev.refundfence.ledger.book.Book.ChangeResult;
-import dev.refundfence.ledger.book.Book.Ending;
+import dev.refundfence.ledger.book.Bookkeeper.BookingResult;
+import dev.refundfence.ledger.book.Bookkeeper.ChangeResult;
+import dev.refundfence.ledger.book.Bookkeeper.PendingOutcome;
 import dev.refundfence.ledger.book.LedgerTransactions.Busy;
 import dev.refundfence.sql.DatabaseFailedException;
 import java.sql.SQLException;
@@ -160,7 +160,7 @@ class BookRacesTest {
     @Test
     void lock_that_others_hold_too_long_ends_as_busy_with_nothing_booked() throws Exception {
         sessions.holdWallet(shop);
-        assertThatThrownBy(() -> ledger.book().book(shop.debit("pay-1", 300)))
+        assertThatThrownBy(() -> ledger.book().bookOnce(shop.debit("pay-1", 300)))
                 .isInstanceOf(Busy.class)
                 .hasMessageContaining("3 times");
         sessions.rollBack();
@@ -186,7 +186,7 @@ class BookRacesTest {
     void key_that_another_request_holds_too_long_is_in_progress_and_tried_no_longer_than_one_lock_wait()
             throws Exception {
         sessions.holdKey(shop.caller(), "pay-1");
-        assertThat(ledger.book().book(shop.debit("pay-1", 300))).isInstanceOf(BookingResult.InProgress.class);
+        assertThat(ledger.book().bookOnce(shop.debit("pay-1", 300))).isInstanceOf(BookingResult.InProgress.class);
         sessions.rollBack();
         assertThat(shop.book(shop.debit("pay-1", 300)).replayed()).isFalse();
     }
@@ -211,7 +211,7 @@ class BookRacesTest {
         shop.book(shop.debit("pay-1", 500));
         shop.bookPending("refund-1", "pay-1", 200);
         sessions.holdWallet(shop);
-        CompletableFuture<ChangeResult> finish = inBackground(() -> shop.finish("refund-1", Ending.OK));
+        CompletableFuture<ChangeResult> finish = inBackground(() -> shop.finish("refund-1", PendingOutcome.OK));
         sessions.awaitSessionsIn(LOCKING_WALLET, 1);
         CompletableFuture<BookingResult> replay = inBackground(ledger.book(), shop.refund("refund-1", "pay-1", 200));
         sessions.awaitSessionsIn(INSERTING, 1);
@@ -228,7 +228,7 @@ class BookRacesTest {
         shop.book(shop.debit("pay-1", 500));
         shop.bookPending("refund-1", "pay-1", 200);
         sessions.holdDebit(shop, "refund-1");
-        List<CompletableFuture<ChangeResult>> both = Stream.of(Ending.OK, Ending.FAILED)
+        List<CompletableFuture<ChangeResult>> both = Stream.of(PendingOutcome.OK, PendingOutcome.FAILED)
                 .map(ending -> inBackground(() -> shop.finish("refund-1", ending)))
                 .toList();
         sessions.awaitSessionsIn(LOCKING_DEBIT, 2);

@@ -235,7 +235,7 @@ class BookRulesTest {
                 .containsExactlyElementsOf(
                         first.stream().map(EntryResult::asReplay).toList());
         assertThat(shop.balance()).isEqualTo(balance);
-        assertThat(ledger.audit().differences())
+        assertThat(ledger.audit().findDifferences())
                 .noneMatch(found -> found.identity().startsWith(shop.caller() + "/"));
     }
 

@@ -3,7 +3,7 @@ package dev.refundfence.ledger.book;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.book.Book.Ending;
+import dev.refundfence.ledger.book.Bookkeeper.PendingOutcome;
 import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.sql.TransactionResult;
 import java.sql.Connection;
@@ -25,7 +25,7 @@ class EventWritingTest {
     void booking_that_is_rolled_back_leaves_no_event() {
         shop.book(shop.debit("pay-1", 500));
         EntryRequest refund = shop.refund("refund-1", "pay-1", 300);
-        ledger.transactions().run(sql -> TransactionResult.rollBack(Posting.post(sql, refund, Execution.AT_ONCE)));
+        ledger.transactions().run(sql -> TransactionResult.rollBack(Posting.post(sql, refund, RefundTiming.AT_ONCE)));
         assertThat(due()).isZero();
         shop.book(refund);
         assertThat(due()).isOne();
@@ -42,9 +42,9 @@ class EventWritingTest {
     void pending_refund_has_an_event_when_it_ends_and_another_when_it_is_returned() {
         shop.book(shop.debit("pay-1", 500));
         EntryRequest refund = shop.refund("refund-1", "pay-1", 300);
-        ledger.book().book(refund, Execution.PENDING);
+        ledger.book().bookOnce(refund, RefundTiming.PENDING);
         assertThat(due()).isZero();
-        ledger.book().finish(refund.key(), Ending.OK);
+        ledger.book().finishPendingRefund(refund.key(), PendingOutcome.OK);
         assertThat(due()).isOne();
         ledger.book().returnRefund(refund.key());
         assertThat(due()).isEqualTo(2);

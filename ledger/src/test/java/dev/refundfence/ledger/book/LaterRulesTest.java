@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.book.Book.ChangeResult;
-import dev.refundfence.ledger.book.Book.ChangeResult.NotAppliedReason;
-import dev.refundfence.ledger.book.Book.Ending;
+import dev.refundfence.ledger.book.Bookkeeper.ChangeResult;
+import dev.refundfence.ledger.book.Bookkeeper.ChangeResult.NotAppliedReason;
+import dev.refundfence.ledger.book.Bookkeeper.PendingOutcome;
 import dev.refundfence.ledger.book.RefundChange.Transition;
 import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.StateTable.Cause;
@@ -154,12 +154,12 @@ class LaterRulesTest {
     @Test
     void pending_refund_that_ends_ok_moves_the_balance_once_and_replays_as_success_from_then_on() {
         Shop shop = shopWithPending(200);
-        EntryResult ended = made(shop.finish("refund-1", Ending.OK));
+        EntryResult ended = made(shop.finish("refund-1", PendingOutcome.OK));
         assertThat(ended.status()).isEqualTo(Status.OK);
         assertThat(ended.refundedMinor()).isEqualTo(200);
         assertThat(ended.balanceMinor()).isEqualTo(700);
-        assertThat(whyNot(shop.finish("refund-1", Ending.OK))).isEqualTo(NotAppliedReason.STATUS);
-        assertThat(whyNot(shop.finish("refund-1", Ending.FAILED))).isEqualTo(NotAppliedReason.STATUS);
+        assertThat(whyNot(shop.finish("refund-1", PendingOutcome.OK))).isEqualTo(NotAppliedReason.WRONG_STATUS);
+        assertThat(whyNot(shop.finish("refund-1", PendingOutcome.FAILED))).isEqualTo(NotAppliedReason.WRONG_STATUS);
         assertThat(shop.book(shop.refund("refund-1", "pay-1", 200))).isEqualTo(ended.asReplay());
         assertThat(shop.lookUp("pay-1").refundedMinor()).isEqualTo(200);
         assertThat(shop.balance()).isEqualTo(700);
@@ -169,7 +169,7 @@ class LaterRulesTest {
     @Test
     void pending_refund_that_fails_moves_nothing_and_releases_its_amount() {
         Shop shop = shopWithPending(500);
-        EntryResult ended = made(shop.finish("refund-1", Ending.FAILED));
+        EntryResult ended = made(shop.finish("refund-1", PendingOutcome.FAILED));
         assertThat(ended.status()).isEqualTo(Status.FAILED);
         assertThat(ended.refundedMinor()).isZero();
         assertThat(shop.book(shop.refund("refund-1", "pay-1", 500))).isEqualTo(ended.asReplay());
@@ -185,20 +185,20 @@ class LaterRulesTest {
         EntryResult tombstone = shop.bookPending("refund-2", "pay-2", 100);
         assertThat(tombstone.status()).isEqualTo(Status.OK);
         assertThat(shop.status(shop.debit("pay-2", 100))).isEqualTo(Status.CANCELLED);
-        assertThat(Shop.answer(ledger.book().book(shop.debit("pay-3", 100), Execution.PENDING))
+        assertThat(Shop.answer(ledger.book().bookOnce(shop.debit("pay-3", 100), RefundTiming.PENDING))
                         .status())
                 .isEqualTo(Status.OK);
     }
 
     @ParameterizedTest
-    @EnumSource(Ending.class)
-    void refund_that_is_not_pending_is_not_ended(Ending ending) {
+    @EnumSource(PendingOutcome.class)
+    void refund_that_is_not_pending_is_not_ended(PendingOutcome ending) {
         Shop shop = shop();
         EntryResult booked = shop.book(shop.refund("refund-1", "pay-1", 100));
         shop.book(shop.refund("refund-2", "pay-1", 500));
         assertThat(shop.finish("refund-1", ending))
-                .isEqualTo(new ChangeResult.NotApplied(booked.asReplay(), NotAppliedReason.STATUS));
-        assertThat(whyNot(shop.finish("refund-2", ending))).isEqualTo(NotAppliedReason.STATUS);
+                .isEqualTo(new ChangeResult.NotApplied(booked.asReplay(), NotAppliedReason.WRONG_STATUS));
+        assertThat(whyNot(shop.finish("refund-2", ending))).isEqualTo(NotAppliedReason.WRONG_STATUS);
         assertThat(shop.finish("pay-1", ending)).isInstanceOf(ChangeResult.NoSuchRefund.class);
         assertThat(shop.finish("nothing", ending)).isInstanceOf(ChangeResult.NoSuchRefund.class);
         assertThat(shop.balance()).isEqualTo(600);
@@ -212,12 +212,12 @@ class LaterRulesTest {
         assertThat(returned.status()).isEqualTo(Status.RETURNED);
         assertThat(returned.balanceMinor()).isEqualTo(500);
         assertThat(returned.refundedMinor()).isZero();
-        assertThat(whyNot(shop.returnRefund("refund-1"))).isEqualTo(NotAppliedReason.STATUS);
+        assertThat(whyNot(shop.returnRefund("refund-1"))).isEqualTo(NotAppliedReason.WRONG_STATUS);
         assertThat(shop.book(shop.refund("refund-1", "pay-1", 500))).isEqualTo(returned.asReplay());
         assertThat(shop.lookUp("pay-1").refundedMinor()).isZero();
         assertThat(shop.balance()).isEqualTo(500);
         assertThat(shop.status(shop.refund("refund-2", "pay-1", 500))).isEqualTo(Status.OK);
-        assertThat(whyNot(shop.returnRefund("refund-1"))).isEqualTo(NotAppliedReason.STATUS);
+        assertThat(whyNot(shop.returnRefund("refund-1"))).isEqualTo(NotAppliedReason.WRONG_STATUS);
         shop.assertConsistent();
     }
 
@@ -227,7 +227,7 @@ class LaterRulesTest {
         EntryResult booked = shop.book(shop.refund("refund-1", "pay-1", 500));
         shop.book(shop.debit("pay-2", 501));
         assertThat(shop.returnRefund("refund-1"))
-                .isEqualTo(new ChangeResult.NotApplied(booked.asReplay(), NotAppliedReason.WALLET_HOLDS_LESS));
+                .isEqualTo(new ChangeResult.NotApplied(booked.asReplay(), NotAppliedReason.BALANCE_TOO_LOW));
         assertThat(shop.balance()).isEqualTo(499);
         shop.assertConsistent();
     }
@@ -236,8 +236,8 @@ class LaterRulesTest {
     void refund_that_moved_nothing_is_not_returned() {
         Shop shop = shopWithPending(100);
         shop.book(shop.refund("refund-2", "pay-2", 100));
-        assertThat(whyNot(shop.returnRefund("refund-1"))).isEqualTo(NotAppliedReason.STATUS);
-        assertThat(whyNot(shop.returnRefund("refund-2"))).isEqualTo(NotAppliedReason.NOTHING_MOVED);
+        assertThat(whyNot(shop.returnRefund("refund-1"))).isEqualTo(NotAppliedReason.WRONG_STATUS);
+        assertThat(whyNot(shop.returnRefund("refund-2"))).isEqualTo(NotAppliedReason.NOTHING_WAS_PAID);
         assertThat(shop.returnRefund("pay-1")).isInstanceOf(ChangeResult.NoSuchRefund.class);
         assertThat(shop.balance()).isEqualTo(500);
     }
@@ -250,10 +250,10 @@ class LaterRulesTest {
         shop.book(shop.refund("refund-2", "pay-1", 200));
         StoredEntry refund = stored(shop, transition.from == Status.PENDING ? "refund-1" : "refund-2");
         StoredEntry debit = stored(shop, "pay-1");
-        shop.finish("refund-1", Ending.FAILED);
+        shop.finish("refund-1", PendingOutcome.FAILED);
         shop.returnRefund("refund-2");
-        EntryResult answer = refund.replay().withStatus(transition.to, 0, 0);
-        assertChangesNoRow(entries -> entries.change(refund, transition.cause, answer));
+        EntryResult answer = refund.replayedResult().withStatus(transition.to, 0, 0);
+        assertChangesNoRow(entries -> entries.updateStatus(refund, transition.cause, answer));
         assertChangesNoRow(
                 entries -> entries.updateTotals(debit, transition.cause, transition.applyTo(debit.totals(), 200)));
         shop.assertConsistent();

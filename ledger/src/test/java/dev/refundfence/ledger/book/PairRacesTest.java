@@ -5,7 +5,7 @@ import static dev.refundfence.ledger.book.Sessions.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.book.Book.Ending;
+import dev.refundfence.ledger.book.Bookkeeper.PendingOutcome;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -38,11 +38,11 @@ class PairRacesTest {
         /** {@code number} gives two operations of the same kind different keys. */
         Object run(Shop shop, int number) {
             return switch (this) {
-                case DEBIT -> shop.ledger().book().book(shop.debit("pay-2." + number, 150));
-                case REFUND -> shop.ledger().book().book(shop.refund("refund." + number, "pay-1", 500));
-                case SETTLE -> shop.ledger().book().book(shop.settlement("settle." + number, "pay-1"));
-                case FINISH_OK -> shop.finish("pending", Ending.OK);
-                case FINISH_FAILED -> shop.finish("pending", Ending.FAILED);
+                case DEBIT -> shop.ledger().book().bookOnce(shop.debit("pay-2." + number, 150));
+                case REFUND -> shop.ledger().book().bookOnce(shop.refund("refund." + number, "pay-1", 500));
+                case SETTLE -> shop.ledger().book().bookOnce(shop.settlement("settle." + number, "pay-1"));
+                case FINISH_OK -> shop.finish("pending", PendingOutcome.OK);
+                case FINISH_FAILED -> shop.finish("pending", PendingOutcome.FAILED);
                 case RETURN -> shop.returnRefund("booked");
             };
         }

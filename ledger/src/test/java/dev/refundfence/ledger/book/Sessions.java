@@ -3,7 +3,7 @@ package dev.refundfence.ledger.book;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.book.Book.BookingResult;
+import dev.refundfence.ledger.book.Bookkeeper.BookingResult;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -57,8 +57,8 @@ public final class Sessions implements AutoCloseable {
         holder.rollback();
     }
 
-    static CompletableFuture<BookingResult> inBackground(Book book, EntryRequest request) {
-        return inBackground(() -> book.book(request));
+    static CompletableFuture<BookingResult> inBackground(Bookkeeper book, EntryRequest request) {
+        return inBackground(() -> book.bookOnce(request));
     }
 
     static <T> CompletableFuture<T> inBackground(Supplier<T> work) {

@@ -3,9 +3,9 @@ package dev.refundfence.ledger.book;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.book.Book.BookingResult;
-import dev.refundfence.ledger.book.Book.ChangeResult;
-import dev.refundfence.ledger.book.Book.Ending;
+import dev.refundfence.ledger.book.Bookkeeper.BookingResult;
+import dev.refundfence.ledger.book.Bookkeeper.ChangeResult;
+import dev.refundfence.ledger.book.Bookkeeper.PendingOutcome;
 import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.Wallets.OpenRequest;
@@ -46,11 +46,11 @@ record Shop(TestLedger ledger, String caller) {
 
     /** Books a pending refund. */
     EntryResult bookPending(String txId, String refTx, long amount) {
-        return answer(ledger.book().book(refund(txId, refTx, amount), Execution.PENDING));
+        return answer(ledger.book().bookOnce(refund(txId, refTx, amount), RefundTiming.PENDING));
     }
 
-    ChangeResult finish(String txId, Ending ending) {
-        return ledger.book().finish(key(txId), ending);
+    ChangeResult finish(String txId, PendingOutcome ending) {
+        return ledger.book().finishPendingRefund(key(txId), ending);
     }
 
     ChangeResult returnRefund(String txId) {
@@ -62,7 +62,7 @@ record Shop(TestLedger ledger, String caller) {
     }
 
     EntryResult book(EntryRequest request) {
-        return answer(ledger.book().book(request));
+        return answer(ledger.book().bookOnce(request));
     }
 
     static EntryResult answer(BookingResult booked) {
@@ -75,14 +75,14 @@ record Shop(TestLedger ledger, String caller) {
     }
 
     Reason refusal(EntryRequest request) {
-        BookingResult booked = ledger.book().book(request);
+        BookingResult booked = ledger.book().bookOnce(request);
         assertThat(booked).isInstanceOf(BookingResult.Refused.class);
         return ((BookingResult.Refused) booked).refusal().reason();
     }
 
     /** Asserts that the audit finds no difference in this caller's books. */
     void assertConsistent() {
-        assertThat(ledger.audit().differences())
+        assertThat(ledger.audit().findDifferences())
                 .noneMatch(found -> found.identity().startsWith(caller + "/"));
     }
 

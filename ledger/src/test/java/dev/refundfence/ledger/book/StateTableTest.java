@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.refundfence.ledger.book.RefundChange.Transition;
 import dev.refundfence.ledger.book.StateTable.Cause;
 import dev.refundfence.ledger.book.StateTable.DebitState;
-import dev.refundfence.ledger.book.StateTable.Row;
+import dev.refundfence.ledger.book.StateTable.AllowedChange;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -34,10 +34,10 @@ class StateTableTest {
     private static <S> void assertRefusesAllOthers(StateTable<S> table, S[] states, Cause cause) {
         for (S from : states) {
             for (S to : states) {
-                if (table.rows().contains(new Row<>(from, cause, to))) {
-                    table.require(from, cause, to);
+                if (table.allowedChanges().contains(new AllowedChange<>(from, cause, to))) {
+                    table.requireAllowed(from, cause, to);
                 } else {
-                    assertThatThrownBy(() -> table.require(from, cause, to))
+                    assertThatThrownBy(() -> table.requireAllowed(from, cause, to))
                             .isInstanceOf(IllegalStateException.class)
                             .hasMessageEndingWith("from " + from + " by " + cause + " to " + to);
                 }
@@ -47,13 +47,13 @@ class StateTableTest {
 
     @Test
     void missing_entry_cannot_be_returned() {
-        assertThatThrownBy(() -> StateTable.ENTRIES.require(null, Cause.RETURN, Status.RETURNED))
+        assertThatThrownBy(() -> StateTable.ENTRIES.requireAllowed(null, Cause.RETURN, Status.RETURNED))
                 .hasMessage("no transition of an entry from nothing by RETURN to RETURNED");
     }
 
     @Test
     void duplicate_row_is_refused() {
-        Row<DebitState> row = new Row<>(DebitState.OPEN, Cause.SETTLE, DebitState.SETTLED);
+        AllowedChange<DebitState> row = new AllowedChange<>(DebitState.OPEN, Cause.SETTLE, DebitState.SETTLED);
         assertThatThrownBy(() -> new StateTable<>("a debit", List.of(row, row)))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("is listed twice");
@@ -61,14 +61,14 @@ class StateTableTest {
 
     @Test
     void rows_are_immutable() {
-        Row<DebitState> row = new Row<>(DebitState.SETTLED, Cause.REFUND, DebitState.REFUNDED);
-        assertThatThrownBy(() -> StateTable.DEBITS.rows().add(row)).isInstanceOf(UnsupportedOperationException.class);
+        AllowedChange<DebitState> row = new AllowedChange<>(DebitState.SETTLED, Cause.REFUND, DebitState.REFUNDED);
+        assertThatThrownBy(() -> StateTable.DEBITS.allowedChanges().add(row)).isInstanceOf(UnsupportedOperationException.class);
     }
 
     @Test
     void every_status_and_every_cause_has_a_row() {
-        assertThat(StateTable.ENTRIES.rows()).extracting(Row::to).containsAll(EnumSet.allOf(Status.class));
-        assertThat(StateTable.ENTRIES.rows()).extracting(Row::cause).containsAll(EnumSet.allOf(Cause.class));
+        assertThat(StateTable.ENTRIES.allowedChanges()).extracting(AllowedChange::to).containsAll(EnumSet.allOf(Status.class));
+        assertThat(StateTable.ENTRIES.allowedChanges()).extracting(AllowedChange::cause).containsAll(EnumSet.allOf(Cause.class));
     }
 
     /** Refusals and settlements are final. */
@@ -79,13 +79,13 @@ class StateTableTest {
     }
 
     private static <S> Set<S> left(StateTable<S> table) {
-        return table.rows().stream().map(Row::from).filter(Objects::nonNull).collect(Collectors.toSet());
+        return table.allowedChanges().stream().map(AllowedChange::from).filter(Objects::nonNull).collect(Collectors.toSet());
     }
 
     @Test
     void every_refund_transition_has_a_row() {
         assertThat(Stream.of(Transition.values())
-                        .map(transition -> new Row<>(transition.from, transition.cause, transition.to)))
-                .isSubsetOf(StateTable.ENTRIES.rows());
+                        .map(transition -> new AllowedChange<>(transition.from, transition.cause, transition.to)))
+                .isSubsetOf(StateTable.ENTRIES.allowedChanges());
     }
 }

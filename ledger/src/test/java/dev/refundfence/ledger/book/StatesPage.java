@@ -1,6 +1,6 @@
 package dev.refundfence.ledger.book;
 
-import dev.refundfence.ledger.book.StateTable.Row;
+import dev.refundfence.ledger.book.StateTable.AllowedChange;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -54,11 +54,11 @@ final class StatesPage {
                                         + word(row) + "` | `" + row.to() + "` |"));
     }
 
-    private static String word(Row<?> row) {
+    private static String word(AllowedChange<?> row) {
         return row.cause().name().toLowerCase(Locale.ROOT);
     }
 
-    private static <S> String lines(StateTable<S> table, Function<Row<S>, String> line) {
-        return table.rows().stream().map(line).collect(Collectors.joining("\n"));
+    private static <S> String lines(StateTable<S> table, Function<AllowedChange<S>, String> line) {
+        return table.allowedChanges().stream().map(line).collect(Collectors.joining("\n"));
     }
 }

@@ -3,10 +3,10 @@ package dev.refundfence.ledger.book;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.book.Book.Ending;
+import dev.refundfence.ledger.book.Bookkeeper.PendingOutcome;
 import dev.refundfence.ledger.book.StateTable.Cause;
 import dev.refundfence.ledger.book.StateTable.DebitState;
-import dev.refundfence.ledger.book.StateTable.Row;
+import dev.refundfence.ledger.book.StateTable.AllowedChange;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -35,7 +35,7 @@ class TransitionsTakenTest {
     private record Scenario(Consumer<Shop> before, Consumer<Shop> step) {}
 
     /** The entry is "x". */
-    private static final Map<Row<Status>, Scenario> ENTRIES = Map.ofEntries(
+    private static final Map<AllowedChange<Status>, Scenario> ENTRIES = Map.ofEntries(
             scenario(null, Cause.DEBIT, Status.OK, NOTHING, shop -> shop.book(shop.debit("x", 500))),
             scenario(null, Cause.DEBIT, Status.INSUFFICIENT_FUNDS, NOTHING, shop -> shop.book(shop.debit("x", 501))),
             scenario(
@@ -63,12 +63,12 @@ class TransitionsTakenTest {
                     settleX("poor")),
             scenario(null, Cause.SETTLE, Status.ALREADY_REFUNDED, ALL_REFUNDED, settleX("pay-1")),
             scenario(null, Cause.SETTLE, Status.ALREADY_SETTLED, SETTLE, settleX("pay-1")),
-            scenario(Status.PENDING, Cause.FINISH_OK, Status.OK, PEND, shop -> shop.finish("x", Ending.OK)),
-            scenario(Status.PENDING, Cause.FINISH_FAILED, Status.FAILED, PEND, shop -> shop.finish("x", Ending.FAILED)),
+            scenario(Status.PENDING, Cause.FINISH_OK, Status.OK, PEND, shop -> shop.finish("x", PendingOutcome.OK)),
+            scenario(Status.PENDING, Cause.FINISH_FAILED, Status.FAILED, PEND, shop -> shop.finish("x", PendingOutcome.FAILED)),
             scenario(Status.OK, Cause.RETURN, Status.RETURNED, REFUND, shop -> shop.returnRefund("x")));
 
     /** The debit is "pay-1". */
-    private static final Map<Row<DebitState>, Scenario> DEBITS = Map.ofEntries(
+    private static final Map<AllowedChange<DebitState>, Scenario> DEBITS = Map.ofEntries(
             scenario(DebitState.OPEN, Cause.REFUND, DebitState.REFUNDED, NOTHING, PEND),
             scenario(DebitState.REFUNDED, Cause.REFUND, DebitState.REFUNDED, REFUND, REFUND_BESIDE_ANOTHER),
             scenario(
@@ -76,19 +76,19 @@ class TransitionsTakenTest {
                     Cause.FINISH_OK,
                     DebitState.REFUNDED,
                     PEND,
-                    shop -> shop.finish("x", Ending.OK)),
+                    shop -> shop.finish("x", PendingOutcome.OK)),
             scenario(
                     DebitState.REFUNDED,
                     Cause.FINISH_FAILED,
                     DebitState.REFUNDED,
                     PEND_BESIDE_ANOTHER,
-                    shop -> shop.finish("x", Ending.FAILED)),
+                    shop -> shop.finish("x", PendingOutcome.FAILED)),
             scenario(
                     DebitState.REFUNDED,
                     Cause.FINISH_FAILED,
                     DebitState.OPEN,
                     PEND,
-                    shop -> shop.finish("x", Ending.FAILED)),
+                    shop -> shop.finish("x", PendingOutcome.FAILED)),
             scenario(
                     DebitState.REFUNDED,
                     Cause.RETURN,
@@ -98,20 +98,20 @@ class TransitionsTakenTest {
             scenario(DebitState.REFUNDED, Cause.RETURN, DebitState.OPEN, REFUND, shop -> shop.returnRefund("x")),
             scenario(DebitState.OPEN, Cause.SETTLE, DebitState.SETTLED, NOTHING, SETTLE));
 
-    private static <S> Map.Entry<Row<S>, Scenario> scenario(
+    private static <S> Map.Entry<AllowedChange<S>, Scenario> scenario(
             S from, Cause cause, S to, Consumer<Shop> before, Consumer<Shop> step) {
-        return Map.entry(new Row<>(from, cause, to), new Scenario(before, step));
+        return Map.entry(new AllowedChange<>(from, cause, to), new Scenario(before, step));
     }
 
     private static Consumer<Shop> settleX(String debit) {
         return shop -> shop.book(shop.settlement("x", debit));
     }
 
-    static Stream<Row<Status>> entries() {
+    static Stream<AllowedChange<Status>> entries() {
         return ENTRIES.keySet().stream();
     }
 
-    static Stream<Row<DebitState>> debits() {
+    static Stream<AllowedChange<DebitState>> debits() {
         return DEBITS.keySet().stream();
     }
 
@@ -120,13 +120,13 @@ class TransitionsTakenTest {
 
     @Test
     void every_row_has_a_test_that_takes_it() {
-        assertThat(ENTRIES.keySet()).containsExactlyInAnyOrderElementsOf(StateTable.ENTRIES.rows());
-        assertThat(DEBITS.keySet()).containsExactlyInAnyOrderElementsOf(StateTable.DEBITS.rows());
+        assertThat(ENTRIES.keySet()).containsExactlyInAnyOrderElementsOf(StateTable.ENTRIES.allowedChanges());
+        assertThat(DEBITS.keySet()).containsExactlyInAnyOrderElementsOf(StateTable.DEBITS.allowedChanges());
     }
 
     @ParameterizedTest
     @MethodSource("entries")
-    void row_of_an_entry_is_taken(Row<Status> row) {
+    void row_of_an_entry_is_taken(AllowedChange<Status> row) {
         prepare(ENTRIES.get(row));
         assertThat(stored("x").map(StoredEntry::status)).isEqualTo(Optional.ofNullable(row.from()));
         ENTRIES.get(row).step().accept(shop);
@@ -137,7 +137,7 @@ class TransitionsTakenTest {
 
     @ParameterizedTest
     @MethodSource("debits")
-    void row_of_a_debit_is_taken(Row<DebitState> row) {
+    void row_of_a_debit_is_taken(AllowedChange<DebitState> row) {
         prepare(DEBITS.get(row));
         assertThat(stateOfDebit()).isEqualTo(row.from());
         DEBITS.get(row).step().accept(shop);

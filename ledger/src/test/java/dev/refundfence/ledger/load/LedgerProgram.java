@@ -22,7 +22,7 @@ final class LedgerProgram implements Addressed {
 
     private final SchemaAccess schema;
     private final Path folder;
-    private final int port = Ports.free();
+    private final int port = Ports.reserveFree();
 
     LedgerProgram(SchemaAccess schema, Path folder) {
         this.schema = schema;

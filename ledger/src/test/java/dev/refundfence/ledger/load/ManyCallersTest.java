@@ -99,7 +99,7 @@ class ManyCallersTest {
         long paid = IntStream.range(0, payments).mapToLong(i -> 1 + i % 7).sum();
         assertThat(responses.moved()).containsEntry("w", -paid);
         assertThat(caller.balance("w")).isEqualTo(10L * payments - paid);
-        assertThat(ledger.audit().differences()).isEmpty();
+        assertThat(ledger.audit().findDifferences()).isEmpty();
     }
 
     private static void mixed(int wallets, int keys) {
@@ -124,13 +124,13 @@ class ManyCallersTest {
                         .as(wallet)
                         .isEqualTo(Workload.OPENING + responses.moved().getOrDefault(wallet, 0L))
                         .isNotNegative());
-        assertThat(ledger.audit().differences()).isEmpty();
+        assertThat(ledger.audit().findDifferences()).isEmpty();
     }
 
     private static int auditUntil(AtomicBoolean done) {
         int audits = 0;
         do {
-            assertThat(ledger.audit().differences()).isEmpty();
+            assertThat(ledger.audit().findDifferences()).isEmpty();
             audits++;
         } while (!done.get());
         return audits;

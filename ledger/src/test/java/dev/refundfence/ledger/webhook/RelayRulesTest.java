@@ -269,7 +269,7 @@ class RelayRulesTest {
     }
 
     private List<DueEvent> take() {
-        return ledger.events().forCaller(caller.caller()).takeDue(1, Relay.HOLD);
+        return ledger.events().forCaller(caller.caller()).takeDue(1, Relay.LEASE);
     }
 
     private static CompletableFuture<Boolean> inBackground(Relay relay) {

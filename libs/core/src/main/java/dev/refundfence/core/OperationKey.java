@@ -12,19 +12,19 @@ import java.util.regex.Pattern;
 public record OperationKey(String value) {
 
     /** The format of a key, for error messages. */
-    public static final String RULE = "1 to 128 characters of A-Z a-z 0-9 . _ : @ - (and not . or .. alone)";
+    public static final String FORMAT_DESCRIPTION = "1 to 128 characters of A-Z a-z 0-9 . _ : @ - (and not . or .. alone)";
 
     /** The allowed characters and length, as a regular expression. */
-    public static final String CHARACTERS = "[A-Za-z0-9._:@-]{1,128}";
+    public static final String FORMAT_REGEX = "[A-Za-z0-9._:@-]{1,128}";
 
     // "." and ".." are path segments, so such a refund could not be read over HTTP.
-    private static final Pattern VALID_FORMAT = Pattern.compile("(?!\\.{1,2}$)" + CHARACTERS);
+    private static final Pattern VALID_FORMAT = Pattern.compile("(?!\\.{1,2}$)" + FORMAT_REGEX);
 
     /** Throws {@link IllegalArgumentException} for a malformed key. */
     public OperationKey {
         if (!isValid(value)) {
             throw new IllegalArgumentException(
-                    "operation key must be " + RULE + " (it has " + value.length() + " characters)");
+                    "operation key must be " + FORMAT_DESCRIPTION + " (it has " + value.length() + " characters)");
         }
     }
 

@@ -49,8 +49,8 @@ public record ProviderKey(String value) {
     }
 
     /** Makes the key of a refund where a provider takes UUIDs only: name-based, 122 bits of the digest (RFC 9562, version 8). */
-    public static ProviderKey uuid(RefundKey key) {
-        return uuid(digest(key));
+    public static ProviderKey deriveUuid(RefundKey key) {
+        return deriveUuid(digest(key));
     }
 
     /**
@@ -59,12 +59,12 @@ public record ProviderKey(String value) {
      */
     public ProviderKey next() {
         byte[] digest = Sha256.digest(value.getBytes(StandardCharsets.UTF_8));
-        return isUuid(value)
-                ? uuid(digest)
+        return isVersion8Uuid(value)
+                ? deriveUuid(digest)
                 : new ProviderKey(base32(digest).substring(0, Math.min(value.length(), MAX_LENGTH)));
     }
 
-    private static ProviderKey uuid(byte[] bytes) {
+    private static ProviderKey deriveUuid(byte[] bytes) {
         ByteBuffer digest = ByteBuffer.wrap(bytes);
         long high = (digest.getLong() & ~0xF000L) | 0x8000L;
         long low = (digest.getLong() >>> 2) | 0x8000_0000_0000_0000L;
@@ -72,7 +72,7 @@ public record ProviderKey(String value) {
     }
 
     /** Whether the text is a version 8 UUID, as our keys are. Another system's random UUID has version 4. */
-    public static boolean isUuid(String text) {
+    public static boolean isVersion8Uuid(String text) {
         return text.matches("[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}");
     }
 

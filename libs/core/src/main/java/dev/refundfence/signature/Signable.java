@@ -27,11 +27,11 @@ public record Signable(
 
     /** A request that will be sent, with the digest of its body; {@code body} is empty for none. */
     public static Signable of(String method, URI address, byte[] body, @Nullable String idempotencyKey) {
-        return ofHash(method, address, body.length == 0 ? null : Sha256.digest(body), idempotencyKey);
+        return ofBodyHash(method, address, body.length == 0 ? null : Sha256.digest(body), idempotencyKey);
     }
 
     /** Like {@link #of}, for a body that is not in memory. {@code sha256}: its 32 bytes; null for no body. */
-    public static Signable ofHash(
+    public static Signable ofBodyHash(
             String method, URI address, byte @Nullable [] sha256, @Nullable String idempotencyKey) {
         String path = address.getRawPath();
         return new Signable(
@@ -45,7 +45,7 @@ public record Signable(
     /**
      * Whether the body with this SHA-256 matches {@code Content-Digest}. Without that header the body must be empty.
      */
-    public boolean hasBody(byte[] sha256) {
+    public boolean matchesBodyDigest(byte[] sha256) {
         return contentDigest == null
                 ? Arrays.equals(sha256, Sha256.digest(new byte[0]))
                 : contentDigest.equals(contentDigest(sha256));
@@ -72,7 +72,7 @@ public record Signable(
     }
 
     /** The signature base (RFC 9421, section 2.5). {@code parameters} is the value of {@code @signature-params}. */
-    String base(String parameters) {
+    String signatureBase(String parameters) {
         StringBuilder base = new StringBuilder();
         components()
                 .forEach((name, value) -> base.append('"')

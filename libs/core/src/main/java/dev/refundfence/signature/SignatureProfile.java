@@ -30,7 +30,7 @@ final class SignatureProfile {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    static boolean isNonce(String text) {
+    static boolean hasValidNonceLength(String text) {
         return text.length() >= MIN_NONCE_LENGTH && text.length() <= MAX_NONCE_LENGTH;
     }
 }

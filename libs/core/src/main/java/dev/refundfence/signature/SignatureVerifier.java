@@ -65,7 +65,7 @@ public final class SignatureVerifier {
      * Checks, in this order, that the headers are present, the signature is valid, and it has not expired.
      *
      * @param body the raw body; empty if there is none. Null if it has not been read yet: whoever reads it must then check
-     *     {@link Signable#hasBody} before using it, because the signature covers only the body's digest
+     *     {@link Signable#matchesBodyDigest} before using it, because the signature covers only the body's digest
      */
     public VerificationResult verify(Signable request, Headers headers, byte @Nullable [] body, Instant now) {
         if (headers.input() == null || headers.signature() == null) {
@@ -76,7 +76,7 @@ public final class SignatureVerifier {
         try {
             parsed = ParsedSignature.read(request, headers.input(), headers.signature());
             require(
-                    body == null || request.hasBody(Sha256.digest(body)),
+                    body == null || request.matchesBodyDigest(Sha256.digest(body)),
                     "Content-Digest must be sha-256=:<base64>: of the raw body, and nothing else");
             require(
                     matchesCallersSecret(request, parsed),
@@ -94,7 +94,7 @@ public final class SignatureVerifier {
     }
 
     private boolean matchesCallersSecret(Signable request, ParsedSignature parsed) {
-        String base = request.base(parsed.parameters());
+        String base = request.signatureBase(parsed.parameters());
         byte[] given = new byte[parsed.signature().remaining()];
         parsed.signature().duplicate().get(given);
         boolean known = secrets.containsKey(parsed.keyId());
@@ -133,7 +133,7 @@ public final class SignatureVerifier {
                     text(parameters, SignatureProfile.ALG).equals(SignatureProfile.ALGORITHM),
                     "alg must be \"" + SignatureProfile.ALGORITHM + "\"");
             require(
-                    SignatureProfile.isNonce(text(parameters, SignatureProfile.NONCE)),
+                    SignatureProfile.hasValidNonceLength(text(parameters, SignatureProfile.NONCE)),
                     "nonce must have 16 to 64 characters");
             if (!(parameters.get(SignatureProfile.CREATED) instanceof IntegerItem created)) {
                 throw new BrokenRuleException("created must be a whole number of seconds since 1970");

@@ -36,7 +36,7 @@ public final class Signer {
      */
     Map<String, String> sign(Signable request, Instant created, String nonce) {
         InnerList covered = componentNames(request).withParams(parameters(created, nonce));
-        byte[] signature = secret.sign(request.base(covered.serialize()));
+        byte[] signature = secret.sign(request.signatureBase(covered.serialize()));
         Map<String, String> headers = new LinkedHashMap<>();
         if (request.contentDigest() != null) {
             headers.put("Content-Digest", request.contentDigest());

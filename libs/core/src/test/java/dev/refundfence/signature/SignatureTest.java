@@ -196,7 +196,7 @@ class SignatureTest {
             })
     void other_form_is_refused_even_with_the_right_secret(String input) {
         String parameters = input.contains("(") ? input.substring(input.indexOf('(')) : input;
-        String bytes = java.util.Base64.getEncoder().encodeToString(SECRET.sign(order.base(parameters)));
+        String bytes = java.util.Base64.getEncoder().encodeToString(SECRET.sign(order.signatureBase(parameters)));
         Headers headers = new Headers(input, "sig1=:" + bytes + ":");
         assertThat(verifier.verify(order, headers, BODY, NOW))
                 .hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_INVALID);

@@ -10,5 +10,5 @@ public interface CallerRequestLimits {
     CallerRequestLimits UNLIMITED = (caller, request) -> {};
 
     /** Counts this request of the caller; throws a {@link ProblemException} if it exceeds a limit. */
-    void admit(String caller, HttpServletRequest request);
+    void countOrRefuse(String caller, HttpServletRequest request);
 }

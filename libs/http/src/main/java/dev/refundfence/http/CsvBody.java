@@ -47,7 +47,7 @@ public final class CsvBody {
 
             private int verifyAtEnd(int result) {
                 if (result < 0 && !isVerified) {
-                    if (!expected.hasBody(body.getMessageDigest().digest())) {
+                    if (!expected.matchesBodyDigest(body.getMessageDigest().digest())) {
                         throw new ProblemException(
                                 RequestProblem.SIGNATURE_INVALID,
                                 "Content-Digest must be sha-256=:<base64>: of the raw body, and nothing was stored;"

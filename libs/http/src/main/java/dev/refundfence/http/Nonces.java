@@ -7,7 +7,7 @@ import java.time.Duration;
 public interface Nonces {
 
     /** The longest request path that can be recorded, in characters. No resource has a longer one. */
-    int LONGEST_PATH = 512;
+    int MAX_PATH_LENGTH = 512;
 
     /** Records the nonce; false if this caller already used it on this path. An exception fails the request. */
     boolean tryRecord(String caller, String path, String nonce);

@@ -1,12 +1,12 @@
 package dev.refundfence.http;
 
-import dev.refundfence.core.Worded;
+import dev.refundfence.core.LowerCaseEnum;
 
 /**
  * A stable error code of the HTTP API, sent in a {@link Problem} body (RFC 9457). {@link RequestProblem} has the common ones; each service
  * adds its own enum.
  */
-public interface ProblemCode extends Worded {
+public interface ProblemCode extends LowerCaseEnum {
 
     /** The HTTP status of the response. */
     int status();

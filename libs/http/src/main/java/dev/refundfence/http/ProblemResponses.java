@@ -24,7 +24,7 @@ import org.springframework.web.servlet.resource.NoResourceFoundException;
 public abstract class ProblemResponses {
 
     /** The Retry-After for short outages such as a lock or a restart. */
-    protected static final Duration SOON = Duration.ofSeconds(1);
+    protected static final Duration SHORT_RETRY_AFTER = Duration.ofSeconds(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(ProblemResponses.class);
 
@@ -54,7 +54,7 @@ public abstract class ProblemResponses {
         ServletRequestBindingException.class,
         TypeMismatchException.class
     })
-    ResponseEntity<Problem> unreadable() {
+    ResponseEntity<Problem> malformedParameter() {
         return respond(
                 RequestProblem.REQUEST_INVALID.toProblem(
                         "a path variable or a query parameter is missing or malformed"),

@@ -37,12 +37,12 @@ public record RequestAuthenticator(
      */
     Sender authenticate(HttpServletRequest request, byte @Nullable [] body) {
         String path = request.getRequestURI();
-        if (path.length() > Nonces.LONGEST_PATH) {
+        if (path.length() > Nonces.MAX_PATH_LENGTH) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "the path is too long");
         }
         String caller = keys.callerOf(request);
         if (caller != null) {
-            limits.admit(caller, request);
+            limits.countOrRefuse(caller, request);
             return new Sender(caller, null);
         }
         Headers headers = new Headers(header(request, "Signature-Input"), header(request, "Signature"));
@@ -51,15 +51,15 @@ public record RequestAuthenticator(
                 throw new ProblemException(RequestProblem.of(refused.reason()), refused.advice());
             case VerificationResult.Verified verified -> {
                 // Check the limits before the nonce is written, so that one caller cannot overload the shared database.
-                limits.admit(verified.keyId(), request);
-                Nonces seen = isRead(request) ? nonces::tryRecordForRead : nonces;
+                limits.countOrRefuse(verified.keyId(), request);
+                Nonces seen = isReadOnly(request) ? nonces::tryRecordForRead : nonces;
                 yield new Sender(verified.keyId(), new RequestNonce(verified.keyId(), path, verified.nonce(), seen));
             }
         };
     }
 
     /** Whether the request's method is read-only. */
-    public static boolean isRead(HttpServletRequest request) {
+    public static boolean isReadOnly(HttpServletRequest request) {
         return request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
     }
 

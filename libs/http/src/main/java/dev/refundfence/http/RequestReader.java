@@ -17,11 +17,11 @@ public final class RequestReader {
 
     /** Reads the JSON body of an unsigned request, with the usual size and media type checks. */
     public static <T> T readBody(HttpServletRequest request, Class<T> type) {
-        return StrictJson.read(json(request), type);
+        return StrictJson.read(readJsonBytes(request), type);
     }
 
-    static byte[] json(HttpServletRequest request) {
-        byte[] body = body(request, MAX_BODY_BYTES);
+    static byte[] readJsonBytes(HttpServletRequest request) {
+        byte[] body = readBytes(request, MAX_BODY_BYTES);
         if (!isJson(request.getContentType())) {
             throw new ProblemException(
                     RequestProblem.MEDIA_TYPE_UNSUPPORTED, "send " + HttpHeaders.CONTENT_TYPE + ": application/json");
@@ -30,7 +30,7 @@ public final class RequestReader {
     }
 
     /** The raw body of at most {@code maxBytes}; empty if there is none. */
-    public static byte[] body(HttpServletRequest request, int maxBytes) {
+    public static byte[] readBytes(HttpServletRequest request, int maxBytes) {
         // An excessive Content-Length is refused without reading; a chunked body is read up to the limit.
         if (request.getContentLengthLong() > maxBytes) {
             throw tooLarge(maxBytes);

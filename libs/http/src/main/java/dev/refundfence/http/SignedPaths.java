@@ -81,8 +81,8 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
             RequestReader.requireCsv(request);
         } else {
             body = bodyType == null
-                    ? RequestReader.body(request, RequestReader.MAX_BODY_BYTES)
-                    : RequestReader.json(request);
+                    ? RequestReader.readBytes(request, RequestReader.MAX_BODY_BYTES)
+                    : RequestReader.readJsonBytes(request);
         }
         RequestAuthenticator.Sender sender = authenticator.authenticate(request, body);
         RequestNonce nonce = sender.nonce();
@@ -140,7 +140,7 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
         if (given.size() > 1 || !OperationKey.isValid(given.getFirst())) {
             throw new ProblemException(
                     RequestProblem.IDEMPOTENCY_KEY_INVALID,
-                    "the header " + IDEMPOTENCY_KEY + " must be given once and be " + OperationKey.RULE);
+                    "the header " + IDEMPOTENCY_KEY + " must be given once and be " + OperationKey.FORMAT_DESCRIPTION);
         }
     }
 }

@@ -39,7 +39,7 @@ public final class StrictJson {
                     DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
                     DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .annotationIntrospector(
-                    AnnotationIntrospector.pair(new NullableFields(), new JacksonAnnotationIntrospector()))
+                    AnnotationIntrospector.pair(new RequiredUnlessNullable(), new JacksonAnnotationIntrospector()))
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
             .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
             .withCoercionConfig(
@@ -78,7 +78,7 @@ public final class StrictJson {
     /** Returns the text of a field; throws a {@link ProblemException} unless it has the format of an {@link OperationKey}. */
     public static String requireKeyFormat(String field, String text) {
         if (!OperationKey.isValid(text)) {
-            throw invalid("the field " + field + " must be " + OperationKey.RULE);
+            throw invalid("the field " + field + " must be " + OperationKey.FORMAT_DESCRIPTION);
         }
         return text;
     }

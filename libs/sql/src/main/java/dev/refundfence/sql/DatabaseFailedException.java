@@ -12,7 +12,7 @@ public class DatabaseFailedException extends RuntimeException {
     }
 
     /** Whether all connections of the pool were in use. A pool that could not connect throws the same time-out, but with a cause. */
-    public boolean isOverload() {
+    public boolean isPoolExhausted() {
         return getCause() instanceof SQLTransientConnectionException timeout && timeout.getCause() == null;
     }
 }

@@ -10,7 +10,7 @@ public final class DuplicateKeyException extends DatabaseFailedException {
     }
 
     /** Whether this unique key was violated. MySQL and MariaDB both name it in the message; MySQL prefixes the table's name. */
-    public boolean isOn(String keyName) {
+    public boolean violatesKey(String keyName) {
         String message = getMessage();
         return message != null && message.contains(keyName + "'");
     }

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  *     is caused by our refund
  * @param onlyRefunderSince when that was last declared. If we record a refund that somebody else made after this time, we stop relying on
  *     the declaration
- * @param noSends when the provider runs its daily batch, during which we send it no refund; null if it has no batch
+ * @param dailyBatch when the provider runs its daily batch, during which we send it no refund; null if it has no batch
  */
 public record AccountTerms(
         boolean onlyRefunder,
         Instant onlyRefunderSince,
-        @Nullable DailyWindow noSends) {
+        @Nullable DailyWindow dailyBatch) {
 
     /** The default: others may refund too, and there is no daily batch. */
     public static final AccountTerms DEFAULT = new AccountTerms(false, null);
@@ -51,12 +51,12 @@ public record AccountTerms(
      * otherwise zero.
      */
     public Duration timeUntilBatchEnds(Instant now, Duration callDuration) {
-        if (noSends != null) {
-            LocalDate today = LocalDate.ofInstant(now, noSends.zone());
+        if (dailyBatch != null) {
+            LocalDate today = LocalDate.ofInstant(now, dailyBatch.zone());
             for (LocalDate day : List.of(today, today.plusDays(1))) {
-                Instant from = day.atTime(noSends.from()).atZone(noSends.zone()).toInstant();
+                Instant from = day.atTime(dailyBatch.from()).atZone(dailyBatch.zone()).toInstant();
                 Instant until =
-                        day.atTime(noSends.until()).atZone(noSends.zone()).toInstant();
+                        day.atTime(dailyBatch.until()).atZone(dailyBatch.zone()).toInstant();
                 if (!now.plus(callDuration).isBefore(from) && now.isBefore(until)) {
                     return Duration.between(now, until);
                 }

@@ -17,51 +17,51 @@ final class ContractValidation {
 
     private ContractValidation() {}
 
-    static void notNegative(String field, Duration value) {
+    static void requireNotNegative(String field, Duration value) {
         if (value.isNegative() || value.compareTo(MAX_DURATION) > 0) {
             throw invalid(field, "must be from 0s to " + MAX_DURATION.toDays() + "d", value);
         }
     }
 
-    static void positive(String field, Duration value) {
-        notNegative(field, value);
+    static void requirePositive(String field, Duration value) {
+        requireNotNegative(field, value);
         if (value.isZero()) {
             throw invalid(field, "must be longer than zero", value);
         }
     }
 
-    static void zero(String field, Duration value) {
+    static void requireZero(String field, Duration value) {
         if (!value.isZero()) {
             throw invalid(field, "must be zero where no key is taken", value);
         }
     }
 
-    static void eachOnce(String field, List<?> value) {
+    static void requireNoDuplicates(String field, List<?> value) {
         if (Set.copyOf(value).size() < value.size()) {
             throw invalid(field, "must name each way once", value);
         }
     }
 
-    static void notEmpty(String field, List<Duration> value) {
+    static void requireNotEmpty(String field, List<Duration> value) {
         if (value.isEmpty()) {
             throw invalid(field, "must have at least one delay", value);
         }
     }
 
-    static void atLeast(String field, int value, int least) {
+    static void requireAtLeast(String field, int value, int least) {
         if (value < least) {
             throw invalid(field, "must be at least " + least, value);
         }
     }
 
-    static void rate(String field, double value) {
+    static void requireValidRate(String field, double value) {
         // Written so that NaN is refused too.
         if (!(value > 0 && value < Double.POSITIVE_INFINITY)) {
             throw invalid(field, "must be a number above zero", value);
         }
     }
 
-    static void exponent(String currency, int decimals) {
+    static void requireValidExponent(String currency, int decimals) {
         if (!Money.isCurrency(currency)) {
             throw invalid("exponents", "must be named by upper-case ISO 4217 codes", currency);
         }

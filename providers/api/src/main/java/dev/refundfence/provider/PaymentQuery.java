@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param key our idempotency key of the refund that is about to be sent; null if there is none, as before a bank transfer
  * @param knownRefundedMinor the sum, in minor units, of the payment's refunds that our records have as confirmed. If this and the
  *     provider's total are both zero, the adapter need not list the refunds. With null it must list them
- * @param registered the payment's amount as the calling service has registered it with us; null if unknown
+ * @param registeredAmount the payment's amount as the calling service has registered it with us; null if unknown
  */
 public record PaymentQuery(
         String provider,
@@ -22,7 +22,7 @@ public record PaymentQuery(
         Money amount,
         @Nullable ProviderKey key,
         @Nullable Long knownRefundedMinor,
-        @Nullable Money registered) {
+        @Nullable Money registeredAmount) {
 
     /** For a provider that finds a payment without being told its amount. */
     public PaymentQuery(

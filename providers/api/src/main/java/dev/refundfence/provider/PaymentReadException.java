@@ -43,15 +43,15 @@ public final class PaymentReadException extends Exception {
     }
 
     /** Throws unless the reply is {@code readable}. */
-    public static void require(boolean readable) throws PaymentReadException {
+    public static void requireReadable(boolean readable) throws PaymentReadException {
         if (!readable) {
             throw notReadBecause("unreadable_answer", null);
         }
     }
 
     /** Returns a field that the reply must have, and throws if it is null. */
-    public static <T> T required(@Nullable T field) throws PaymentReadException {
-        require(field != null);
+    public static <T> T requireField(@Nullable T field) throws PaymentReadException {
+        requireReadable(field != null);
         return Objects.requireNonNull(field);
     }
 

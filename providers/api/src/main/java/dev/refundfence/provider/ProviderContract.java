@@ -159,10 +159,10 @@ public record ProviderContract(
 
         /** Refuses a key too short to be unique, a negative life, and a life other than zero with {@link Resend#NO_KEY}. */
         public KeyPromise {
-            ContractValidation.atLeast("key-length", length, alphabet.minLength);
-            ContractValidation.notNegative("key-life", life);
+            ContractValidation.requireAtLeast("key-length", length, alphabet.minLength);
+            ContractValidation.requireNotNegative("key-life", life);
             if (resend == Resend.NO_KEY) {
-                ContractValidation.zero("key-life", life);
+                ContractValidation.requireZero("key-life", life);
             }
         }
 
@@ -170,7 +170,7 @@ public record ProviderContract(
         public ProviderKey keyOf(RefundKey refund) {
             return switch (alphabet) {
                 case LETTERS_AND_DIGITS -> ProviderKey.derive(refund, length);
-                case UUID -> ProviderKey.uuid(refund);
+                case UUID -> ProviderKey.deriveUuid(refund);
             };
         }
     }
@@ -205,11 +205,11 @@ public record ProviderContract(
         /** Copies the list. Refuses negative times and counts below one: absence must never be confirmed without a look-up. */
         public LookupPromise {
             ways = List.copyOf(ways);
-            ContractValidation.eachOnce("lookup-ways", ways);
-            ContractValidation.notNegative("visibility-delay", visibilityDelay);
-            ContractValidation.atLeast("not-found-times", notFoundTimes, 1);
-            ContractValidation.notNegative("not-found-span", notFoundSpan);
-            ContractValidation.atLeast("max-requests-per-lookup", maxRequests, 1);
+            ContractValidation.requireNoDuplicates("lookup-ways", ways);
+            ContractValidation.requireNotNegative("visibility-delay", visibilityDelay);
+            ContractValidation.requireAtLeast("not-found-times", notFoundTimes, 1);
+            ContractValidation.requireNotNegative("not-found-span", notFoundSpan);
+            ContractValidation.requireAtLeast("max-requests-per-lookup", maxRequests, 1);
         }
 
         /** For a provider without a look-up. */
@@ -228,7 +228,7 @@ public record ProviderContract(
         }
 
         /** Whether we can look up a refund that lacks our key, such as one made in the provider's dashboard, by the provider's id. */
-        public boolean findsAnyRefund() {
+        public boolean findsRefundsMadeElsewhere() {
             return ways.contains(LookupWay.PROVIDER_ID) || ways.contains(LookupWay.LIST_BY_PAYMENT);
         }
 
@@ -268,16 +268,16 @@ public record ProviderContract(
         public TimeLimits {
             polling = List.copyOf(polling);
             pollingWithWebhooks = List.copyOf(pollingWithWebhooks);
-            ContractValidation.notNegative("max-in-flight", maxInFlight);
-            ContractValidation.notEmpty("polling", polling);
-            polling.forEach(delay -> ContractValidation.positive("polling", delay));
-            pollingWithWebhooks.forEach(delay -> ContractValidation.positive("polling-with-webhooks", delay));
-            ContractValidation.notNegative("pending-for", pendingFor);
-            ContractValidation.notNegative("unknown-for", unknownFor);
+            ContractValidation.requireNotNegative("max-in-flight", maxInFlight);
+            ContractValidation.requireNotEmpty("polling", polling);
+            polling.forEach(delay -> ContractValidation.requirePositive("polling", delay));
+            pollingWithWebhooks.forEach(delay -> ContractValidation.requirePositive("polling-with-webhooks", delay));
+            ContractValidation.requireNotNegative("pending-for", pendingFor);
+            ContractValidation.requireNotNegative("unknown-for", unknownFor);
         }
 
         /** A copy with these delays for an account that receives webhooks. */
-        public TimeLimits withWebhooks(List<Duration> delays) {
+        public TimeLimits withWebhookFallbackPolling(List<Duration> delays) {
             return new TimeLimits(maxInFlight, polling, delays, pendingFor, unknownFor);
         }
 
@@ -317,9 +317,9 @@ public record ProviderContract(
 
         /** Refuses a time-out or a rate that is not positive. */
         public HttpLimits {
-            ContractValidation.positive("connect-timeout", connectTimeout);
-            ContractValidation.positive("read-timeout", readTimeout);
-            ContractValidation.rate("requests-per-second", requestsPerSecond);
+            ContractValidation.requirePositive("connect-timeout", connectTimeout);
+            ContractValidation.requirePositive("read-timeout", readTimeout);
+            ContractValidation.requireValidRate("requests-per-second", requestsPerSecond);
         }
     }
 
@@ -343,7 +343,7 @@ public record ProviderContract(
         /** Copies the map. Refuses an unknown currency and an exponent out of range. */
         public Capabilities {
             exponents = Map.copyOf(exponents);
-            exponents.forEach(ContractValidation::exponent);
+            exponents.forEach(ContractValidation::requireValidExponent);
         }
 
         /** The error message for an amount with more decimals than the provider takes; null if it takes the amount. */

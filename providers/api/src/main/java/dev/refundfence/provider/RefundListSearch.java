@@ -148,7 +148,7 @@ public final class RefundListSearch {
                 new SendRequest(
                         none,
                         payment.provider(),
-                        ProviderKey.uuid(none),
+                        ProviderKey.deriveUuid(none),
                         payment.providerPaymentId(),
                         payment.amount(),
                         id,

@@ -28,7 +28,7 @@ public interface WebhookReader {
     }
 
     /** The body as text; null unless it is UTF-8. A lenient decoder could give different bytes the same text, and so the same signature. */
-    static @Nullable String text(byte[] body) {
+    static @Nullable String decodeUtf8(byte[] body) {
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()

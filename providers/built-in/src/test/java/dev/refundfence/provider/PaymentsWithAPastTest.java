@@ -115,7 +115,7 @@ class PaymentsWithAPastTest {
         fake.returnRefunds(payment);
 
         assertThat(fake.events()).hasSize(2);
-        Webhook webhook = fake.signed(fake.events().getLast());
+        Webhook webhook = fake.signedWebhook(fake.events().getLast());
         ProviderEvent event = ((WebhookMessage.Authentic)
                         account.readWebhook(webhook.headers(), webhook.body()).getFirst())
                 .event();
@@ -157,7 +157,7 @@ class PaymentsWithAPastTest {
 
         assertThat(gateway.findPayment(charge)).isEqualTo(new FoundPayment(charge, WHOLE));
         assertThat(gateway.send(send).outcome()).isInstanceOf(Succeeded.class);
-        assertThat(fake.moved(charge)).containsExactly(PART.minor());
+        assertThat(fake.paidOrPendingAmounts(charge)).containsExactly(PART.minor());
         assertThat(gateway.lookUp(send, LookupWay.LIST_BY_PAYMENT).outcome()).isInstanceOf(Succeeded.class);
         fake.dispute(charge, "needs_response");
         var shown = (PaymentRead.Described) account.read(send).read();

@@ -75,7 +75,7 @@ class RefundLabelsTest {
             account.read(send);
 
             assertThat(account.gateway().send(send).outcome()).isInstanceOfAny(Succeeded.class, Pending.class);
-            Webhook webhook = provider.signed(provider.events().getLast());
+            Webhook webhook = provider.signedWebhook(provider.events().getLast());
             ProviderEvent event = ((WebhookMessage.Authentic) account.readWebhook(webhook.headers(), webhook.body())
                             .getFirst())
                     .event();
@@ -83,7 +83,7 @@ class RefundLabelsTest {
                     .isEqualTo(send.providerKey().value());
             assertThat(event.reply().payload() + send).doesNotContain("退");
         }
-        assertThat(provider.moved(provider.paymentId(1))).containsExactly(100L, 200L);
+        assertThat(provider.paidOrPendingAmounts(provider.paymentId(1))).containsExactly(100L, 200L);
     }
 
     @Test

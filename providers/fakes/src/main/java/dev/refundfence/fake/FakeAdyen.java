@@ -61,7 +61,7 @@ public final class FakeAdyen extends FakeProvider {
 
     /** Adds only the basic authentication header, because Adyen's signatures are already in the event's body. */
     @Override
-    public Webhook signed(String event) {
+    public Webhook signedWebhook(String event) {
         String login = Base64.getEncoder().encodeToString(WEBHOOK_LOGIN.getBytes(StandardCharsets.UTF_8));
         return new Webhook(Map.of("authorization", "Basic " + login), event);
     }
@@ -142,7 +142,7 @@ public final class FakeAdyen extends FakeProvider {
 
     @Override
     @Nullable
-    Send readSend(Request request) {
+    RefundRequest parseRefundRequest(Request request) {
         if (!request.isPost() || !request.path().matches("/v72/payments/[^/]+/refunds")) {
             return null;
         }
@@ -151,7 +151,7 @@ public final class FakeAdyen extends FakeProvider {
         long minor = BigDecimal.valueOf(body.at("/amount/value").longValue(), wireDecimals(currency))
                 .movePointRight(decimals(currency))
                 .longValueExact();
-        return new Send(
+        return new RefundRequest(
                 request.pathSegment(3),
                 request.header("idempotency-key"),
                 minor,
@@ -164,7 +164,7 @@ public final class FakeAdyen extends FakeProvider {
     }
 
     @Override
-    Reply execute(Send send) {
+    Reply refundOrRefuse(RefundRequest send) {
         if (!MERCHANT.equals(send.references().get("merchantAccount"))) {
             return error(403, "901", "security");
         }
@@ -185,7 +185,7 @@ public final class FakeAdyen extends FakeProvider {
         return createRefund(send, REFUSED);
     }
 
-    private @Nullable String refusalReason(Send send) {
+    private @Nullable String refusalReason(RefundRequest send) {
         long left = refundable(send.payment());
         if (!send.currency().equals(payment(send.payment()).currency())) {
             return "Modification in different currency than authorisation";
@@ -214,7 +214,7 @@ public final class FakeAdyen extends FakeProvider {
     }
 
     @Override
-    Reply read(Request request) {
+    Reply answerQuery(Request request) {
         return error(CommonError.NOT_FOUND);
     }
 

@@ -88,7 +88,7 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
 
     @Override
     @Nullable
-    Send readSend(Request request) {
+    RefundRequest parseRefundRequest(Request request) {
         Map<String, String> fields = Request.parseForm(request.body());
         if (!request.isPost()
                 || !request.path().equals("/CreditDetail/DoAction")
@@ -97,7 +97,7 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
         }
         String numbers = fields.getOrDefault("MerchantTradeNo", "") + "/" + fields.getOrDefault("TradeNo", "") + "/";
         Payment payment = findPayment(id -> id.startsWith(numbers));
-        return new Send(
+        return new RefundRequest(
                 payment == null ? numbers : payment.id(),
                 "",
                 dollarsToMinor(fields.getOrDefault("TotalAmount", "")),
@@ -106,7 +106,7 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
     }
 
     @Override
-    Reply execute(Send send) {
+    Reply refundOrRefuse(RefundRequest send) {
         String payment = send.payment();
         if (!payments.containsKey(payment)) {
             return refundReply(payment, "0", "訂單不存在");
@@ -125,7 +125,7 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
     }
 
     @Override
-    Reply read(Request request) {
+    Reply answerQuery(Request request) {
         if (request.isPost() && request.path().equals(CARD_DETAIL_PATH)) {
             return cardDetailReply(request.json().path("Data").asText());
         }
@@ -182,7 +182,7 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
         } else {
             String[] numbers = payment.id().split("/", -1);
             fields.putAll(Map.of("ItemName", "茶 & 咖啡 1+1=2", "TradeNo", numbers[1], "TradeStatus", "1"));
-            fields.put("TradeAmt", Long.toString(payment.captured() / CENTS));
+            fields.put("TradeAmt", Long.toString(payment.captured() / CENTS_PER_DOLLAR));
         }
         return new Reply(200, formText(fields) + "&CheckMacValue=" + checkMacValue(fields));
     }
@@ -195,7 +195,7 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
         String detail = payment == null || !showsCardDetails
                 ? "{\"RtnCode\":10000185,\"RtnMsg\":\"no such trade\"}"
                 : "{\"RtnMsg\":\"\",\"RtnValue\":{\"TradeID\":%s,\"Amount\":%s}}"
-                        .formatted(payment.id().split("/", -1)[2], payment.captured() / CENTS);
+                        .formatted(payment.id().split("/", -1)[2], payment.captured() / CENTS_PER_DOLLAR);
         byte[] data = aes(
                 Cipher.ENCRYPT_MODE,
                 URLEncoder.encode(detail, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8));
@@ -209,7 +209,7 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
 
     private String paymentJson(Payment payment, String gwsr) {
         boolean captured = isCaptured(payment.id());
-        long dollars = payment.captured() / CENTS;
+        long dollars = payment.captured() / CENTS_PER_DOLLAR;
         return """
             {"RtnMsg":"","RtnValue":{"TradeID":"%s","amount":"%s","clsamt":"%s","status":"%s","close_data":%s}}\
             """.formatted(
@@ -234,7 +234,7 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
     }
 
     private static String rowJson(int number, String status, long minor) {
-        return "{\"sno\":\"%s\",\"status\":\"%s\",\"amount\":\"%s\"}".formatted(number + 1, status, minor / CENTS);
+        return "{\"sno\":\"%s\",\"status\":\"%s\",\"amount\":\"%s\"}".formatted(number + 1, status, minor / CENTS_PER_DOLLAR);
     }
 
     private static Reply refundReply(String payment, String code, String message) {
@@ -250,7 +250,7 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
     }
 
     private static long dollarsToMinor(String dollars) {
-        return dollars.matches("[0-9]{1,10}") ? Long.parseLong(dollars) * CENTS : 0;
+        return dollars.matches("[0-9]{1,10}") ? Long.parseLong(dollars) * CENTS_PER_DOLLAR : 0;
     }
 
     private static String formText(Map<String, String> fields) {

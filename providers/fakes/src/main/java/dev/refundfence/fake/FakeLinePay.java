@@ -54,17 +54,17 @@ public final class FakeLinePay extends FakeProviderWithoutKeys {
 
     @Override
     @Nullable
-    Send readSend(Request request) {
+    RefundRequest parseRefundRequest(Request request) {
         if (!request.isPost() || !request.path().matches("/v4/payments/[^/]+/refund")) {
             return null;
         }
         JsonNode dollars = request.json().path("refundAmount");
-        long amount = dollars.isInt() && dollars.intValue() > 0 ? dollars.intValue() * CENTS : 0;
-        return new Send(request.pathSegment(3), "", dollars.isMissingNode() ? ALL_THAT_IS_LEFT : amount, "", Map.of());
+        long amount = dollars.isInt() && dollars.intValue() > 0 ? dollars.intValue() * CENTS_PER_DOLLAR : 0;
+        return new RefundRequest(request.pathSegment(3), "", dollars.isMissingNode() ? ALL_THAT_IS_LEFT : amount, "", Map.of());
     }
 
     @Override
-    Reply execute(Send send) {
+    Reply refundOrRefuse(RefundRequest send) {
         if (!payments.containsKey(send.payment())) {
             return error(CommonError.NOT_FOUND);
         }
@@ -81,7 +81,7 @@ public final class FakeLinePay extends FakeProviderWithoutKeys {
         long amount = send.amount() == ALL_THAT_IS_LEFT ? left : send.amount();
         return amount > left
                 ? error("1164", "The amount is more than is left.")
-                : createRefund(new Send(send.payment(), "", amount, "", Map.of()));
+                : createRefund(new RefundRequest(send.payment(), "", amount, "", Map.of()));
     }
 
     @Override
@@ -91,7 +91,7 @@ public final class FakeLinePay extends FakeProviderWithoutKeys {
     }
 
     @Override
-    Reply read(Request request) {
+    Reply answerQuery(Request request) {
         Payment payment = request.path().equals("/v4/payments") ? payments.get(transactionId(request)) : null;
         if (payment == null) {
             return error(CommonError.NOT_FOUND);
@@ -107,7 +107,7 @@ public final class FakeLinePay extends FakeProviderWithoutKeys {
                         payment.id(),
                         payment.currency(),
                         isCaptured(payment.id()) ? "CAPTURE" : "AUTHORIZATION",
-                        payment.captured() / CENTS,
+                        payment.captured() / CENTS_PER_DOLLAR,
                         shown.isEmpty() ? "" : ",\"refundList\":[" + String.join(",", shown) + "]"));
     }
 
@@ -130,7 +130,7 @@ public final class FakeLinePay extends FakeProviderWithoutKeys {
                 .formatted(
                         refund.id(),
                         refund.amount() == payment.captured() ? "PAYMENT_REFUND" : "PARTIAL_REFUND",
-                        refund.amount() / CENTS,
+                        refund.amount() / CENTS_PER_DOLLAR,
                         refund.createdAt().truncatedTo(ChronoUnit.SECONDS));
     }
 

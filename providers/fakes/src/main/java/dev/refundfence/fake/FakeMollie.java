@@ -37,7 +37,7 @@ public final class FakeMollie extends FakeProvider {
     }
 
     @Override
-    public Webhook signed(String event) {
+    public Webhook signedWebhook(String event) {
         String signature =
                 Webhook.hexHmac(violates(ContractViolation.SIGNS_WRONGLY) ? "another" : WEBHOOK_SECRET, event);
         return new Webhook(Map.of("x-mollie-signature", "sha256=" + signature), event);
@@ -66,14 +66,14 @@ public final class FakeMollie extends FakeProvider {
 
     @Override
     @Nullable
-    Send readSend(Request request) {
+    RefundRequest parseRefundRequest(Request request) {
         if (!request.isPost() || !request.path().matches("/v2/payments/[^/]+/refunds")) {
             return null;
         }
         JsonNode body = request.json();
         String currency = body.at("/amount/currency").asText();
         var value = new BigDecimal(body.at("/amount/value").textValue());
-        return new Send(
+        return new RefundRequest(
                 request.pathSegment(3),
                 request.header("idempotency-key"),
                 value.scale() == decimals(currency) ? value.unscaledValue().longValueExact() : 0,
@@ -86,7 +86,7 @@ public final class FakeMollie extends FakeProvider {
     }
 
     @Override
-    Reply execute(Send send) {
+    Reply refundOrRefuse(RefundRequest send) {
         Payment payment = payments.get(send.payment());
         if (payment == null) {
             return error(CommonError.NOT_FOUND);
@@ -126,7 +126,7 @@ public final class FakeMollie extends FakeProvider {
     }
 
     @Override
-    Reply read(Request request) {
+    Reply answerQuery(Request request) {
         if (request.path().equals("/v2/refunds")) {
             return findRefund(request.query().getOrDefault("from", ""))
                     .map(first -> pageReply("refunds", List.of(json(first)), null))
@@ -147,7 +147,7 @@ public final class FakeMollie extends FakeProvider {
             case "chargebacks" ->
                 pageReply(
                         "chargebacks",
-                        disputes.containsKey(payment.id()) ? List.of(chargebackJson(payment)) : List.of(),
+                        disputeStatusByPayment.containsKey(payment.id()) ? List.of(chargebackJson(payment)) : List.of(),
                         null);
             default -> new Reply(200, json(payment));
         };
@@ -191,15 +191,15 @@ public final class FakeMollie extends FakeProvider {
     }
 
     private String json(Payment payment) {
-        String dispute = disputes.get(payment.id());
-        long whole = authorised.getOrDefault(payment.id(), payment.captured());
+        String dispute = disputeStatusByPayment.get(payment.id());
+        long whole = authorisedAmounts.getOrDefault(payment.id(), payment.captured());
         return """
             {"resource":"payment","id":"%s","mode":"test","status":"%s","amount":%s,%s"amountRefunded":%s,%s"_links":{%s}}\
             """.formatted(
                 payment.id(),
                 payment.captured() < whole ? "authorized" : "paid",
                 amountJson(whole, payment),
-                authorised.containsKey(payment.id())
+                authorisedAmounts.containsKey(payment.id())
                         ? "\"amountCaptured\":" + amountJson(payment.captured(), payment) + ","
                         : "",
                 amountJson(refunded(payment.id()), payment),
@@ -225,7 +225,7 @@ public final class FakeMollie extends FakeProvider {
                 .formatted(
                         payment.id(),
                         amountJson(payment.captured(), payment),
-                        "reversed".equals(disputes.get(payment.id())) ? "\"" + now() + "\"" : "null");
+                        "reversed".equals(disputeStatusByPayment.get(payment.id())) ? "\"" + now() + "\"" : "null");
     }
 
     private String eventJson(int number, String type, String entityId, String entity) {

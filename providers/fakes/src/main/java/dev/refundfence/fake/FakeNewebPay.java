@@ -73,7 +73,7 @@ public final class FakeNewebPay extends FakeProviderWithoutKeys {
 
     @Override
     @Nullable
-    Send readSend(Request request) {
+    RefundRequest parseRefundRequest(Request request) {
         if (!request.isPost() || !request.path().equals(REFUND_PATH)) {
             return null;
         }
@@ -81,16 +81,16 @@ public final class FakeNewebPay extends FakeProviderWithoutKeys {
         if (!"2".equals(fields.get("CloseType")) || fields.containsKey("Cancel")) {
             return null;
         }
-        return new Send(
+        return new RefundRequest(
                 fields.getOrDefault("MerchantOrderNo", "") + "/" + fields.getOrDefault("TradeNo", ""),
                 "",
-                numberOrZero(fields, "Amt") * CENTS,
+                numberOrZero(fields, "Amt") * CENTS_PER_DOLLAR,
                 "",
                 Map.of(TIME_STAMP_FIELD, fields.getOrDefault(TIME_STAMP_FIELD, "")));
     }
 
     @Override
-    Reply execute(Send send) {
+    Reply refundOrRefuse(RefundRequest send) {
         if (Math.abs(numberOrZero(send.references(), TIME_STAMP_FIELD) - now().getEpochSecond()) > MAX_CLOCK_SKEW_SECONDS) {
             return errorReply("TRA40014");
         }
@@ -107,11 +107,11 @@ public final class FakeNewebPay extends FakeProviderWithoutKeys {
 
     @Override
     Reply successReply(Refund refund) {
-        return resultReply(refund.payment(), Math.ceilDiv(refund.amount(), CENTS), "");
+        return resultReply(refund.payment(), Math.ceilDiv(refund.amount(), CENTS_PER_DOLLAR), "");
     }
 
     @Override
-    Reply read(Request request) {
+    Reply answerQuery(Request request) {
         if (!request.isPost() || !request.path().equals("/API/QueryTradeInfo")) {
             return error(CommonError.NOT_FOUND);
         }
@@ -121,7 +121,7 @@ public final class FakeNewebPay extends FakeProviderWithoutKeys {
                 .filter(payment -> payment.id().startsWith(order))
                 .findFirst()
                 .map(payment ->
-                        numberOrZero(fields, "Amt") * CENTS == payment.captured() ? queryReply(payment) : errorReply("TRA10050"))
+                        numberOrZero(fields, "Amt") * CENTS_PER_DOLLAR == payment.captured() ? queryReply(payment) : errorReply("TRA10050"))
                 .orElse(errorReply("TRA10021"));
     }
 
@@ -142,7 +142,7 @@ public final class FakeNewebPay extends FakeProviderWithoutKeys {
         boolean pending = moved.stream().anyMatch(refund -> refund.status().equals(PENDING));
         long left =
                 payment.captured() - moved.stream().mapToLong(Refund::amount).sum();
-        long dollars = payment.captured() / CENTS;
+        long dollars = payment.captured() / CENTS_PER_DOLLAR;
         boolean captured = isCaptured(payment.id());
         String[] numbers = payment.id().split("/", -1);
         String checkCode =
@@ -157,7 +157,7 @@ public final class FakeNewebPay extends FakeProviderWithoutKeys {
                         checkCode,
                         captured ? "\"" + dollars + "\"" : "null",
                         captured ? 3 : 0,
-                        left / CENTS,
+                        left / CENTS_PER_DOLLAR,
                         pending ? 1 : settled);
         return resultReply(payment.id(), dollars, more);
     }

@@ -31,13 +31,13 @@ import org.jspecify.annotations.Nullable;
 public final class FakePayPal extends FakeProvider {
 
     /** The key that signs the webhooks of every instance of this fake. */
-    public static final SigningKey KEY = new SigningKey();
+    public static final SigningKey SIGNING_KEY = new SigningKey();
 
     /** The id of the merchant's webhook, which the adapter gets as its setting {@code webhook-secrets}. */
     public static final String WEBHOOK_ID = "8PT597110X687430L";
 
-    /** The path at which the fake serves the certificate of {@link #KEY}. */
-    public static final String CERTIFICATE = "/v1/notifications/certs/CERT-1";
+    /** The path at which the fake serves the certificate of {@link #SIGNING_KEY}. */
+    public static final String CERTIFICATE_PATH = "/v1/notifications/certs/CERT-1";
 
     private static final String API_URL = "https://api.sandbox.paypal.com";
     private static final String CLIENT_ID = "fake-client";
@@ -75,7 +75,7 @@ public final class FakePayPal extends FakeProvider {
     }
 
     @Override
-    public Webhook signed(String event) {
+    public Webhook signedWebhook(String event) {
         return signed(event, violates(ContractViolation.SIGNS_WRONGLY) ? "ANOTHER" : WEBHOOK_ID, Instant.now());
     }
 
@@ -92,11 +92,11 @@ public final class FakePayPal extends FakeProvider {
                         "paypal-transmission-time",
                         time,
                         "paypal-transmission-sig",
-                        KEY.sign(id + "|" + time + "|" + webhookId + "|" + checksum.getValue()),
+                        SIGNING_KEY.sign(id + "|" + time + "|" + webhookId + "|" + checksum.getValue()),
                         "paypal-auth-algo",
                         "SHA256withRSA",
                         "paypal-cert-url",
-                        API_URL + CERTIFICATE),
+                        API_URL + CERTIFICATE_PATH),
                 event);
     }
 
@@ -159,19 +159,19 @@ public final class FakePayPal extends FakeProvider {
     @Override
     boolean isAuthenticated(Request request) {
         Instant end = expiryByToken.get(request.header("authorization"));
-        return Set.of(TOKEN_PATH, CERTIFICATE).contains(request.path()) || (end != null && end.isAfter(now()));
+        return Set.of(TOKEN_PATH, CERTIFICATE_PATH).contains(request.path()) || (end != null && end.isAfter(now()));
     }
 
     @Override
     @Nullable
-    Send readSend(Request request) {
+    RefundRequest parseRefundRequest(Request request) {
         if (!request.isPost() || !request.path().matches("/v2/payments/captures/[^/]+/refund")) {
             return null;
         }
         JsonNode body = request.json();
         String currency = body.at("/amount/currency_code").asText();
         var value = new BigDecimal(body.at("/amount/value").textValue());
-        return new Send(
+        return new RefundRequest(
                 request.pathSegment(4),
                 request.header("paypal-request-id"),
                 value.scale() > wireDecimals(currency)
@@ -188,7 +188,7 @@ public final class FakePayPal extends FakeProvider {
     }
 
     @Override
-    Reply execute(Send send) {
+    Reply refundOrRefuse(RefundRequest send) {
         Payment payment = payments.get(send.payment());
         if (payment == null) {
             return error(CommonError.NOT_FOUND);
@@ -218,17 +218,17 @@ public final class FakePayPal extends FakeProvider {
     }
 
     @Override
-    Reply replay(Send send, Reply first) {
+    Reply replay(RefundRequest send, Reply first) {
         return findByInvoiceId(send).map(this::successReply).orElse(first);
     }
 
     @Override
-    Reply read(Request request) {
+    Reply answerQuery(Request request) {
         if (request.path().equals(TOKEN_PATH)) {
             return issueToken(request);
         }
-        if (request.path().equals(CERTIFICATE)) {
-            return new Reply(200, KEY.certificate());
+        if (request.path().equals(CERTIFICATE_PATH)) {
+            return new Reply(200, SIGNING_KEY.certificate());
         }
         if (request.path().equals("/v1/notifications/webhooks/" + WEBHOOK_ID)) {
             return new Reply(
@@ -240,7 +240,7 @@ public final class FakePayPal extends FakeProvider {
         }
         if (request.path().equals("/v1/customer/disputes")) {
             String id = request.query().getOrDefault("disputed_transaction_id", "");
-            String item = disputes.containsKey(id) ? "{\"dispute_id\":\"PP-" + id + "\"}" : "";
+            String item = disputeStatusByPayment.containsKey(id) ? "{\"dispute_id\":\"PP-" + id + "\"}" : "";
             return new Reply(200, "{\"items\":[" + item + "]}");
         }
         String id = request.pathSegment(4);
@@ -274,7 +274,7 @@ public final class FakePayPal extends FakeProvider {
         };
     }
 
-    private Optional<Refund> findByInvoiceId(Send send) {
+    private Optional<Refund> findByInvoiceId(RefundRequest send) {
         return refundsOf(send.payment()).stream()
                 .filter(refund -> send.references()
                         .getOrDefault("invoice_id", "")
@@ -358,7 +358,7 @@ public final class FakePayPal extends FakeProvider {
     }
 
     private String disputeJson(Payment payment) {
-        String status = disputes.get(payment.id());
+        String status = disputeStatusByPayment.get(payment.id());
         return """
             {"dispute_id":"PP-%1$s","disputed_transactions":[{"seller_transaction_id":"%1$s"}],"dispute_amount":%2$s,\
             "dispute_life_cycle_stage":"CHARGEBACK","status":%3$s}\

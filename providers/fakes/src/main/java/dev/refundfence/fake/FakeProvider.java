@@ -62,7 +62,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         /** Refunds are stored without the metadata and merchant references that their requests had. */
         DROPS_REFERENCES,
         LISTS_NOTHING,
-        FINDS_NO_ID,
+        FINDS_NO_REFUND_BY_ID,
         SIGNS_WRONGLY,
         SENDS_NO_WEBHOOKS
     }
@@ -80,9 +80,9 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     /**
      * A parsed request for a refund. The idempotency {@code key} and the {@code currency} are empty if the request has none.
      */
-    record Send(String payment, String key, long amount, String currency, Map<String, String> references) {}
+    record RefundRequest(String payment, String key, long amount, String currency, Map<String, String> references) {}
 
-    private record StoredReply(Send send, Reply reply, Instant expiresAt) {}
+    private record StoredReply(RefundRequest send, Reply reply, Instant expiresAt) {}
 
     private static final Duration REDELIVERY_INTERVAL = Duration.ofSeconds(1);
 
@@ -134,31 +134,31 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     public abstract Map<String, String> settings();
 
     /** Signs an event's body as the provider would now, and returns the webhook. */
-    public abstract Webhook signed(String event);
+    public abstract Webhook signedWebhook(String event);
 
     abstract boolean isAuthenticated(Request request);
 
     /** Parses a request for a refund; null for any other request. */
-    abstract @Nullable Send readSend(Request request);
+    abstract @Nullable RefundRequest parseRefundRequest(Request request);
 
     /** Makes the refund or refuses it, by the provider's rules. */
-    abstract Reply execute(Send send);
+    abstract Reply refundOrRefuse(RefundRequest send);
 
     /** The provider's reply to a request that has created this refund. */
     abstract Reply successReply(Refund refund);
 
     /** Answers a request that does not ask for a refund, such as a query for a payment. */
-    abstract Reply read(Request request);
+    abstract Reply answerQuery(Request request);
 
     abstract Reply error(CommonError refusal);
 
     /** Whether this reply is stored under the request's idempotency key, so that a repeated request gets it again. */
-    boolean isStored(Reply reply) {
+    boolean isKeptForReplay(Reply reply) {
         return reply.status() < 300;
     }
 
     /** The reply to a request with a known idempotency key. {@code first} is the stored reply. */
-    Reply replay(Send send, Reply first) {
+    Reply replay(RefundRequest send, Reply first) {
         return new Reply(first.status(), first.body(), true);
     }
 
@@ -254,7 +254,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         return refund.withStatus(status);
     }
 
-    final boolean lacksFunds(Send send) {
+    final boolean lacksFunds(RefundRequest send) {
         return paymentsLackingFunds.contains(send.payment());
     }
 
@@ -282,11 +282,11 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     }
 
     /** Records the requested refund, and returns the reply of success. */
-    final Reply createRefund(Send send) {
+    final Reply createRefund(RefundRequest send) {
         return createRefund(send, initialStatuses.getOrDefault(send.payment(), initialStatus()));
     }
 
-    final Reply createRefund(Send send, String status) {
+    final Reply createRefund(RefundRequest send, String status) {
         long amount = send.amount() * (violates(ContractViolation.REFUNDS_A_HUNDREDFOLD) ? 100 : 1);
         return successReply(addRefund(
                 send.payment(),
@@ -302,9 +302,9 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         return hides ? List.of() : refundsOf(payment).reversed();
     }
 
-    /** The refund to return to a request for this id; always empty under {@link ContractViolation#FINDS_NO_ID}. */
+    /** The refund to return to a request for this id; always empty under {@link ContractViolation#FINDS_NO_REFUND_BY_ID}. */
     final Optional<Refund> findRefund(String id) {
-        return refund(id).filter(found -> !violates(ContractViolation.FINDS_NO_ID));
+        return refundById(id).filter(found -> !violates(ContractViolation.FINDS_NO_REFUND_BY_ID));
     }
 
     final boolean violates(ContractViolation violation) {
@@ -326,7 +326,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
 
     private void deliver(String event, URI address) {
         try {
-            while (signed(event).postTo(client, address) / 100 != 2) {
+            while (signedWebhook(event).postTo(client, address) / 100 != 2) {
                 Thread.sleep(REDELIVERY_INTERVAL);
             }
         } catch (InterruptedException closed) {
@@ -360,15 +360,15 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         if (!isAuthenticated(request)) {
             return error(CommonError.UNAUTHENTICATED);
         }
-        Send send = readSend(request);
+        RefundRequest send = parseRefundRequest(request);
         if (send != null) {
             refundRequestListener.accept(send.payment());
         }
         Reply reply;
         synchronized (this) {
-            reply = send == null ? read(request) : answerRefundRequest(send);
+            reply = send == null ? answerQuery(request) : answerRefundRequest(send);
         }
-        Runnable action = actionsBeforeReply.remove(send == null ? actionKey(request) : send.payment());
+        Runnable action = actionsBeforeReply.remove(send == null ? beforeAnsweringKey(request) : send.payment());
         if (action != null) {
             action.run();
         }
@@ -376,18 +376,18 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     }
 
     /** The key (a path or a payment id) of the {@link #beforeAnswering} action that this query triggers. */
-    String actionKey(Request read) {
+    String beforeAnsweringKey(Request read) {
         return read.path();
     }
 
-    private Reply answerRefundRequest(Send send) {
+    private Reply answerRefundRequest(RefundRequest send) {
         Fault fault = queuedFaultsByPayment.getOrDefault(send.payment(), new ArrayDeque<>()).poll();
         StoredReply stored = violates(ContractViolation.IGNORES_KEYS) ? null : repliesByKey.get(send.key());
         if (stored != null && !stored.expiresAt().isAfter(now())) {
             stored = null;
         }
         if (fault == Fault.REQUEST_IS_LOST) {
-            return Reply.NONE;
+            return Reply.CONNECTION_CLOSED;
         }
         if (fault == Fault.TOO_MANY_REQUESTS || fault == Fault.KEY_IN_USE) {
             return error(fault == Fault.KEY_IN_USE ? CommonError.KEY_IN_USE : CommonError.RATE_LIMITED);
@@ -397,19 +397,19 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         }
         Reply reply = stored == null ? executeAndStore(send, fault) : replay(send, stored.reply());
         return switch (fault) {
-            case REPLY_IS_LOST -> Reply.NONE;
+            case REPLY_IS_LOST -> Reply.CONNECTION_CLOSED;
             case BAD_GATEWAY -> new Reply(502, "<html>Bad Gateway</html>");
             case WRONG_AMOUNT ->
-                successReply(refundsOf(send.payment()).getLast().plus(1));
+                successReply(refundsOf(send.payment()).getLast().withAmountRaisedBy(1));
             case null, default -> reply;
         };
     }
 
-    private Reply executeAndStore(Send send, @Nullable Fault fault) {
-        Reply made = execute(send);
+    private Reply executeAndStore(RefundRequest send, @Nullable Fault fault) {
+        Reply made = refundOrRefuse(send);
         Reply sent = fault == Fault.ERROR_AFTER_THE_REFUND ? error(CommonError.INTERNAL) : made;
-        Reply kept = isStored(sent) ? sent : made;
-        if (isStored(kept) && !send.key().isEmpty()) {
+        Reply kept = isKeptForReplay(sent) ? sent : made;
+        if (isKeptForReplay(kept) && !send.key().isEmpty()) {
             repliesByKey.put(send.key(), new StoredReply(send, kept, now().plus(keyLife)));
         }
         return sent;

@@ -23,7 +23,7 @@ public abstract class FakeProviderWithoutKeys extends FakeProvider {
 
     static final String PENDING = "pending";
     static final String PAID = "paid";
-    static final long CENTS = 100;
+    static final long CENTS_PER_DOLLAR = 100;
 
     private final boolean hasPendingRefunds;
     private final Set<String> uncaptured = new HashSet<>();
@@ -103,12 +103,12 @@ public abstract class FakeProviderWithoutKeys extends FakeProvider {
     }
 
     @Override
-    final boolean isStored(Reply reply) {
+    final boolean isKeptForReplay(Reply reply) {
         return false;
     }
 
     @Override
-    public final Webhook signed(String event) {
+    public final Webhook signedWebhook(String event) {
         throw new UnsupportedOperationException("this provider sends no webhooks");
     }
 

@@ -52,7 +52,7 @@ public final class FakeStripe extends FakeProvider {
     }
 
     @Override
-    public Webhook signed(String event) {
+    public Webhook signedWebhook(String event) {
         long now = Instant.now().getEpochSecond();
         String signature = Webhook.hexHmac(
                 violates(ContractViolation.SIGNS_WRONGLY) ? "another" : WEBHOOK_SECRET, now + "." + event);
@@ -70,7 +70,7 @@ public final class FakeStripe extends FakeProvider {
     }
 
     /** Adds a refund that another system made {@code ago} before now, and sends its event. */
-    public void refundByHand(String payment, long amount, Duration ago) {
+    public void refundByOtherSystemAgo(String payment, long amount, Duration ago) {
         refundByOtherSystem(payment, amount, now().minus(ago), true);
     }
 
@@ -111,7 +111,7 @@ public final class FakeStripe extends FakeProvider {
     }
 
     /** From now on the payment's charge shows an {@code amount_refunded} of 0, whatever was refunded. */
-    public synchronized void hideTotal(String payment) {
+    public synchronized void hideAmountRefunded(String payment) {
         hiddenAmountRefunded.add(payment);
     }
 
@@ -136,8 +136,8 @@ public final class FakeStripe extends FakeProvider {
     }
 
     @Override
-    public synchronized List<Long> moved(String payment) {
-        return super.moved(payment).stream()
+    public synchronized List<Long> paidOrPendingAmounts(String payment) {
+        return super.paidOrPendingAmounts(payment).stream()
                 .skip(uncapturedAmounts.containsKey(payment) ? 1 : 0)
                 .toList();
     }
@@ -165,12 +165,12 @@ public final class FakeStripe extends FakeProvider {
 
     @Override
     @Nullable
-    Send readSend(Request request) {
+    RefundRequest parseRefundRequest(Request request) {
         if (!request.isPost()) {
             return null;
         }
         Map<String, String> fields = Request.parseForm(request.body());
-        return new Send(
+        return new RefundRequest(
                 namedPayment(fields),
                 request.header("idempotency-key"),
                 Long.parseLong(fields.getOrDefault("amount", "0")),
@@ -179,7 +179,7 @@ public final class FakeStripe extends FakeProvider {
     }
 
     @Override
-    Reply execute(Send send) {
+    Reply refundOrRefuse(RefundRequest send) {
         String refusal = nextRefusalByPayment.remove(send.payment());
         if (refusal != null) {
             return error(400, "invalid_request_error", refusal);
@@ -209,7 +209,7 @@ public final class FakeStripe extends FakeProvider {
         return createRefund(send);
     }
 
-    private @Nullable String parameterError(Send send) {
+    private @Nullable String parameterError(RefundRequest send) {
         Map<String, String> fields = send.references();
         boolean reversesTransfer = "true".equals(fields.get("reverse_transfer"));
         if (reversesTransfer && !applicationFees.containsKey(send.payment())) {
@@ -233,17 +233,17 @@ public final class FakeStripe extends FakeProvider {
     }
 
     @Override
-    boolean isStored(Reply reply) {
+    boolean isKeptForReplay(Reply reply) {
         return true;
     }
 
     @Override
-    String actionKey(Request read) {
+    String beforeAnsweringKey(Request read) {
         return read.path().equals("/v1/refunds") ? namedPayment(read.query()) : read.path();
     }
 
     @Override
-    Reply read(Request request) {
+    Reply answerQuery(Request request) {
         String named = namedPayment(request.query());
         if (request.pathSegment(2).equals("balance")) {
             return balanceJson == null
@@ -334,10 +334,10 @@ public final class FakeStripe extends FakeProvider {
                         chargeOf(id),
                         intentIdJson(id),
                         currency(id),
-                        authorised.getOrDefault(id, payment.captured() + rest),
+                        authorisedAmounts.getOrDefault(id, payment.captured() + rest),
                         payment.captured(),
                         hiddenAmountRefunded.contains(id) ? 0 : rest + refunded(id),
-                        disputes.containsKey(id),
+                        disputeStatusByPayment.containsKey(id),
                         applicationFees.containsKey(id) ? "\"transfer\":\"tr_1\"," : "",
                         applicationFees.get(id));
     }
@@ -362,7 +362,7 @@ public final class FakeStripe extends FakeProvider {
                         payment.id(),
                         payment.captured(),
                         currency(payment.id()),
-                        disputes.get(payment.id()),
+                        disputeStatusByPayment.get(payment.id()),
                         intentIdJson(payment.id()),
                         chargeOf(payment.id()));
     }

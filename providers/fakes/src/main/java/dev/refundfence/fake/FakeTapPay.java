@@ -51,14 +51,14 @@ public final class FakeTapPay extends FakeProviderWithoutKeys {
 
     @Override
     @Nullable
-    Send readSend(Request request) {
+    RefundRequest parseRefundRequest(Request request) {
         if (!request.path().equals("/tpc/transaction/refund")) {
             return null;
         }
         JsonNode body = request.json();
         JsonNode dollars = body.path("amount");
-        long amount = dollars.isInt() && dollars.intValue() > 0 ? dollars.intValue() * CENTS : 0;
-        return new Send(
+        long amount = dollars.isInt() && dollars.intValue() > 0 ? dollars.intValue() * CENTS_PER_DOLLAR : 0;
+        return new RefundRequest(
                 body.path("rec_trade_id").asText(),
                 "",
                 dollars.isMissingNode() ? ALL_THAT_IS_LEFT : amount,
@@ -67,7 +67,7 @@ public final class FakeTapPay extends FakeProviderWithoutKeys {
     }
 
     @Override
-    Reply execute(Send send) {
+    Reply refundOrRefuse(RefundRequest send) {
         String key = send.references().getOrDefault(KEY_FIELD, "");
         if (!key.matches("[A-Za-z0-9]{0,20}")) {
             return error(5, "The bank_refund_id has a wrong form");
@@ -91,7 +91,7 @@ public final class FakeTapPay extends FakeProviderWithoutKeys {
             return error(10051, "The amount is more than is left");
         }
         usedKeys.add(key);
-        return createRefund(new Send(send.payment(), "", amount, "", send.references()));
+        return createRefund(new RefundRequest(send.payment(), "", amount, "", send.references()));
     }
 
     @Override
@@ -100,12 +100,12 @@ public final class FakeTapPay extends FakeProviderWithoutKeys {
             {"status":0,"msg":"Success","refund_id":"%s","refund_amount":%s,"currency":"%s","is_captured":true}\
             """.formatted(
                         refund.id(),
-                        Math.ceilDiv(refund.amount(), CENTS),
+                        Math.ceilDiv(refund.amount(), CENTS_PER_DOLLAR),
                         payment(refund.payment()).currency()));
     }
 
     @Override
-    Reply read(Request request) {
+    Reply answerQuery(Request request) {
         if (!request.path().equals("/tpc/transaction/query")) {
             return new Reply(404, "<html>Not Found</html>");
         }
@@ -139,9 +139,9 @@ public final class FakeTapPay extends FakeProviderWithoutKeys {
                         payment.id(),
                         MERCHANT_ID,
                         payment.currency(),
-                        payment.captured() / CENTS,
-                        (payment.captured() - refunded) / CENTS,
-                        refunded / CENTS,
+                        payment.captured() / CENTS_PER_DOLLAR,
+                        (payment.captured() - refunded) / CENTS_PER_DOLLAR,
+                        refunded / CENTS_PER_DOLLAR,
                         recordStatus(payment, refunded),
                         isCaptured(payment.id()));
     }

@@ -31,7 +31,7 @@ public abstract class ProviderRecords {
             return new Refund(id, payment, amount, references, now, createdAt);
         }
 
-        Refund plus(long more) {
+        Refund withAmountRaisedBy(long more) {
             return new Refund(id, payment, amount + more, references, status, createdAt);
         }
     }
@@ -44,8 +44,8 @@ public abstract class ProviderRecords {
             Map.of("reference", "old-system/return-1", "invoice_id", "return-1", "metadata", "{\"return\":\"1\"}");
 
     final Map<String, Payment> payments = new HashMap<>();
-    final Map<String, Long> authorised = new HashMap<>();
-    final Map<String, String> disputes = new HashMap<>();
+    final Map<String, Long> authorisedAmounts = new HashMap<>();
+    final Map<String, String> disputeStatusByPayment = new HashMap<>();
     final StatusNames statusNames;
 
     private final Map<String, List<Refund>> refundsByPayment = new HashMap<>();
@@ -81,7 +81,7 @@ public abstract class ProviderRecords {
     /** Adds a payment of which only a first part is captured. Only Stripe, Mollie and Adyen have such payments. */
     public synchronized void captureFirstPart(String payment, long captured, long authorisedAmount, String currency) {
         capture(payment, captured, currency);
-        authorised.put(payment, authorisedAmount);
+        authorisedAmounts.put(payment, authorisedAmount);
     }
 
     /** Captures a further part of a payment under the same id, as Stripe, Mollie and Adyen do. No webhook is sent. */
@@ -132,7 +132,7 @@ public abstract class ProviderRecords {
      * accepts refunds of the payment.
      */
     public synchronized void dispute(String payment, String status) {
-        disputes.put(payment, status);
+        disputeStatusByPayment.put(payment, status);
         if (payments.containsKey(payment)) {
             onDisputeChanged(payment(payment), status);
         }
@@ -149,7 +149,7 @@ public abstract class ProviderRecords {
     }
 
     /** The amounts of this payment's refunds that are paid or on their way. */
-    public synchronized List<Long> moved(String payment) {
+    public synchronized List<Long> paidOrPendingAmounts(String payment) {
         return refundsOf(payment).stream()
                 .filter(this::isPaidOrPending)
                 .map(Refund::amount)
@@ -157,7 +157,7 @@ public abstract class ProviderRecords {
     }
 
     /** The amounts of this payment's refunds that have failed or come back. */
-    public synchronized List<Long> returned(String payment) {
+    public synchronized List<Long> failedAmounts(String payment) {
         return refundsOf(payment).stream()
                 .filter(refund -> !isPaidOrPending(refund))
                 .map(Refund::amount)
@@ -194,7 +194,7 @@ public abstract class ProviderRecords {
         return List.copyOf(refundsByPayment.getOrDefault(payment, List.of()));
     }
 
-    Optional<Refund> refund(String id) {
+    Optional<Refund> refundById(String id) {
         return refundsOf(paymentByRefundId.getOrDefault(id, "")).stream()
                 .filter(refund -> refund.id().equals(id))
                 .findFirst();
@@ -205,7 +205,7 @@ public abstract class ProviderRecords {
     }
 
     long refunded(String payment) {
-        return moved(payment).stream().mapToLong(Long::longValue).sum();
+        return paidOrPendingAmounts(payment).stream().mapToLong(Long::longValue).sum();
     }
 
     long refundable(String payment) {

@@ -8,7 +8,7 @@ package dev.refundfence.fake;
  */
 public record Reply(int status, String body, boolean replayed) {
 
-    static final Reply NONE = new Reply(0, "");
+    static final Reply CONNECTION_CLOSED = new Reply(0, "");
 
     Reply(int status, String body) {
         this(status, body, false);

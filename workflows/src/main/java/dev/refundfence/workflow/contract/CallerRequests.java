@@ -47,7 +47,7 @@ final class CallerRequests {
             case RegisterResult.REGISTERED -> new Registration.Registered();
             case RegisterResult.SAME -> new Registration.AlreadyRegistered();
             case RegisterResult.REFUSED ->
-                Registration.ofRefusal(codeUnlessBadSignature(result.code()), String.valueOf(result.message()));
+                Registration.fromErrorCode(codeUnlessBadSignature(result.code()), String.valueOf(result.message()));
             default -> throw unknownResult(result.answer());
         };
     }
@@ -64,7 +64,7 @@ final class CallerRequests {
             case AcceptResult.ACCEPTED -> new Acceptance.Accepted();
             case AcceptResult.ALREADY_ACCEPTED -> new Acceptance.AlreadyAccepted();
             case AcceptResult.CONFLICT, AcceptResult.REFUSED ->
-                Acceptance.ofRefusal(codeUnlessBadSignature(result.code()), String.valueOf(result.message()));
+                Acceptance.fromErrorCode(codeUnlessBadSignature(result.code()), String.valueOf(result.message()));
             default -> throw unknownResult(result.answer());
         };
     }
@@ -106,8 +106,8 @@ final class CallerRequests {
                 .orElseThrow(() -> new NoAnswerException("the status was not written by the refund service", null));
     }
 
-    boolean isGenuine(String summary, StatusRequest request) {
-        String expected = signer.signAnswer(RequestSigner.documentOf(summary), String.valueOf(request.signature()));
+    boolean hasValidSignature(String summary, StatusRequest request) {
+        String expected = signer.signAnswer(RequestSigner.jsonOfSignedAnswer(summary), String.valueOf(request.signature()));
         return MessageDigest.isEqual(
                 expected.getBytes(StandardCharsets.UTF_8), summary.getBytes(StandardCharsets.UTF_8));
     }

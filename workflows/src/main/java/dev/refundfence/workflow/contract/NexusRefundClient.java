@@ -125,8 +125,8 @@ public final class NexusRefundClient implements RefundClient {
             String summary = callService(operation);
             // Workflow.sideEffect records the check's result, so that a replay with a newer secret takes the same
             // branch.
-            if (summary == null || Workflow.sideEffect(Boolean.class, () -> requests.isGenuine(summary, request))) {
-                return requests.parseStatus(summary, RequestSigner::documentOf);
+            if (summary == null || Workflow.sideEffect(Boolean.class, () -> requests.hasValidSignature(summary, request))) {
+                return requests.parseStatus(summary, RequestSigner::jsonOfSignedAnswer);
             }
         }
         throw new NoAnswerException("the status was not written by the refund service", null);

@@ -83,7 +83,7 @@ public final class PaymentRequestValidator {
             return bodyInvalid("caller must be 1 to 64 characters of a-z 0-9 -");
         }
         if (isMissing(request.paymentId()) || !OperationKey.isValid(request.paymentId())) {
-            return bodyInvalid("payment_id must be " + OperationKey.RULE);
+            return bodyInvalid("payment_id must be " + OperationKey.FORMAT_DESCRIPTION);
         }
         if (isMissing(request.provider())
                 || !PROVIDER_NAME_PATTERN.matcher(request.provider()).matches()) {
@@ -148,7 +148,7 @@ public final class PaymentRequestValidator {
             return ".refunded_at must be after the year 1999, or be left out";
         }
         if (key != null && !OperationKey.isValid(key)) {
-            return ".operation_key must be " + OperationKey.RULE + ", or be left out";
+            return ".operation_key must be " + OperationKey.FORMAT_DESCRIPTION + ", or be left out";
         }
         // Refuse a colon: no provider's refund id has one, and we use it in the ids that we make up for refunds without
         // one.

@@ -71,7 +71,7 @@ public interface RefundActivities {
     /** The time-outs of a provider call. */
     final class CallLimits {
         /** A call must begin this soon after its claim, so that a stalled worker cannot exceed the rate limit with a burst. */
-        public static final Duration BEGIN_WITHIN = Duration.ofSeconds(5);
+        public static final Duration MAX_DELAY_AFTER_CLAIM = Duration.ofSeconds(5);
 
         /**
          * The time-out of a provider call's activity: the {@code lease} (the claim's duration, within which the call ends) plus time to

@@ -64,7 +64,7 @@ public record RefundRequest(
                 encryptedText);
     }
 
-    RefundRequest withText(
+    RefundRequest withReasonAndMetadata(
             @Nullable String reason, @Nullable Map<String, String> metadata, @Nullable String encryptedText) {
         return new RefundRequest(
                 caller,
@@ -80,7 +80,7 @@ public record RefundRequest(
                 encryptedText);
     }
 
-    boolean hasText() {
+    boolean hasReasonOrMetadata() {
         return reason != null || (metadata != null && !metadata.isEmpty());
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class RefundRequestValidator {
 
     /** The maximum length of a reason, in characters. */
-    public static final int MAX_REASON = NewRefund.MAX_REASON;
+    public static final int MAX_REASON_LENGTH = NewRefund.MAX_REASON_LENGTH;
 
     private RefundRequestValidator() {}
 
@@ -111,21 +111,21 @@ public final class RefundRequestValidator {
             return keyInvalid("caller must be 1 to 64 characters of a-z 0-9 -");
         }
         if (isMissing(request.operationKey()) || !OperationKey.isValid(request.operationKey())) {
-            return keyInvalid("operation_key must be " + OperationKey.RULE);
+            return keyInvalid("operation_key must be " + OperationKey.FORMAT_DESCRIPTION);
         }
         return null;
     }
 
     private static @Nullable Refused checkBody(RefundRequest request) {
         if (isMissing(request.paymentId()) || !OperationKey.isValid(request.paymentId())) {
-            return bodyInvalid("payment_id must be " + OperationKey.RULE);
+            return bodyInvalid("payment_id must be " + OperationKey.FORMAT_DESCRIPTION);
         }
         if (isMissing(request.currency()) || !Money.isCurrency(request.currency())) {
             return bodyInvalid("currency must be an upper-case ISO 4217 code, such as EUR");
         }
         String reason = request.reason();
-        if (reason != null && reason.length() > MAX_REASON) {
-            return bodyInvalid("reason must have at most " + MAX_REASON + " characters; it has " + reason.length());
+        if (reason != null && reason.length() > MAX_REASON_LENGTH) {
+            return bodyInvalid("reason must have at most " + MAX_REASON_LENGTH + " characters; it has " + reason.length());
         }
         return containsNull(request.metadata()) ? bodyInvalid("metadata must not hold null") : null;
     }

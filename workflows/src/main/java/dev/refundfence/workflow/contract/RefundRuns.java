@@ -83,7 +83,7 @@ final class RefundRuns {
     void awaitEnd(RefundKey key, Duration atMost) {
         RefundRequest keyOnlyRequest = keyOnly(key);
         RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, keyOnlyRequest));
-        Deadline deadline = Deadline.of(atMost);
+        Deadline deadline = Deadline.after(atMost);
         try {
             var unused = startAndAwait(WorkflowStub.fromTyped(refund), keyOnlyRequest, RefundResult.class, deadline);
         } catch (TimeoutException | WorkflowException | StatusRuntimeException notEnded) {
@@ -106,7 +106,7 @@ final class RefundRuns {
 
     private <R> R runWorkflow(Object workflow, Object request, Class<R> type) {
         try {
-            return startAndAwait(WorkflowStub.fromTyped(workflow), request, type, Deadline.of(timeout));
+            return startAndAwait(WorkflowStub.fromTyped(workflow), request, type, Deadline.after(timeout));
         } catch (TimeoutException | WorkflowException | StatusRuntimeException e) {
             throw noAnswer(e);
         }
@@ -119,7 +119,7 @@ final class RefundRuns {
     }
 
     private <R> R sendUpdate(Function<String, WorkflowUpdateHandle<R>> request) {
-        Deadline deadline = Deadline.of(timeout);
+        Deadline deadline = Deadline.after(timeout);
         for (int tries = 1; ; tries++) {
             // Each try has a new update id. For a known id, Temporal would return its recorded result without asking
             // the database.
@@ -191,15 +191,15 @@ final class RefundRuns {
     }
 
     /** A deadline on the monotonic clock. */
-    record Deadline(long end) {
+    record Deadline(long endNanos) {
 
-        static Deadline of(Duration time) {
+        static Deadline after(Duration time) {
             return new Deadline(System.nanoTime() + time.toNanos());
         }
 
         /** Zero or negative once the deadline has passed. */
         long leftNanos() {
-            return end - System.nanoTime();
+            return endNanos - System.nanoTime();
         }
 
         boolean isOver() {

@@ -16,7 +16,7 @@ import java.util.Map;
 public final class RefundStarts {
 
     /** What Temporal's UI shows after somebody has cancelled the workflow instead of the refund. */
-    public static final String CANCEL_REFUSED =
+    public static final String CANCEL_REFUSED_MESSAGE =
             "Cancel refused: cancelling a workflow does not stop its refund. ./refunds cancel KEY does, until it is sent.";
 
     // The keys of the workflow's memo, which the UI can show even while no worker runs.
@@ -98,12 +98,12 @@ public final class RefundStarts {
     }
 
     /** Terminates that run and starts another for its refund. If the start fails, the dispatcher starts one when there is work. */
-    public static void replaceCancelled(WorkflowClient client, String workflowId, String runId) {
+    public static void replaceCancelledRun(WorkflowClient client, String workflowId, String runId) {
         client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
                         .setWorkflowId(workflowId)
                         .setRunId(runId)
                         .build())
-                .terminate(CANCEL_REFUSED);
+                .terminate(CANCEL_REFUSED_MESSAGE);
         RefundKey key = WorkflowIds.keyOf(workflowId);
         RefundRequest keyOnlyRequest = RefundRuns.keyOnly(key);
         var unused =

@@ -74,7 +74,7 @@ public final class RequestSigner {
     }
 
     /** The refund's JSON in the result of {@link #signAnswer}. The MAC is not verified. */
-    public static String documentOf(String summary) {
+    public static String jsonOfSignedAnswer(String summary) {
         return summary.substring(summary.indexOf(':') + 1);
     }
 
@@ -82,8 +82,8 @@ public final class RequestSigner {
     RefundRequest signAndEncrypt(RefundRequest request) {
         String signature = signRefund(request);
         RefundRequest signed = request.signed(signature);
-        return signed.hasText()
-                ? signed.withText(null, null, encrypt(json(new ReasonAndMetadata(request.reason(), request.metadata())), signature))
+        return signed.hasReasonOrMetadata()
+                ? signed.withReasonAndMetadata(null, null, encrypt(json(new ReasonAndMetadata(request.reason(), request.metadata())), signature))
                 : signed;
     }
 
@@ -93,7 +93,7 @@ public final class RequestSigner {
                 .orElse("null");
         try {
             return Optional.ofNullable(JSON.readValue(json, ReasonAndMetadata.class))
-                    .map(text -> request.withText(text.reason(), text.metadata(), null));
+                    .map(text -> request.withReasonAndMetadata(text.reason(), text.metadata(), null));
         } catch (IOException unreadable) {
             return Optional.empty();
         }

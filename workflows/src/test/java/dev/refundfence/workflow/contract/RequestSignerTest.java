@@ -40,10 +40,10 @@ class RequestSignerTest {
         var question = requests.statusRequest("key", "one", 0);
         String summary = new RequestSigner("s".repeat(32)).signAnswer("{\"state\":\"ready\"}", question.signature());
 
-        assertThat(requests.isGenuine(summary, question)).isTrue();
-        assertThat(requests.isGenuine(summary.replace("ready", "failed"), question))
+        assertThat(requests.hasValidSignature(summary, question)).isTrue();
+        assertThat(requests.hasValidSignature(summary.replace("ready", "failed"), question))
                 .isFalse();
-        assertThat(requests.isGenuine(summary, requests.statusRequest("key", "two", 0)))
+        assertThat(requests.hasValidSignature(summary, requests.statusRequest("key", "two", 0)))
                 .isFalse();
     }
 
@@ -123,9 +123,9 @@ class RequestSignerTest {
 
         assertThat(SIGNER.signRefund(SIGNER.decrypt(sent).orElseThrow())).isEqualTo(sent.signature());
         assertThat(Stream.of(
-                                sent.withText(null, null, null),
-                                sent.withText("forged", REFUND.metadata(), null),
-                                sent.withText(null, null, "damaged"))
+                                sent.withReasonAndMetadata(null, null, null),
+                                sent.withReasonAndMetadata("forged", REFUND.metadata(), null),
+                                sent.withReasonAndMetadata(null, null, "damaged"))
                         .map(SIGNER::signRefund))
                 .doesNotContain(sent.signature());
     }
@@ -191,7 +191,7 @@ class RequestSignerTest {
         assertThat(new RequestSigner("b".repeat(32)).decrypt(sent)).isEmpty();
         assertThat(own.decrypt(sent.signed("of another request"))).isEmpty();
         for (String damaged : List.of("", "?", "AAAA" + sent.encryptedText())) {
-            assertThat(own.decrypt(sent.withText(null, null, damaged))).isEmpty();
+            assertThat(own.decrypt(sent.withReasonAndMetadata(null, null, damaged))).isEmpty();
         }
     }
 }

@@ -55,7 +55,7 @@ public final class FakeRefundClient implements RefundClient {
     private boolean losesNextReply;
 
     /** Sets the captured total at the fake provider, so that the payment can be registered without an amount. */
-    public synchronized void capture(String providerPaymentId, Money total) {
+    public synchronized void setCapturedTotal(String providerPaymentId, Money total) {
         capturedAtProvider.put(providerPaymentId, total);
     }
 
@@ -75,7 +75,7 @@ public final class FakeRefundClient implements RefundClient {
      * Makes the refund with this key go to manual review when it is sent to the fake provider. It stays there until {@link #succeed} or
      * {@link #fail}.
      */
-    public synchronized void review(String key) {
+    public synchronized void sendToReview(String key) {
         planOutcome(key, new Outcome(State.MANUAL_REVIEW, null));
     }
 
@@ -126,7 +126,7 @@ public final class FakeRefundClient implements RefundClient {
      * The requests of the refunds that have succeeded and were not returned, oldest first. Earlier refunds of other
      * systems are left out.
      */
-    public synchronized List<NewRefund> paid() {
+    public synchronized List<NewRefund> paidRefunds() {
         return refunds.values().stream()
                 .filter(refund -> refund.state() == State.SUCCEEDED && !keysPaidByOtherSystems.contains(refund.key()))
                 .map(Refund::request)
@@ -137,7 +137,7 @@ public final class FakeRefundClient implements RefundClient {
     public Registration register(NewPayment payment) {
         Registration result = callWithFaults(() -> storePayment(payment.paymentId(), payment));
         return result instanceof Registration.Refused refused
-                ? Registration.ofRefusal(refused.code(), refused.message())
+                ? Registration.fromErrorCode(refused.code(), refused.message())
                 : result;
     }
 
@@ -255,7 +255,7 @@ public final class FakeRefundClient implements RefundClient {
                 ? registeredId
                 : payment.paymentId();
         if (storePayment(id, payment) instanceof Registration.Refused refused && !isStored(request, id)) {
-            return Acceptance.ofRefusal(refused.code(), "payment: " + refused.message());
+            return Acceptance.fromErrorCode(refused.code(), "payment: " + refused.message());
         }
         return acceptOnce(new NewRefund(
                 request.key(), id, request.amount(), request.reason(), request.metadata(), request.bulk(), null));
@@ -280,10 +280,10 @@ public final class FakeRefundClient implements RefundClient {
     private Acceptance accept(NewRefund request) {
         Payment payment = payments.get(request.paymentId());
         if (payment == null) {
-            return Acceptance.ofRefusal("payment_unknown", "payment_id: register the payment first");
+            return Acceptance.fromErrorCode("payment_unknown", "payment_id: register the payment first");
         }
         if (!payment.captured().currency().equals(request.amount().currency())) {
-            return Acceptance.ofRefusal(
+            return Acceptance.fromErrorCode(
                     "currency_mismatch",
                     "currency: the payment is in " + payment.captured().currency());
         }
@@ -303,7 +303,7 @@ public final class FakeRefundClient implements RefundClient {
     }
 
     private Acceptance storeRefusal(NewRefund request, String code, String message) {
-        Acceptance refusal = Acceptance.ofRefusal(code, message);
+        Acceptance refusal = Acceptance.fromErrorCode(code, message);
         refunds.put(request.key(), new Refund(request, State.FAILED, null, null, code, null));
         storedRefusals.put(request.key(), refusal);
         return refusal;

@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 class CuttableConnections implements WebServerFactoryCustomizer<TomcatServletWebServerFactory> {
 
     /** The request attribute with the {@link Runnable} that closes the connection. */
-    static final String CUT = CuttableConnections.class.getName() + ".cut";
+    static final String CUT_CONNECTION_ATTRIBUTE = CuttableConnections.class.getName() + ".cut";
 
     @Override
     public void customize(TomcatServletWebServerFactory factory) {
@@ -28,7 +28,7 @@ class CuttableConnections implements WebServerFactoryCustomizer<TomcatServletWeb
 
         @Override
         public void invoke(Request request, Response response) throws IOException, ServletException {
-            request.setAttribute(CUT, (Runnable) () -> cut(response));
+            request.setAttribute(CUT_CONNECTION_ATTRIBUTE, (Runnable) () -> cut(response));
             getNext().invoke(request, response);
         }
 

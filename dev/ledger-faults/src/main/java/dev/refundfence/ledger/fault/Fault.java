@@ -1,7 +1,7 @@
 package dev.refundfence.ledger.fault;
 
-import dev.refundfence.ledger.book.Book.Ending;
-import dev.refundfence.ledger.fault.FaultKind.Moment;
+import dev.refundfence.ledger.book.Bookkeeper.PendingOutcome;
+import dev.refundfence.ledger.fault.FaultKind.InjectionPoint;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class Fault {
 
     final FaultKind kind;
-    final Moment moment;
+    final InjectionPoint injectionPoint;
     final FaultSpec spec;
 
     private final long seed;
@@ -25,34 +25,34 @@ final class Fault {
     private long injectedCount;
 
     /** {@code spec} must be validated already. {@code seed} drives this fault's random choice of requests, and differs for each fault. */
-    Fault(FaultKind kind, Moment moment, FaultSpec spec, long seed) {
+    Fault(FaultKind kind, InjectionPoint moment, FaultSpec spec, long seed) {
         this.kind = kind;
-        this.moment = moment;
+        this.injectionPoint = moment;
         this.spec = spec;
         this.seed = seed;
     }
 
     /** The length of the delay that this fault causes, in milliseconds; 0 if not given. */
-    long ms() {
+    long delayMillis() {
         return Objects.requireNonNullElse(spec.ms(), 0L);
     }
 
     /** The error added to a reported amount, in minor units. */
-    long byMinor() {
+    long amountErrorMinor() {
         return Objects.requireNonNullElse(spec.byMinor(), 1L);
     }
 
     /** Whether a refund that this fault left pending later succeeds or fails. */
-    Ending end() {
-        return "failed".equals(spec.end()) ? Ending.FAILED : Ending.OK;
+    PendingOutcome pendingOutcome() {
+        return "failed".equals(spec.end()) ? PendingOutcome.FAILED : PendingOutcome.OK;
     }
 
-    synchronized long injected() {
+    synchronized long injectedCount() {
         return injectedCount;
     }
 
     /** Whether to inject the fault into this request. Call it once per request, because it updates the counters. */
-    synchronized boolean applies(Target target) {
+    synchronized boolean selectAndCount(CandidateRequest target) {
         boolean isUsedUp = spec.times() != null && injectedCount >= spec.times();
         if (isUsedUp || !selects(target)) {
             return false;
@@ -61,7 +61,7 @@ final class Fault {
         return true;
     }
 
-    private boolean selects(Target target) {
+    private boolean selects(CandidateRequest target) {
         if (spec.every() != null) {
             return !target.replay() && ++newRequestCount % spec.every() == 0;
         }
@@ -85,5 +85,5 @@ final class Fault {
      * @param refTx the debit that is refunded, or whose refunds are listed; null in the look-up of a debit
      * @param replay whether the request executes nothing, because it is a look-up or repeats an earlier request
      */
-    record Target(@Nullable String key, @Nullable String refTx, boolean replay) {}
+    record CandidateRequest(@Nullable String key, @Nullable String refTx, boolean replay) {}
 }

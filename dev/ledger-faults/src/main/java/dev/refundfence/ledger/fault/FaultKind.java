@@ -7,49 +7,49 @@ import org.jspecify.annotations.Nullable;
 
 /** The faults that can be injected. {@code docs/reference/ledger.md} describes each. */
 enum FaultKind {
-    CUT_REPLY(Moment.REPLY, Moment.LOOK_UP),
-    DELAY_AFTER(Moment.REPLY, Moment.LOOK_UP),
-    ANSWER_500(Moment.REPLY, Moment.LOOK_UP),
-    ANSWER_502(Moment.REPLY, Moment.LOOK_UP),
-    WRONG_AMOUNT(Moment.REPLY_TEXT, Moment.LOOK_UP_TEXT),
-    DELAY_BEFORE(Moment.REQUEST, null),
-    ANSWER_429(Moment.REQUEST, Moment.LOOK_UP),
-    HIDE(Moment.EXECUTION, null),
-    PEND(Moment.EXECUTION, null),
-    WEBHOOK_FIRST(Moment.EXECUTION, null),
-    WEBHOOK_TWICE(Moment.EXECUTION, null),
-    WEBHOOK_LATE(Moment.EXECUTION, null),
-    WEBHOOK_NEVER(Moment.EXECUTION, null),
-    RETURN(Moment.EXECUTED, null),
-    FORGET_KEY(Moment.EXECUTED, null);
+    CUT_REPLY(InjectionPoint.BEFORE_REFUND_REPLY, InjectionPoint.BEFORE_LOOK_UP_REPLY),
+    DELAY_AFTER(InjectionPoint.BEFORE_REFUND_REPLY, InjectionPoint.BEFORE_LOOK_UP_REPLY),
+    ANSWER_500(InjectionPoint.BEFORE_REFUND_REPLY, InjectionPoint.BEFORE_LOOK_UP_REPLY),
+    ANSWER_502(InjectionPoint.BEFORE_REFUND_REPLY, InjectionPoint.BEFORE_LOOK_UP_REPLY),
+    WRONG_AMOUNT(InjectionPoint.REFUND_REPLY_BODY, InjectionPoint.LOOK_UP_REPLY_BODY),
+    DELAY_BEFORE(InjectionPoint.REQUEST_RECEIVED, null),
+    ANSWER_429(InjectionPoint.REQUEST_RECEIVED, InjectionPoint.BEFORE_LOOK_UP_REPLY),
+    HIDE(InjectionPoint.BEFORE_EXECUTION, null),
+    PEND(InjectionPoint.BEFORE_EXECUTION, null),
+    WEBHOOK_FIRST(InjectionPoint.BEFORE_EXECUTION, null),
+    WEBHOOK_TWICE(InjectionPoint.BEFORE_EXECUTION, null),
+    WEBHOOK_LATE(InjectionPoint.BEFORE_EXECUTION, null),
+    WEBHOOK_NEVER(InjectionPoint.BEFORE_EXECUTION, null),
+    RETURN(InjectionPoint.AFTER_EXECUTION, null),
+    FORGET_KEY(InjectionPoint.AFTER_EXECUTION, null);
 
     /** The point in a request at which a fault is injected. */
-    enum Moment {
+    enum InjectionPoint {
         /** A refund request has arrived and nothing is executed yet. */
-        REQUEST,
+        REQUEST_RECEIVED,
         /** A refund request is about to be executed, because its idempotency key is new. */
-        EXECUTION,
+        BEFORE_EXECUTION,
         /** A refund was executed by this request. */
-        EXECUTED,
+        AFTER_EXECUTION,
         /** The reply to a refund request, new or replayed, is ready but not sent. */
-        REPLY,
+        BEFORE_REFUND_REPLY,
         /** The reply to a refund request is being built, and its amounts can be changed. */
-        REPLY_TEXT,
+        REFUND_REPLY_BODY,
         /** The reply to a look-up is ready but not sent. */
-        LOOK_UP,
+        BEFORE_LOOK_UP_REPLY,
         /** The reply to a look-up is being built, and its amounts can be changed. Occurs once for each refund in the reply. */
-        LOOK_UP_TEXT
+        LOOK_UP_REPLY_BODY
     }
 
     /** The point at which this fault is injected into a refund request. */
-    final Moment inRefunds;
+    final InjectionPoint refundInjectionPoint;
 
     /** The point at which this fault is injected into a look-up; null if it does not apply to look-ups. */
-    final @Nullable Moment inLookUps;
+    final @Nullable InjectionPoint lookUpInjectionPoint;
 
-    FaultKind(Moment inRefunds, @Nullable Moment inLookUps) {
-        this.inRefunds = inRefunds;
-        this.inLookUps = inLookUps;
+    FaultKind(InjectionPoint inRefunds, @Nullable InjectionPoint inLookUps) {
+        this.refundInjectionPoint = inRefunds;
+        this.lookUpInjectionPoint = inLookUps;
     }
 
     static List<String> jsonNames() {

@@ -2,7 +2,7 @@ package dev.refundfence.ledger.fault;
 
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.ledger.fault.FaultKind.Moment;
+import dev.refundfence.ledger.fault.FaultKind.InjectionPoint;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -34,9 +34,9 @@ final class FaultParser {
                 .filter(known -> known.jsonName().equals(spec.kind()))
                 .findFirst()
                 .orElseThrow(() -> invalid("do", "one of " + String.join(", ", FaultKind.jsonNames())));
-        Moment moment = switch (Objects.requireNonNullElse(spec.on(), "refund")) {
-            case "refund" -> kind.inRefunds;
-            case "look_up" -> kind.inLookUps;
+        InjectionPoint moment = switch (Objects.requireNonNullElse(spec.on(), "refund")) {
+            case "refund" -> kind.refundInjectionPoint;
+            case "look_up" -> kind.lookUpInjectionPoint;
             default -> throw invalid("on", "refund (the default) or look_up");
         };
         if (moment == null) {

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.ledger.fault.Fault.Target;
-import dev.refundfence.ledger.fault.FaultKind.Moment;
+import dev.refundfence.ledger.fault.Fault.CandidateRequest;
+import dev.refundfence.ledger.fault.FaultKind.InjectionPoint;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -81,7 +81,7 @@ class FaultPlan {
         return new PlanResponse(
                 plan.seed(),
                 plan.faults().stream()
-                        .map(fault -> new FaultResponse(fault.spec, fault.injected()))
+                        .map(fault -> new FaultResponse(fault.spec, fault.injectedCount()))
                         .toList());
     }
 
@@ -89,8 +89,8 @@ class FaultPlan {
      * The faults to inject at this moment, in the plan's order. The stream is lazy, so if one fault ends the request,
      * the later ones are not counted as injected.
      */
-    Stream<Fault> toInject(Moment moment, Target target) {
-        return active.faults().stream().filter(fault -> fault.moment == moment).filter(fault -> fault.applies(target));
+    Stream<Fault> selectFaults(InjectionPoint moment, CandidateRequest target) {
+        return active.faults().stream().filter(fault -> fault.injectionPoint == moment).filter(fault -> fault.selectAndCount(target));
     }
 
     /** Waits for the fault's duration, or until its plan is replaced. No lock or database connection is held meanwhile. */
@@ -99,7 +99,7 @@ class FaultPlan {
         // Skip the delay if the fault's plan was replaced a moment ago: the latch that would end the delay early belongs to that old plan.
         if (plan.faults().contains(fault)) {
             try {
-                var unused = plan.replaced().await(fault.ms(), TimeUnit.MILLISECONDS);
+                var unused = plan.replaced().await(fault.delayMillis(), TimeUnit.MILLISECONDS);
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
             }

@@ -5,9 +5,9 @@ import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.http.StrictQuery;
-import dev.refundfence.ledger.book.Book;
-import dev.refundfence.ledger.book.Book.ChangeResult;
-import dev.refundfence.ledger.book.Book.Ending;
+import dev.refundfence.ledger.book.Bookkeeper;
+import dev.refundfence.ledger.book.Bookkeeper.ChangeResult;
+import dev.refundfence.ledger.book.Bookkeeper.PendingOutcome;
 import dev.refundfence.ledger.book.EntryKey;
 import dev.refundfence.ledger.book.EntryResult;
 import dev.refundfence.ledger.fault.FaultPlan.PlanBody;
@@ -33,9 +33,9 @@ class FaultsController implements WebMvcConfigurer {
 
     private final FaultPlan plan;
     private final MovedMoney movedMoney;
-    private final Book book;
+    private final Bookkeeper book;
 
-    FaultsController(FaultPlan plan, MovedMoney movedMoney, Book book) {
+    FaultsController(FaultPlan plan, MovedMoney movedMoney, Bookkeeper book) {
         this.plan = plan;
         this.movedMoney = movedMoney;
         this.book = book;
@@ -77,8 +77,8 @@ class FaultsController implements WebMvcConfigurer {
         StatusChangeBody body = RequestReader.readBody(request, StatusChangeBody.class);
         EntryKey refund = new EntryKey(body.caller(), body.txId());
         ChangeResult changed = switch (body.change()) {
-            case "ok" -> book.finish(refund, Ending.OK);
-            case "failed" -> book.finish(refund, Ending.FAILED);
+            case "ok" -> book.finishPendingRefund(refund, PendingOutcome.OK);
+            case "failed" -> book.finishPendingRefund(refund, PendingOutcome.FAILED);
             case "return" -> book.returnRefund(refund);
             default -> throw StrictJson.invalid("the field change must be ok, failed or return");
         };

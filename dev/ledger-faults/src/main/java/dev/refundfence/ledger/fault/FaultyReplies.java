@@ -4,9 +4,9 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.ledger.book.EntryResult;
 import dev.refundfence.ledger.book.Status;
-import dev.refundfence.ledger.fault.Fault.Target;
-import dev.refundfence.ledger.fault.FaultKind.Moment;
-import dev.refundfence.ledger.fault.FaultyExecutions.CurrentRefund;
+import dev.refundfence.ledger.fault.Fault.CandidateRequest;
+import dev.refundfence.ledger.fault.FaultKind.InjectionPoint;
+import dev.refundfence.ledger.fault.PreExecutionFaults.CurrentRefund;
 import dev.refundfence.ledger.http.Page;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
@@ -32,10 +32,10 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
     private final FaultPlan plan;
     private final FaultyWebhookSender webhooks;
     private final ExpiringKeys expiringKeys;
-    private final DelayedChanges delayedChanges;
+    private final DelayedRefundChanges delayedChanges;
 
     FaultyReplies(
-            FaultPlan plan, FaultyWebhookSender webhooks, ExpiringKeys expiringKeys, DelayedChanges delayedChanges) {
+            FaultPlan plan, FaultyWebhookSender webhooks, ExpiringKeys expiringKeys, DelayedRefundChanges delayedChanges) {
         this.plan = plan;
         this.webhooks = webhooks;
         this.expiringKeys = expiringKeys;
@@ -68,26 +68,26 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
     }
 
     private EntryResult injectIntoRefundReply(EntryResult answer, CurrentRefund refund, HttpServletRequest request) {
-        Target target = new Target(answer.txId(), answer.refTx(), answer.replayed());
+        CandidateRequest target = new CandidateRequest(answer.txId(), answer.refTx(), answer.replayed());
         if (!answer.replayed()) {
             scheduleLaterFaults(answer, refund, target);
         }
-        webhooks.awaitArrival(answer.txId());
-        inject(Moment.REPLY, target, request);
-        return withWrongAmount(answer, Moment.REPLY_TEXT, target);
+        webhooks.awaitDeliveryIfWebhookFirst(answer.txId());
+        inject(InjectionPoint.BEFORE_REFUND_REPLY, target, request);
+        return withWrongAmount(answer, InjectionPoint.REFUND_REPLY_BODY, target);
     }
 
-    private void scheduleLaterFaults(EntryResult answer, CurrentRefund refund, Target target) {
-        Optional<Fault> timedPending = refund.pending()
+    private void scheduleLaterFaults(EntryResult answer, CurrentRefund refund, CandidateRequest target) {
+        Optional<Fault> timedPending = refund.pendingFault()
                 .filter(pending -> answer.status() == Status.PENDING)
                 // If the fault gives no duration, the refund stays pending until POST /ledger/_faults/status-changes ends it.
                 .filter(pending -> pending.spec.ms() != null);
         timedPending.ifPresent(pending -> delayedChanges.schedule(
-                pending.ms(), refund.refund(), book -> book.finish(refund.refund(), pending.end())));
-        plan.toInject(Moment.EXECUTED, target).forEach(fault -> {
+                pending.delayMillis(), refund.refund(), book -> book.finishPendingRefund(refund.refund(), pending.pendingOutcome())));
+        plan.selectFaults(InjectionPoint.AFTER_EXECUTION, target).forEach(fault -> {
             switch (fault.kind) {
                 case RETURN ->
-                    delayedChanges.schedule(fault.ms(), refund.refund(), book -> book.returnRefund(refund.refund()));
+                    delayedChanges.schedule(fault.delayMillis(), refund.refund(), book -> book.returnRefund(refund.refund()));
                 case FORGET_KEY -> expiringKeys.expireAfter(refund.refund(), fault.spec.ms());
                 default -> throw new IllegalStateException("not a fault of an executed refund: " + fault.kind);
             }
@@ -98,16 +98,16 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
         if (plan.isHidden(answer.txId())) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "this caller has no transaction " + answer.txId());
         }
-        Target target = new Target(answer.txId(), answer.refTx(), true);
-        inject(Moment.LOOK_UP, target, request);
-        return withWrongAmount(answer, Moment.LOOK_UP_TEXT, target);
+        CandidateRequest target = new CandidateRequest(answer.txId(), answer.refTx(), true);
+        inject(InjectionPoint.BEFORE_LOOK_UP_REPLY, target, request);
+        return withWrongAmount(answer, InjectionPoint.LOOK_UP_REPLY_BODY, target);
     }
 
     private Page injectIntoLookUp(Page page, HttpServletRequest request) {
-        inject(Moment.LOOK_UP, new Target(null, debitInPath(request), true), request);
+        inject(InjectionPoint.BEFORE_LOOK_UP_REPLY, new CandidateRequest(null, debitInPath(request), true), request);
         List<EntryResult> items = page.items().stream()
                 .filter(item -> !plan.isHidden(item.txId()))
-                .map(item -> withWrongAmount(item, Moment.LOOK_UP_TEXT, new Target(item.txId(), item.refTx(), true)))
+                .map(item -> withWrongAmount(item, InjectionPoint.LOOK_UP_REPLY_BODY, new CandidateRequest(item.txId(), item.refTx(), true)))
                 .toList();
         return new Page(items, page.nextCursor());
     }
@@ -118,10 +118,10 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
                 : null;
     }
 
-    private void inject(Moment moment, Target target, HttpServletRequest request) {
-        plan.toInject(moment, target).forEach(fault -> {
+    private void inject(InjectionPoint moment, CandidateRequest target, HttpServletRequest request) {
+        plan.selectFaults(moment, target).forEach(fault -> {
             switch (fault.kind) {
-                case CUT_REPLY -> ((Runnable) request.getAttribute(CuttableConnections.CUT)).run();
+                case CUT_REPLY -> ((Runnable) request.getAttribute(CuttableConnections.CUT_CONNECTION_ATTRIBUTE)).run();
                 case DELAY_AFTER -> plan.pause(fault);
                 case ANSWER_429 -> throw InjectedResponse.tooManyRequests();
                 case ANSWER_500 -> throw InjectedResponse.internalError();
@@ -131,9 +131,9 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
         });
     }
 
-    private EntryResult withWrongAmount(EntryResult answer, Moment moment, Target target) {
+    private EntryResult withWrongAmount(EntryResult answer, InjectionPoint moment, CandidateRequest target) {
         // Only wrong_amount faults exist at these moments. If several apply, their errors add up.
-        long errorMinor = plan.toInject(moment, target).mapToLong(Fault::byMinor).sum();
+        long errorMinor = plan.selectFaults(moment, target).mapToLong(Fault::amountErrorMinor).sum();
         return errorMinor == 0
                 ? answer
                 : new EntryResult(

@@ -43,7 +43,7 @@ class FaultyWebhookSender implements WebhookSender {
     }
 
     /** If the refund's fault is to send its webhook before its reply, waits for that delivery, at most for the webhook time-out. */
-    void awaitArrival(String key) {
+    void awaitDeliveryIfWebhookFirst(String key) {
         CountDownLatch waiting = awaitedDeliveries.get(key);
         if (waiting != null) {
             try {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.ledger.fault.Fault.Target;
-import dev.refundfence.ledger.fault.FaultKind.Moment;
+import dev.refundfence.ledger.fault.Fault.CandidateRequest;
+import dev.refundfence.ledger.fault.FaultKind.InjectionPoint;
 import dev.refundfence.ledger.fault.FaultPlan.PlanBody;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -71,7 +71,7 @@ class FaultPlanTest {
     void same_key_has_a_new_chance_each_time() {
         FaultPlan plan = plan("{'seed':7,'faults':[{'do':'answer_500','probability':0.5}]}");
         long injected = IntStream.range(0, 100)
-                .filter(i -> applies(plan, new Target("refund-1", "pay-1", true)))
+                .filter(i -> applies(plan, new CandidateRequest("refund-1", "pay-1", true)))
                 .count();
         assertThat(injected).isBetween(30L, 70L);
     }
@@ -88,12 +88,12 @@ class FaultPlanTest {
         FaultPlan plan = plan("{'seed':" + seed + ",'faults':[{'do':'answer_500','probability':0.3}]}");
         return IntStream.of(order)
                 .mapToObj(i -> "refund-" + i)
-                .filter(key -> applies(plan, new Target(key, "pay-1", false)))
+                .filter(key -> applies(plan, new CandidateRequest(key, "pay-1", false)))
                 .toList();
     }
 
-    private static boolean applies(FaultPlan plan, Target asked) {
-        return plan.toInject(Moment.REPLY, asked).findAny().isPresent();
+    private static boolean applies(FaultPlan plan, CandidateRequest asked) {
+        return plan.selectFaults(InjectionPoint.BEFORE_REFUND_REPLY, asked).findAny().isPresent();
     }
 
     private static FaultPlan plan(String json) {

@@ -17,7 +17,7 @@ class FaultyWebhookSenderTest {
             throws InterruptedException {
         FaultyWebhookSender sender = new FaultyWebhookSender((webhook, event) -> new WebhookSender.Delivered());
         sender.setFault("refund-1", FaultKind.WEBHOOK_FIRST);
-        Thread reply = Thread.ofPlatform().start(() -> sender.awaitArrival("refund-1"));
+        Thread reply = Thread.ofPlatform().start(() -> sender.awaitDeliveryIfWebhookFirst("refund-1"));
         while (reply.getState() != Thread.State.TIMED_WAITING) {
             Thread.onSpinWait();
         }

@@ -81,7 +81,7 @@ class LongWorkTest {
         assertThat(client.refund(key).body().path("replayed").asBoolean()).isTrue();
         assertThat(client.balance()).isEqualTo(700);
         assertThat(client.moved("key=" + key)).isEqualTo("2/200");
-        assertThat(ledger.audit().differences()).isEmpty();
+        assertThat(ledger.audit().findDifferences()).isEmpty();
     }
 
     @Test
@@ -106,7 +106,7 @@ class LongWorkTest {
         assertThat(client.refund("refund-1").body().path("replayed").asBoolean())
                 .isFalse();
         assertThat(client.balance()).isEqualTo(700);
-        assertThat(ledger.audit().differences()).isEmpty();
+        assertThat(ledger.audit().findDifferences()).isEmpty();
     }
 
     @Test
@@ -142,7 +142,7 @@ class LongWorkTest {
         });
         assertThat(client.moved("key=" + key)).isEqualTo("2/101");
         assertThat(client.moved("key=" + far + "1")).isEqualTo("2/101");
-        assertThat(ledger.audit().differences()).isEmpty();
+        assertThat(ledger.audit().findDifferences()).isEmpty();
     }
 
     @Test

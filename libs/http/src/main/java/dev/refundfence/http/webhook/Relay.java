@@ -23,7 +23,7 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
      * How long an event is hidden from other relays while this one delivers it, and so the longest delay if a relay
      * dies. A page is sent concurrently, so this must cover one try plus the wait for a thread and a connection.
      */
-    public static final Duration HOLD = WebhookSender.TIMEOUT.multipliedBy(3);
+    public static final Duration LEASE = WebhookSender.TIMEOUT.multipliedBy(3);
 
     private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
 
@@ -33,7 +33,7 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
      */
     public boolean deliverPage() {
         try {
-            List<DueEvent> page = events.takeDue(PAGE_SIZE, HOLD);
+            List<DueEvent> page = events.takeDue(PAGE_SIZE, LEASE);
             try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
                 page.forEach(event -> threads.execute(() -> deliver(event)));
             }
@@ -51,7 +51,7 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
                 case Failed failed -> retryOrGiveUp(event, failed.error());
             }
         } catch (RuntimeException failure) {
-            // The result was not stored. Whether it arrived or not, the event is due again once HOLD has passed.
+            // The result was not stored. Whether it arrived or not, the event is due again once LEASE has passed.
             logFailure("Webhook event " + event.id() + " of " + receiver + " will be sent again", failure);
         }
     }
@@ -66,7 +66,7 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
     }
 
     private void retryOrGiveUp(DueEvent event, String error) {
-        Optional<Duration> delay = Backoff.after(event.tries(), event.age());
+        Optional<Duration> delay = Backoff.nextDelay(event.tries(), event.age());
         if (delay.isPresent()) {
             events.retryLater(event, error, delay.get());
             LOG.warn(
@@ -86,7 +86,7 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
     static final class Backoff {
 
         /** How long an event is retried; covers a receiver that is down over a weekend. */
-        static final Duration LIFE = Duration.ofDays(3);
+        static final Duration MAX_RETRY_AGE = Duration.ofDays(3);
 
         private static final Duration FIRST_DELAY = Duration.ofSeconds(5);
         private static final Duration MAX_DELAY = Duration.ofHours(1);
@@ -96,11 +96,11 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
 
         private Backoff() {}
 
-        /** The delay before the next try: 5 s, doubling up to an hour. Empty if the event would then be older than {@link #LIFE}. */
-        static Optional<Duration> after(int tries, Duration age) {
+        /** The delay before the next try: 5 s, doubling up to an hour. Empty if the event would then be older than {@link #MAX_RETRY_AGE}. */
+        static Optional<Duration> nextDelay(int tries, Duration age) {
             Duration doubled = FIRST_DELAY.multipliedBy(1L << Math.min(tries - 1, MAX_DOUBLINGS));
             Duration delay = doubled.compareTo(MAX_DELAY) < 0 ? doubled : MAX_DELAY;
-            return age.plus(delay).compareTo(LIFE) <= 0 ? Optional.of(delay) : Optional.empty();
+            return age.plus(delay).compareTo(MAX_RETRY_AGE) <= 0 ? Optional.of(delay) : Optional.empty();
         }
     }
 }

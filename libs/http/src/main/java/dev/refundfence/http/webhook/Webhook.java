@@ -25,7 +25,7 @@ public final class Webhook {
      *
      * @throws IllegalArgumentException if it is invalid; the message does not contain it
      */
-    public static URI address(String url) {
+    public static URI parseAddress(String url) {
         try {
             URI address = new URI(url);
             boolean http = "http".equals(address.getScheme()) || "https".equals(address.getScheme());
@@ -48,7 +48,7 @@ public final class Webhook {
     }
 
     /** Builds the request that delivers the event, signed at that time. */
-    HttpRequest.Builder request(DueEvent event, Instant at) {
+    HttpRequest.Builder signedRequest(DueEvent event, Instant at) {
         try {
             String body = event.body();
             return HttpRequest.newBuilder(address)

@@ -17,13 +17,13 @@ class WebhookTest {
             })
     void invalid_address_is_refused_without_being_printed(String url) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Webhook.address(url))
+                .isThrownBy(() -> Webhook.parseAddress(url))
                 .withMessage("must be an http or https address without user and fragment");
     }
 
     @Test
     void neither_address_nor_secret_is_printed() {
-        assertThat(Webhook.of(Webhook.address("http://a/token"), WebhookSecret.decode("whsec_" + base64(32))))
+        assertThat(Webhook.of(Webhook.parseAddress("http://a/token"), WebhookSecret.decode("whsec_" + base64(32))))
                 .hasToString("Webhook[hidden]");
     }
 

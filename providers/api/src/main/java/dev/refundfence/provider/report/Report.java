@@ -30,7 +30,7 @@ public abstract class Report {
     private final String configuredAccount;
     private final Map<String, Long> skippedByType = new TreeMap<>();
     private String accountInFile = "";
-    private long rows;
+    private long rowCount;
     private @Nullable Instant earliestTime;
     private @Nullable Instant latestTime;
 
@@ -97,7 +97,7 @@ public abstract class Report {
     public final LineErrors readAll(Consumer<SettlementLine> action) {
         LineErrors errors = new LineErrors();
         for (CsvRow row = csv.next(); row != null; row = csv.next()) {
-            rows++;
+            rowCount++;
             SettlementLine line = null;
             try {
                 if (TOTALS_ROW_LABEL.matcher(row.cell(0)).matches()) {
@@ -115,26 +115,26 @@ public abstract class Report {
         return errors;
     }
 
-    public final long rows() {
-        return rows;
+    public final long rowCount() {
+        return rowCount;
     }
 
-    /** Extends the period that the file covers, {@link #from} to {@link #until}, to include this time. */
+    /** Extends the period that the file covers, {@link #periodStart} to {@link #periodEnd}, to include this time. */
     protected final void extendPeriod(Instant time) {
         earliestTime = earliestTime == null || time.isBefore(earliestTime) ? time : earliestTime;
         latestTime = latestTime == null || time.isAfter(latestTime) ? time : latestTime;
     }
 
-    public final @Nullable Instant from() {
+    public final @Nullable Instant periodStart() {
         return earliestTime;
     }
 
-    public final @Nullable Instant until() {
+    public final @Nullable Instant periodEnd() {
         return latestTime;
     }
 
     /** Notes the account that a row names, if any. Throws if an earlier row has named another. */
-    protected final void requireAccount(String named) {
+    protected final void requireSameAccountInAllRows(String named) {
         if (accountInFile.isEmpty()) {
             accountInFile = named;
         } else if (!named.isEmpty() && !named.equals(accountInFile)) {

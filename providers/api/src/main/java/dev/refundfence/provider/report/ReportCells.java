@@ -70,7 +70,7 @@ public final class ReportCells {
     }
 
     /** Parses an amount such as {@code -12.50}, and drops its sign. It may have two decimals, or more if its currency has more. */
-    public static Money decimal(CsvRow row, String column, String currencyColumn) {
+    public static Money decimalAmount(CsvRow row, String column, String currencyColumn) {
         String currency = currency(row, currencyColumn);
         BigDecimal major = DECIMAL.matcher(row.text(column)).matches() ? new BigDecimal(row.text(column)) : null;
         if (major == null || major.scale() > Math.max(2, Money.decimals(currency))) {
@@ -81,7 +81,7 @@ public final class ReportCells {
     }
 
     /** An amount in hundredths of the major unit, whatever the currency. */
-    public static Money hundredths(CsvRow row, String column, String currencyColumn) {
+    public static Money amountInHundredths(CsvRow row, String column, String currencyColumn) {
         if (!DIGITS_ONLY.matcher(row.text(column)).matches()) {
             throw invalid(row, column, "digits only, like 1250 for 12.50" + SPREADSHEET_ADVICE);
         }

@@ -179,7 +179,7 @@ record AdyenEvent(Json item) {
             // know. If somebody else's refund is refused, our own earlier refund is the likely cause, so there is
             // nothing to report.
             PaymentHint earlierRefundHint =
-                    status == Status.FAILED && providerKey() != null && refusal().saysMoneyLeft()
+                    status == Status.FAILED && providerKey() != null && refusal().saysRefundedOrDisputed()
                             ? new PaymentHint(List.of(refund.providerPaymentId()), null)
                             : null;
             // The refund existed at the event's date, so that is the latest time at which it can have been created.
@@ -297,7 +297,7 @@ record AdyenEvent(Json item) {
     }
 
     private @Nullable String providerKey() {
-        return AdyenGateway.key(item.string("merchantReference"));
+        return AdyenGateway.providerKeyIn(item.string("merchantReference"));
     }
 
     private String evidence() {
@@ -312,6 +312,6 @@ record AdyenEvent(Json item) {
     }
 
     private static boolean isPspReference(String text) {
-        return AdyenGateway.REFERENCE.matcher(text).matches();
+        return AdyenGateway.PSP_REFERENCE_PATTERN.matcher(text).matches();
     }
 }

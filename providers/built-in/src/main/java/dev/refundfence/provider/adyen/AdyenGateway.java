@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class AdyenGateway extends HttpGateway {
 
     /** The form of a {@code pspReference}, Adyen's id of a payment or refund. It has 16 characters, but we accept up to 255. */
-    static final Pattern REFERENCE = Pattern.compile("[A-Za-z0-9]{1,255}");
+    static final Pattern PSP_REFERENCE_PATTERN = Pattern.compile("[A-Za-z0-9]{1,255}");
 
     /** Error codes that leave the outcome open: a request with the same idempotency key is in flight, or Adyen's store of keys is down. */
     private static final Set<String> UNKNOWN_OUTCOME_CODES = Set.of("703", "704");
@@ -101,7 +101,7 @@ final class AdyenGateway extends HttpGateway {
      * Our idempotency key in a merchant reference such as {@code A-1001/<key>} or {@code <key>}; null if there is none, as in a refund made
      * by hand in Adyen's dashboard, which has the payment's reference there.
      */
-    static @Nullable String key(String reference) {
+    static @Nullable String providerKeyIn(String reference) {
         String key = reference.substring(reference.lastIndexOf('/') + 1);
         return key.matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}") ? key : null;
     }
@@ -119,8 +119,8 @@ final class AdyenGateway extends HttpGateway {
         Money amount = AdyenAmounts.fromWire(body);
         if (reply.status() / 100 != 2
                 || amount == null
-                || !REFERENCE.matcher(body.string("pspReference")).matches()
-                || !REFERENCE.matcher(body.string("paymentPspReference")).matches()) {
+                || !PSP_REFERENCE_PATTERN.matcher(body.string("pspReference")).matches()
+                || !PSP_REFERENCE_PATTERN.matcher(body.string("paymentPspReference")).matches()) {
             return new ProviderResult(errorOutcome(reply, body), new Reply("http_" + reply.status(), null, evidence))
                     .withReason(body.string("message"));
         }
@@ -128,7 +128,7 @@ final class AdyenGateway extends HttpGateway {
         String status = body.string("status");
         return new ParsedRefund(
                         body.string("pspReference"),
-                        key(body.string("reference")),
+                        providerKeyIn(body.string("reference")),
                         body.string("paymentPspReference"),
                         amount,
                         status.equals("received") ? Status.PENDING : Status.UNKNOWN,

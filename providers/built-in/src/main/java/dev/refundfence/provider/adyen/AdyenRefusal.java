@@ -50,7 +50,7 @@ enum AdyenRefusal {
     }
 
     /** Whether the payment was refunded or charged back before, in whole or in part. */
-    boolean saysMoneyLeft() {
+    boolean saysRefundedOrDisputed() {
         return this == CHARGE_DISPUTED || this == CHARGE_ALREADY_REFUNDED || this == AMOUNT_TOO_LARGE;
     }
 }

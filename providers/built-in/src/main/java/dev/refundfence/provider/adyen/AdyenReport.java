@@ -65,7 +65,7 @@ public final class AdyenReport extends Report {
             }
             return null;
         }
-        requireAccount(row.text("merchant account"));
+        requireSameAccountInAllRows(row.text("merchant account"));
         Instant at =
                 ReportCells.time(row, "creation date", ZoneOffset.ofHours(UTC_OFFSET_HOURS.getOrDefault(row.text("timezone"), 0)));
         extendPeriod(at);
@@ -104,7 +104,7 @@ public final class AdyenReport extends Report {
                 row.number(),
                 status.isDispute() ? null : providerKey(row),
                 ReportCells.id(row, "modification reference"),
-                ReportCells.decimal(row, amount, "gross currency"),
+                ReportCells.decimalAmount(row, amount, "gross currency"),
                 status,
                 ReportCells.ids(row, "psp reference"),
                 // This id tells two rows of one dispute apart. A settlement batch can have both its first and its
@@ -117,7 +117,7 @@ public final class AdyenReport extends Report {
     private static @Nullable String providerKey(CsvRow row) {
         String column = "modification merchant reference";
         return row.text(column).contains("/")
-                ? AdyenGateway.key(row.text(column))
+                ? AdyenGateway.providerKeyIn(row.text(column))
                 : ReportCells.providerKey(row, column);
     }
 

@@ -60,7 +60,7 @@ final class AdyenWebhooks implements WebhookReader {
             return new Forged(
                     "its basic authentication is wrong: set webhook-user and webhook-password to the webhook's");
         }
-        String text = WebhookReader.text(body);
+        String text = WebhookReader.decodeUtf8(body);
         if (text == null || !text.stripLeading().startsWith("{")) {
             return new WrongFormat("its body is not JSON: in Adyen's Customer Area, set the webhook's method to JSON");
         }

@@ -31,7 +31,7 @@ record EcPayCardDetail(ProviderSettings settings) {
                 + "/1.0.0/CreditDetail/QueryTrade");
     }
 
-    String request(EcPayTrade trade) {
+    String requestBody(EcPayTrade trade) {
         String merchant = Json.quoted(settings.get("merchant-id"));
         String data = "{\"MerchantID\":%s,\"MerchantTradeNo\":\"%s\"}".formatted(merchant, trade.merchantTradeNo());
         try {
@@ -48,7 +48,7 @@ record EcPayCardDetail(ProviderSettings settings) {
     }
 
     /** The {@code gwsr} in the reply, without leading zeros; empty if it has none, or cannot be decrypted. */
-    String gwsr(String reply) {
+    String authorisationNumberIn(String reply) {
         try {
             byte[] data = aes(
                     Cipher.DECRYPT_MODE,

@@ -20,7 +20,7 @@ final class EcPayForm {
     private EcPayForm() {}
 
     /** The fields as form text, sorted by name regardless of case. No value that we send needs encoding. */
-    static String text(Map<String, String> fields) {
+    static String format(Map<String, String> fields) {
         return fields.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey(String.CASE_INSENSITIVE_ORDER))
                 .map(field -> field.getKey() + "=" + field.getValue())
@@ -29,7 +29,7 @@ final class EcPayForm {
 
     /** The {@code CheckMacValue} of these fields. */
     static String checkMacValue(Map<String, String> fields, String hashKey, String hashIv) {
-        return checkMacValue(text(fields), hashKey, hashIv);
+        return checkMacValue(format(fields), hashKey, hashIv);
     }
 
     /** The {@code CheckMacValue} of fields that are already sorted and joined. */
@@ -55,16 +55,16 @@ final class EcPayForm {
                 return asItCame;
             }
         }
-        Map<String, String> fields = new HashMap<>(fields(reply));
+        Map<String, String> fields = new HashMap<>(parse(reply));
         String given = fields.remove("CheckMacValue");
-        return checkMacValue(fields, hashKey, hashIv).equals(given) ? text(fields) : null;
+        return checkMacValue(fields, hashKey, hashIv).equals(given) ? format(fields) : null;
     }
 
     /**
      * Parses form text; empty if it is malformed or repeats a field. Values are not decoded, because ECPay does not
      * always encode them.
      */
-    static Map<String, String> fields(String text) {
+    static Map<String, String> parse(String text) {
         Map<String, String> fields = new HashMap<>();
         for (String part : text.strip().split("&", -1)) {
             Matcher field = FIELD.matcher(part);

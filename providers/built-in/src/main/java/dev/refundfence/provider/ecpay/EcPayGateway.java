@@ -54,7 +54,7 @@ final class EcPayGateway extends HttpGateway {
     @Override
     public String render(SendRequest send) {
         EcPayTrade trade = EcPayTrade.of(send.providerPaymentId());
-        return EcPayForm.text(Map.of(
+        return EcPayForm.format(Map.of(
                 "Action", "R",
                 "MerchantTradeNo", trade.merchantTradeNo(),
                 "TradeNo", trade.tradeNo(),
@@ -66,13 +66,13 @@ final class EcPayGateway extends HttpGateway {
         String stored = storedRequest(send);
         EcPayTrade trade = EcPayTrade.of(send.providerPaymentId());
         return EcPayReplies.sendResult(
-                settings.get("merchant-id"), trade, post("/CreditDetail/DoAction", EcPayForm.fields(stored)));
+                settings.get("merchant-id"), trade, post("/CreditDetail/DoAction", EcPayForm.parse(stored)));
     }
 
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
         EcPayTrade trade = EcPayTrade.of(query.providerPaymentId());
-        Money registered = query.registered();
+        Money registered = query.registeredAmount();
         if (registered == null) {
             throw new IllegalArgumentException("ECPay finds a payment only if it is told the payment's amount");
         }
@@ -80,7 +80,7 @@ final class EcPayGateway extends HttpGateway {
                 "CreditRefundId", trade.gwsr(),
                 "CreditAmount", Long.toString(WholeDollars.toDollars(registered)),
                 "CreditCheckCode", settings.get("credit-check-code"));
-        PaymentRead read = EcPayReplies.readResult(trade, post("/CreditDetail/QueryTrade/V2", fields));
+        PaymentRead read = EcPayReplies.paymentQueryResult(trade, post("/CreditDetail/QueryTrade/V2", fields));
         if (!(read instanceof PaymentRead.Described shown) || confirmedTrades.contains(trade)) {
             return new PaymentResult(read);
         }
@@ -110,14 +110,14 @@ final class EcPayGateway extends HttpGateway {
         Map<String, String> fields = Map.of(
                 "MerchantTradeNo", trade.merchantTradeNo(),
                 "TimeStamp", Long.toString(Instant.now().getEpochSecond()));
-        String record = EcPayReplies.signedOrder(settings, post("/Cashier/QueryTradeInfo/V5", fields));
-        String inRecord = EcPayOrder.gwsr(settings.get("merchant-id"), trade, registered, record);
+        String record = EcPayReplies.verifiedOrderText(settings, post("/Cashier/QueryTradeInfo/V5", fields));
+        String inRecord = EcPayOrder.authorisationNumberIn(settings.get("merchant-id"), trade, registered, record);
         String gwsr = inRecord.isEmpty() ? queryAuthorisationNumber(trade) : inRecord;
         if (gwsr.isEmpty()) {
             return false;
         }
         if (!gwsr.equals(trade.gwsr())) {
-            throw EcPayOrder.misregistered("ECPay shows another gwsr for the payment's MerchantTradeNo");
+            throw EcPayOrder.wrongRegistrationError("ECPay shows another gwsr for the payment's MerchantTradeNo");
         }
         if (confirmedTrades.size() >= MAX_CONFIRMED_TRADES) {
             confirmedTrades.clear();
@@ -133,16 +133,16 @@ final class EcPayGateway extends HttpGateway {
                         .header("Content-Type", "application/json")
                         .header("User-Agent", "refund-fence"),
                 "POST",
-                cardDetail.request(trade).getBytes(StandardCharsets.UTF_8));
+                cardDetail.requestBody(trade).getBytes(StandardCharsets.UTF_8));
         return result instanceof HttpResult.Replied reply && JSON_API_UNAVAILABLE.contains(reply.status())
                 ? ""
-                : cardDetail.gwsr(PaymentReadException.requireOkBody(result, EcPayReplies::lockOut));
+                : cardDetail.authorisationNumberIn(PaymentReadException.requireOkBody(result, EcPayReplies::notSentIfLockedOut));
     }
 
     private HttpResult post(String path, Map<String, String> fields) {
         Map<String, String> all = new HashMap<>(fields);
         all.put("MerchantID", settings.get("merchant-id"));
-        String body = EcPayForm.text(all) + "&CheckMacValue="
+        String body = EcPayForm.format(all) + "&CheckMacValue="
                 + EcPayForm.checkMacValue(all, settings.get("hash-key"), settings.get("hash-iv"));
         return http.exchange(
                 settings.request(path)

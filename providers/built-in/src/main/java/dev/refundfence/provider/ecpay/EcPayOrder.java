@@ -1,7 +1,7 @@
 package dev.refundfence.provider.ecpay;
 
-import static dev.refundfence.provider.PaymentReadException.require;
-import static dev.refundfence.provider.PaymentReadException.required;
+import static dev.refundfence.provider.PaymentReadException.requireReadable;
+import static dev.refundfence.provider.PaymentReadException.requireField;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.PaymentReadException;
@@ -29,7 +29,7 @@ final class EcPayOrder {
      * {@code NeedExtraPaidInfo=Y}. Throws if the record contradicts the registration. {@code signed} is the reply's
      * form text, sorted by field name.
      */
-    static String gwsr(String merchantId, EcPayTrade trade, Money registered, String signed)
+    static String authorisationNumberIn(String merchantId, EcPayTrade trade, Money registered, String signed)
             throws PaymentReadException {
         // ECPay does not encode ItemName and the CustomFields, so a customer could forge a field by writing "&gwsr=1"
         // into them. The fields are sorted by name, so we take gwsr only from before the last ItemName, and the other
@@ -37,21 +37,21 @@ final class EcPayOrder {
         // the reply is then rejected.
         int item = signed.lastIndexOf("&ItemName=");
         int merchant = signed.lastIndexOf("&MerchantID=");
-        require(item >= 0 && merchant > item);
+        requireReadable(item >= 0 && merchant > item);
         List<String> gwsrs = AUTHORISATION_NUMBER_FIELD.matcher(signed.substring(0, item))
                 .results()
                 .map(found -> found.group(1))
                 .toList();
-        Map<String, String> rest = EcPayForm.fields(signed.substring(merchant + 1));
-        require(gwsrs.size() <= 1
+        Map<String, String> rest = EcPayForm.parse(signed.substring(merchant + 1));
+        requireReadable(gwsrs.size() <= 1
                 && merchantId.equals(rest.get("MerchantID"))
                 && trade.merchantTradeNo().equals(rest.get("MerchantTradeNo")));
 
-        if (required(rest.get("TradeStatus")).equals(STATUS_UNKNOWN_ORDER)) {
-            throw misregistered("ECPay does not know the payment's MerchantTradeNo");
+        if (requireField(rest.get("TradeStatus")).equals(STATUS_UNKNOWN_ORDER)) {
+            throw wrongRegistrationError("ECPay does not know the payment's MerchantTradeNo");
         }
         if (!trade.tradeNo().equals(rest.get("TradeNo"))) {
-            throw misregistered("ECPay does not show the payment's TradeNo for its MerchantTradeNo");
+            throw wrongRegistrationError("ECPay does not show the payment's TradeNo for its MerchantTradeNo");
         }
         if (!gwsrs.isEmpty() && !gwsrs.getFirst().isEmpty()) {
             return gwsrs.getFirst();
@@ -62,12 +62,12 @@ final class EcPayOrder {
         }
         Money amount = WholeDollars.parse(rest.getOrDefault("TradeAmt", ""));
         if (amount != null && !amount.equals(registered)) {
-            throw misregistered("ECPay shows another amount for the payment's MerchantTradeNo than for its gwsr");
+            throw wrongRegistrationError("ECPay shows another amount for the payment's MerchantTradeNo than for its gwsr");
         }
         return "";
     }
 
-    static PaymentReadException misregistered(String what) {
+    static PaymentReadException wrongRegistrationError(String what) {
         String why = what + "; register a new payment with all three numbers of one order";
         return new PaymentReadException(new NotSent(StopReason.PAYMENT_NOT_FOUND, why, null));
     }

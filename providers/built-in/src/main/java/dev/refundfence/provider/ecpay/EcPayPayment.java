@@ -1,7 +1,7 @@
 package dev.refundfence.provider.ecpay;
 
-import static dev.refundfence.provider.PaymentReadException.require;
-import static dev.refundfence.provider.PaymentReadException.required;
+import static dev.refundfence.provider.PaymentReadException.requireReadable;
+import static dev.refundfence.provider.PaymentReadException.requireField;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Json;
@@ -68,14 +68,14 @@ final class EcPayPayment {
 
     /** Reads the {@code RtnValue} object of ECPay's reply. */
     static PaymentRead.Described parse(EcPayTrade trade, Json payment) throws PaymentReadException {
-        require(payment.scalar("TradeID").replaceFirst("^0+", "").equals(trade.gwsr()));
-        Money authorised = required(WholeDollars.parse(payment.scalar("amount")));
+        requireReadable(payment.scalar("TradeID").replaceFirst("^0+", "").equals(trade.gwsr()));
+        Money authorised = requireField(WholeDollars.parse(payment.scalar("amount")));
         List<Row> captures = parseRows(payment, false);
         List<Row> refunds = parseRows(payment, true);
         State overall = parseState(payment.string("status"));
         // Reject a captured payment that has no capture row: its refund rows may be missing too, and it would look
         // unrefunded.
-        require(!captures.isEmpty() || (refunds.isEmpty() && overall != State.SETTLED));
+        requireReadable(!captures.isEmpty() || (refunds.isEmpty() && overall != State.SETTLED));
         Capture capture =
                 captureStatus(captures.isEmpty() ? overall : captures.getLast().state(), overall);
         long amount = capture == Capture.DONE
@@ -85,9 +85,9 @@ final class EcPayPayment {
                 .filter(row -> row.isSettled() || row.isPending())
                 .mapToLong(Row::minor)
                 .sum();
-        require(amount > 0 && amount <= authorised.minor() && refunded <= amount);
+        requireReadable(amount > 0 && amount <= authorised.minor() && refunded <= amount);
         // A payment that is cancelled as a whole, yet captured and not fully refunded, contradicts itself.
-        require(overall != State.CANCELLED_OR_DECLINED || capture != Capture.DONE || refunded == amount);
+        requireReadable(overall != State.CANCELLED_OR_DECLINED || capture != Capture.DONE || refunded == amount);
         String evidence = "{\"TradeID\":\"%s\",\"amount\":%s,\"status\":\"%s\",\"captures\":%s,\"refunds\":%s}"
                 .formatted(
                         trade.gwsr(),
@@ -105,12 +105,12 @@ final class EcPayPayment {
         if (!payment.has("close_data")) {
             return rows;
         }
-        for (Json row : required(payment.items("close_data"))) {
+        for (Json row : requireField(payment.items("close_data"))) {
             String dollars = row.scalar("amount");
             boolean isNegative = dollars.startsWith("-");
-            Money amount = required(WholeDollars.parse(isNegative ? dollars.substring(1) : dollars));
+            Money amount = requireField(WholeDollars.parse(isNegative ? dollars.substring(1) : dollars));
             State state = parseState(row.string("status"));
-            require(state != State.AUTHORISED);
+            requireReadable(state != State.AUTHORISED);
             if (isNegative == negative && amount.minor() > 0) {
                 rows.add(new Row(row.string("status"), state, amount.minor()));
             }
@@ -123,7 +123,7 @@ final class EcPayPayment {
             throw new PaymentReadException(
                     new NotSent(StopReason.DISPUTED, "ECPay shows a chargeback of the payment (" + word + ")", null));
         }
-        return required(STATE_BY_STATUS_TEXT.get(word));
+        return requireField(STATE_BY_STATUS_TEXT.get(word));
     }
 
     private static Capture captureStatus(State lastCapture, State overall) {

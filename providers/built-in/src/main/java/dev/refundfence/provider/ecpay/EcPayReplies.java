@@ -1,7 +1,7 @@
 package dev.refundfence.provider.ecpay;
 
-import static dev.refundfence.provider.PaymentReadException.require;
-import static dev.refundfence.provider.PaymentReadException.required;
+import static dev.refundfence.provider.PaymentReadException.requireReadable;
+import static dev.refundfence.provider.PaymentReadException.requireField;
 
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
@@ -51,7 +51,7 @@ final class EcPayReplies {
                         List.of(),
                         reply.status() == 403 ? LOCK_OUT_DURATION : null);
             }
-            Map<String, String> fields = EcPayForm.fields(reply.body());
+            Map<String, String> fields = EcPayForm.parse(reply.body());
             String code = fields.getOrDefault("RtnCode", "");
             return code.matches("-?[0-9]{1,10}")
                     ? new ProviderResult(
@@ -61,18 +61,18 @@ final class EcPayReplies {
         });
     }
 
-    static PaymentRead readResult(EcPayTrade trade, HttpResult http) {
+    static PaymentRead paymentQueryResult(EcPayTrade trade, HttpResult http) {
         try {
-            String text = PaymentReadException.requireOkBody(http, EcPayReplies::lockOut);
+            String text = PaymentReadException.requireOkBody(http, EcPayReplies::notSentIfLockedOut);
             Json body = Json.parse(text);
             NotSent refusal =
-                    WRONG_CHECK_MAC_VALUE.equals(EcPayForm.fields(text).get("RtnCode"))
+                    WRONG_CHECK_MAC_VALUE.equals(EcPayForm.parse(text).get("RtnCode"))
                             ? new NotSent(StopReason.CREDENTIALS_REFUSED)
                             : queryRefusal(body.string("RtnMsg"));
             if (refusal != null) {
                 return new PaymentRead.NoAnswer(refusal);
             }
-            require(body.has("RtnMsg") && body.scalar("RtnMsg").isEmpty());
+            requireReadable(body.has("RtnMsg") && body.scalar("RtnMsg").isEmpty());
             return EcPayPayment.parse(trade, body.object("RtnValue"));
         } catch (PaymentReadException unread) {
             return new PaymentRead.NoAnswer(unread.notSent());
@@ -80,15 +80,15 @@ final class EcPayReplies {
     }
 
     /** The form text of ECPay's reply to an order query, sorted by field name. Throws unless the reply's signature is valid. */
-    static String signedOrder(ProviderSettings settings, HttpResult http) throws PaymentReadException {
-        String text = PaymentReadException.requireOkBody(http, EcPayReplies::lockOut);
+    static String verifiedOrderText(ProviderSettings settings, HttpResult http) throws PaymentReadException {
+        String text = PaymentReadException.requireOkBody(http, EcPayReplies::notSentIfLockedOut);
         // A reply with an ItemName describes an order, so do not look for the wrong-signature code in it. A customer
         // could write that code into the item's name, and we would pause all refunds as if our credentials were wrong.
         if (!text.contains("ItemName=")
-                && WRONG_CHECK_MAC_VALUE.equals(EcPayForm.fields(text).get("RtnCode"))) {
+                && WRONG_CHECK_MAC_VALUE.equals(EcPayForm.parse(text).get("RtnCode"))) {
             throw new PaymentReadException(new NotSent(StopReason.CREDENTIALS_REFUSED));
         }
-        return required(EcPayForm.signedText(text, settings.get("hash-key"), settings.get("hash-iv")));
+        return requireField(EcPayForm.signedText(text, settings.get("hash-key"), settings.get("hash-iv")));
     }
 
     private static ProviderOutcome outcome(
@@ -136,7 +136,7 @@ final class EcPayReplies {
         return kept.toString();
     }
 
-    static @Nullable NotSent lockOut(Replied reply) {
+    static @Nullable NotSent notSentIfLockedOut(Replied reply) {
         return reply.status() == 403
                 ? new NotSent(
                         StopReason.LOCKED_OUT, "ECPay answers 403, as it does after calls that came too fast", LOCK_OUT_DURATION)

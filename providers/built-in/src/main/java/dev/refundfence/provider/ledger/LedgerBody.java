@@ -62,7 +62,7 @@ record LedgerBody(Json json, String text) {
     }
 
     /** The {@code code} of an error body; empty if there is none. */
-    String code() {
+    String errorCode() {
         return Truncate.code(string("code"));
     }
 
@@ -98,15 +98,15 @@ record LedgerBody(Json json, String text) {
         return Optional.of(string("next_cursor")).filter(Predicate.not(String::isEmpty));
     }
 
-    Reply reply(int httpStatus) {
-        return reply(httpStatus, null);
+    Reply toReply(int httpStatus) {
+        return toReply(httpStatus, null);
     }
 
-    Reply reply(int httpStatus, @Nullable PaymentHint hint) {
+    Reply toReply(int httpStatus, @Nullable PaymentHint hint) {
         return replyWith("http_" + httpStatus, hint);
     }
 
-    Reply webhookReply() {
+    Reply toWebhookReply() {
         return replyWith("unreadable_event", null);
     }
 
@@ -144,7 +144,7 @@ record LedgerBody(Json json, String text) {
      * A complete ledger entry.
      *
      * @param txId its id, which is the idempotency key of the request that made it
-     * @param refTx the id of the debit that it refunds; empty if none
+     * @param debitId the id of the debit that it refunds; empty if none
      * @param accountId the wallet
      * @param amountMinor the requested amount
      * @param currency the currency of both amounts
@@ -154,7 +154,7 @@ record LedgerBody(Json json, String text) {
             String op,
             String status,
             String txId,
-            String refTx,
+            String debitId,
             String accountId,
             long amountMinor,
             String currency,
@@ -167,7 +167,7 @@ record LedgerBody(Json json, String text) {
         /** This entry as a refund. Its {@code tx_id} is both the provider's refund id and our idempotency key. */
         ParsedRefund toParsedRefund(ReportedRefund.Status state, String reason) {
             Money requested = Money.isCurrency(currency) ? amount() : null;
-            return new ParsedRefund(txId, txId, accountId + "/" + refTx, requested, state, reason);
+            return new ParsedRefund(txId, txId, accountId + "/" + debitId, requested, state, reason);
         }
     }
 }

@@ -51,7 +51,7 @@ public final class LedgerGateway extends HttpGateway {
         // Asked to refund a debit that it does not know, the ledger stores a cancelled entry under that debit's id.
         // Debits and refunds share one range of ids, so a debit id shaped like our idempotency keys could block the
         // refund with that key.
-        if (LedgerPayment.of(providerPaymentId).debitTx().matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}")) {
+        if (LedgerPayment.of(providerPaymentId).debitId().matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}")) {
             throw new IllegalArgumentException(
                     "provider_payment_id must name a debit; this has the form of a refund's key");
         }
@@ -64,7 +64,7 @@ public final class LedgerGateway extends HttpGateway {
         // Fields keep their insertion order, so the same refund gives the same bytes.
         return JsonNodeFactory.instance
                 .objectNode()
-                .put("ref_tx", payment.debitTx())
+                .put("ref_tx", payment.debitId())
                 .put("account_id", payment.accountId())
                 .put("amount_minor", send.amount().minor())
                 .put("currency", send.amount().currency())
@@ -91,9 +91,9 @@ public final class LedgerGateway extends HttpGateway {
                 LedgerReplies.lookUpResult(
                         send, get(url("transactions/" + send.providerKey().value())));
             case LIST_BY_PAYMENT -> {
-                String debit = LedgerPayment.of(send.providerPaymentId()).debitTx();
+                String debit = LedgerPayment.of(send.providerPaymentId()).debitId();
                 String list = "debits/" + debit + "/refunds?limit=" + MAX_PAGE_SIZE;
-                yield LedgerReplies.fromList(
+                yield LedgerReplies.lookUpInList(
                         send,
                         contract().lookup().maxRequests(),
                         cursor -> get(url(list
@@ -106,7 +106,7 @@ public final class LedgerGateway extends HttpGateway {
     @Override
     public ProviderResult find(String providerRefundId) {
         return isTxId(providerRefundId)
-                ? LedgerReplies.findResult(providerRefundId, get(url("transactions/" + providerRefundId)))
+                ? LedgerReplies.findByIdResult(providerRefundId, get(url("transactions/" + providerRefundId)))
                 : new ProviderResult(new ProviderOutcome.NotFound("no id of the ledger's"), null);
     }
 
@@ -114,13 +114,13 @@ public final class LedgerGateway extends HttpGateway {
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
         LedgerPayment payment = LedgerPayment.of(query.providerPaymentId());
-        Replied reply = get(url("transactions/" + payment.debitTx())) instanceof Replied any ? any : null;
+        Replied reply = get(url("transactions/" + payment.debitId())) instanceof Replied any ? any : null;
         LedgerBody body = LedgerBody.parse(reply == null ? "" : reply.body());
         LedgerEntry debit = reply != null && reply.status() == 200 ? body.entry() : null;
         if (debit == null
-                ? reply == null || reply.status() != 404 || !body.code().equals("not_found")
+                ? reply == null || reply.status() != 404 || !body.errorCode().equals("not_found")
                 : !Money.isCurrency(debit.currency())) {
-            return new PaymentResult(new PaymentRead.NoAnswer(LedgerReplies.unread(reply, body)));
+            return new PaymentResult(new PaymentRead.NoAnswer(LedgerReplies.debitReadFailure(reply, body)));
         }
         if (debit == null
                 || !debit.op().equals("DEBIT")
@@ -169,9 +169,9 @@ public final class LedgerGateway extends HttpGateway {
      * a slash.
      *
      * @param accountId the wallet
-     * @param debitTx the id of the debit
+     * @param debitId the id of the debit
      */
-    public record LedgerPayment(String accountId, String debitTx) {
+    public record LedgerPayment(String accountId, String debitId) {
 
         private static final Pattern PAYMENT_ID_FORMAT = Pattern.compile("([A-Za-z0-9._:@-]{1,128})/(" + TX_ID + ")");
 
@@ -188,7 +188,7 @@ public final class LedgerGateway extends HttpGateway {
 
         @Override
         public String toString() {
-            return accountId + "/" + debitTx;
+            return accountId + "/" + debitId;
         }
     }
 }

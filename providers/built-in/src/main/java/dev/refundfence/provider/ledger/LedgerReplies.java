@@ -83,20 +83,20 @@ final class LedgerReplies {
     }
 
     /** A webhook or a list item is interpreted like the reply to a look-up. */
-    static ProviderOutcome toEvent(SendRequest send, LedgerBody event) {
+    static ProviderOutcome eventOutcome(SendRequest send, LedgerBody event) {
         return new LedgerReplies(send, NextAction.RECONCILE).entryOutcome(event);
     }
 
     /** The entry in {@code body} as an event with that id; null if it is no readable entry. */
-    static @Nullable ProviderEvent report(String id, LedgerBody body) {
+    static @Nullable ProviderEvent toProviderEvent(String id, LedgerBody body) {
         LedgerEntry entry = body.entry();
         return entry == null
                 ? null
                 : new ProviderEvent(
                         id,
                         new ProviderEvent.RefundRef(entry.txId(), null),
-                        send -> toEvent(send, body),
-                        body.webhookReply(),
+                        send -> eventOutcome(send, body),
+                        body.toWebhookReply(),
                         toReportedRefund(entry, body.eventTime()));
     }
 
@@ -106,7 +106,7 @@ final class LedgerReplies {
         }
         ReportedRefund.Status status = status(entry);
         long minor = status == ReportedRefund.Status.SUCCEEDED ? entry.refundedMinor() : entry.amountMinor();
-        String payment = entry.accountId() + "/" + entry.refTx();
+        String payment = entry.accountId() + "/" + entry.debitId();
         return new ReportedRefund(
                 entry.txId(),
                 payment.length() <= ReportedRefund.MAX_ID_LENGTH ? List.of(payment) : List.of(),
@@ -126,7 +126,7 @@ final class LedgerReplies {
     }
 
     /** Interprets the reply to a request for any refund by its id. */
-    static ProviderResult findResult(String id, HttpResult http) {
+    static ProviderResult findByIdResult(String id, HttpResult http) {
         if (!(http instanceof Replied reply)) {
             return new ProviderResult(new Unknown("no_reply"), null);
         }
@@ -137,12 +137,12 @@ final class LedgerReplies {
                 LedgerEntry entry = body.entry();
                 yield entry != null && entry.txId().equals(id) && !entry.op().equals("REFUND")
                         ? new ProviderResult(new NotFound("as a refund"), null)
-                        : ProviderResult.found(id, report(id, body));
+                        : ProviderResult.found(id, toProviderEvent(id, body));
             }
             case 429 -> new ProviderResult(new NotSent("rate_limited", reply.retryAfter()), null);
             default ->
                 new ProviderResult(
-                        reply.status() == 404 && body.code().equals("not_found")
+                        reply.status() == 404 && body.errorCode().equals("not_found")
                                 ? new NotFound("by its id")
                                 : unknownOutcome(reply.status(), body),
                         null);
@@ -150,14 +150,14 @@ final class LedgerReplies {
     }
 
     /** Why a debit could not be read. {@code reply} is null if there was none. */
-    static NotSent unread(@Nullable Replied reply, LedgerBody body) {
+    static NotSent debitReadFailure(@Nullable Replied reply, LedgerBody body) {
         return reply != null && rejectionOutcome(reply, body) instanceof NotSent rejected
                 ? rejected
                 : new NotSent("the debit could not be read");
     }
 
     /** Looks the refund up in a list. {@code fetch} requests the page after a cursor, or the first page. */
-    static ProviderResult fromList(SendRequest send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
+    static ProviderResult lookUpInList(SendRequest send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
         return RefundListSearch.search(
                 send, maxRequests, fetch, body -> parsePage(send, LedgerBody.parse(body)), http -> lookUpResult(send, http));
     }
@@ -165,28 +165,28 @@ final class LedgerReplies {
     private static RefundListSearch.Page parsePage(SendRequest send, LedgerBody body) {
         List<LedgerBody> items = body.items();
         if (items == null) {
-            return RefundListSearch.Page.unreadable(body.reply(200));
+            return RefundListSearch.Page.unreadable(body.toReply(200));
         }
         List<ListedRefund> refunds = new ArrayList<>();
         for (LedgerBody item : items) {
             LedgerEntry entry = item.entry();
             if (entry == null || !Money.isCurrency(entry.currency())) {
-                return RefundListSearch.Page.unreadable(body.reply(200));
+                return RefundListSearch.Page.unreadable(body.toReply(200));
             }
             // Store the item as evidence about our refund only if it has our idempotency key. A match with the refund
             // id that we have recorded is not enough.
-            Reply evidence = entry.txId().equals(send.providerKey().value()) ? item.reply(200) : null;
+            Reply evidence = entry.txId().equals(send.providerKey().value()) ? item.toReply(200) : null;
             refunds.add(new ListedRefund(
                     entry.txId(),
                     entry.txId(),
                     entry.amount(),
                     null,
-                    toEvent(send, item),
+                    eventOutcome(send, item),
                     evidence,
-                    report(entry.txId(), item)));
+                    toProviderEvent(entry.txId(), item)));
         }
         return new RefundListSearch.Page(
-                body.reply(200), refunds, body.nextCursor().isEmpty(), body.nextCursor());
+                body.toReply(200), refunds, body.nextCursor().isEmpty(), body.nextCursor());
     }
 
     private ProviderResult interpret(HttpResult http) {
@@ -197,7 +197,7 @@ final class LedgerReplies {
             PaymentHint hint = ALREADY_REFUNDED_STATUSES.contains(body.string("status"))
                     ? new PaymentHint(List.of(), new Money(0, send.amount().currency()))
                     : null;
-            return new ProviderResult(outcome(reply, body), body.reply(reply.status(), hint))
+            return new ProviderResult(outcome(reply, body), body.toReply(reply.status(), hint))
                     .withReason(body.string("detail"));
         });
     }
@@ -217,7 +217,7 @@ final class LedgerReplies {
      * proxy may have sent it after forwarding the request, or ({@code replayed_request}) a copy of the request was accepted.
      */
     private static ProviderOutcome rejectionOutcome(Replied reply, LedgerBody body) {
-        if (!UNPROCESSED_REQUEST_CODES.contains(body.code())) {
+        if (!UNPROCESSED_REQUEST_CODES.contains(body.errorCode())) {
             return unknownOutcome(reply.status(), body);
         }
         return reply.status() == 429
@@ -227,13 +227,13 @@ final class LedgerReplies {
 
     /** A look-up's 404 means "no such refund" only with the ledger's code {@code not_found}; any other 404 may come from a proxy. */
     private ProviderOutcome notFoundOutcome(LedgerBody body) {
-        boolean isFromLedger = action == NextAction.RECONCILE && body.code().equals("not_found");
+        boolean isFromLedger = action == NextAction.RECONCILE && body.errorCode().equals("not_found");
         return isFromLedger ? new NotFound("by our key") : unknownOutcome(404, body);
     }
 
     private ProviderOutcome invalidRequestOutcome(LedgerBody body) {
-        boolean refused = action == NextAction.SEND && INVALID_REQUEST_CODES.contains(body.code());
-        return refused ? new Declined(body.code()) : unknownOutcome(422, body);
+        boolean refused = action == NextAction.SEND && INVALID_REQUEST_CODES.contains(body.errorCode());
+        return refused ? new Declined(body.errorCode()) : unknownOutcome(422, body);
     }
 
     private ProviderOutcome entryOutcome(LedgerBody body) {
@@ -267,7 +267,7 @@ final class LedgerReplies {
     }
 
     private static Unknown unknownOutcome(int status, LedgerBody body) {
-        String code = body.code();
+        String code = body.errorCode();
         return new Unknown("http_" + status + (code.isEmpty() ? "" : "_" + code));
     }
 }

@@ -56,13 +56,13 @@ final class LedgerWebhooks implements WebhookReader {
         if (!headers.containsKey(ID_HEADER) || !headers.containsKey("webhook-signature") || !time.matches("\\d{1,12}")) {
             return new Forged("it lacks one of the three Webhook-* headers: let every proxy pass them on");
         }
-        String text = WebhookReader.text(body);
+        String text = WebhookReader.decodeUtf8(body);
         if (text == null) {
             return new Forged("its body is not UTF-8: let every proxy pass the body on unchanged");
         }
         if (verifiers.stream().anyMatch(verifier -> isSignedBy(verifier, headers, text))) {
             String id = headers.getOrDefault(ID_HEADER, List.of()).getFirst();
-            ProviderEvent event = LedgerReplies.report(id, LedgerBody.ofEvent(text));
+            ProviderEvent event = LedgerReplies.toProviderEvent(id, LedgerBody.ofEvent(text));
             return new Authentic(event == null ? ProviderEvent.unreadable(id, text) : event);
         }
         return new Forged(

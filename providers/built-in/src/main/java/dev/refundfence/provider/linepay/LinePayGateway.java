@@ -75,7 +75,7 @@ final class LinePayGateway extends HttpGateway {
         String parameters = "transactionId=" + id;
         HttpRequest.Builder get = withSignatureHeaders(settings.request(PAYMENTS_PATH + "?" + parameters), PAYMENTS_PATH, parameters);
         String body = PaymentReadException.requireOkBody(http.exchange(get, "GET", new byte[0]), error -> null);
-        return LinePayPayment.read(id, Json.parse(body));
+        return LinePayPayment.parse(id, Json.parse(body));
     }
 
     /** The value of {@code X-LINE-Authorization}. {@code content} is the body of a POST, or the query of a GET. */

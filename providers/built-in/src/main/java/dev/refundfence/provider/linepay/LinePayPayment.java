@@ -1,7 +1,7 @@
 package dev.refundfence.provider.linepay;
 
-import static dev.refundfence.provider.PaymentReadException.require;
-import static dev.refundfence.provider.PaymentReadException.required;
+import static dev.refundfence.provider.PaymentReadException.requireReadable;
+import static dev.refundfence.provider.PaymentReadException.requireField;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Json;
@@ -25,12 +25,12 @@ final class LinePayPayment {
 
     private LinePayPayment() {}
 
-    static PaymentRead.Described read(String id, Json body) throws PaymentReadException {
+    static PaymentRead.Described parse(String id, Json body) throws PaymentReadException {
         Json payment = extractPayment(id, body);
         long paid = paidMinor(payment);
         Map<String, Long> refunds = refundAmountsById(payment);
         long refunded = refunds.values().stream().mapToLong(Long::longValue).sum();
-        require(refunded <= paid);
+        requireReadable(refunded <= paid);
         Capture capture = captureStatus(payment, !refunds.isEmpty());
         return new PaymentRead.Described(
                 new Money(paid, WholeDollars.TWD),
@@ -38,23 +38,23 @@ final class LinePayPayment {
     }
 
     private static Json extractPayment(String id, Json body) throws PaymentReadException {
-        String code = LinePayReplies.code(body);
+        String code = LinePayReplies.returnCode(body);
         if (!code.equals(LinePayReplies.SUCCESS)) {
             throw new PaymentReadException(LinePayReplies.readFailure(code));
         }
-        List<Json> found = required(body.items("info"));
-        require(found.size() == 1);
+        List<Json> found = requireField(body.items("info"));
+        requireReadable(found.size() == 1);
         Json payment = found.getFirst();
-        require(payment.scalar("transactionId").equals(id));
+        requireReadable(payment.scalar("transactionId").equals(id));
         // LINE Pay describes a refund like a payment, with a positive amount. Only originalTransactionId gives it away.
         if (LinePayReplies.isTransactionId(payment.scalar("originalTransactionId"))) {
             throw new PaymentReadException(new NotSent(
                     StopReason.PAYMENT_NOT_FOUND, "at LINE Pay this is the id of a refund, not of a payment", null));
         }
-        require(!payment.has("transactionType")
+        requireReadable(!payment.has("transactionType")
                 || payment.string("transactionType").equals("PAYMENT"));
         String currency = payment.string("currency");
-        require(Money.isCurrency(currency));
+        requireReadable(Money.isCurrency(currency));
         if (!currency.equals(WholeDollars.TWD)) {
             throw new PaymentReadException(
                     new NotSent(StopReason.PAYMENT_CURRENCY_DIFFERS, "LINE Pay took the payment in " + currency, null));
@@ -68,24 +68,24 @@ final class LinePayPayment {
      */
     private static long paidMinor(Json payment) throws PaymentReadException {
         long paid = 0;
-        for (Json part : required(payment.items(payment.has("payInfo") ? "payInfo" : "packages"))) {
-            paid += required(WholeDollars.parse(part.scalar("amount"))).minor();
+        for (Json part : requireField(payment.items(payment.has("payInfo") ? "payInfo" : "packages"))) {
+            paid += requireField(WholeDollars.parse(part.scalar("amount"))).minor();
         }
-        require(paid > 0 && paid <= Money.MAX_MINOR);
+        requireReadable(paid > 0 && paid <= Money.MAX_MINOR);
         return paid;
     }
 
     private static Map<String, Long> refundAmountsById(Json payment) throws PaymentReadException {
         Map<String, Long> refunds = new HashMap<>();
         // A payment without refunds has no refundList. A null list is not documented, so the reply is rejected.
-        require(!payment.isNull("refundList"));
+        requireReadable(!payment.isNull("refundList"));
         if (payment.has("refundList")) {
-            for (Json refund : required(payment.items("refundList"))) {
+            for (Json refund : requireField(payment.items("refundList"))) {
                 String id = refund.scalar("refundTransactionId");
                 String negative = refund.scalar("refundAmount");
-                require(LinePayReplies.isTransactionId(id) && !refunds.containsKey(id) && negative.startsWith("-"));
-                long minor = required(WholeDollars.parse(negative.substring(1))).minor();
-                require(minor > 0);
+                requireReadable(LinePayReplies.isTransactionId(id) && !refunds.containsKey(id) && negative.startsWith("-"));
+                long minor = requireField(WholeDollars.parse(negative.substring(1))).minor();
+                requireReadable(minor > 0);
                 refunds.put(id, minor);
             }
         }
@@ -102,7 +102,7 @@ final class LinePayPayment {
             case "CAPTURE" -> Capture.DONE;
             case "AUTHORIZATION" -> Capture.AWAITED;
             case "VOIDED_AUTHORIZATION", "EXPIRED_AUTHORIZATION" -> Capture.ENDED;
-            default -> required(null);
+            default -> requireField(null);
         };
     }
 

@@ -32,7 +32,7 @@ final class LinePayReplies {
     }
 
     /** Empty if the body has no return code. */
-    static String code(Json body) {
+    static String returnCode(Json body) {
         String code = body.scalar("returnCode");
         return CODE.matcher(code).matches() ? code : "";
     }
@@ -40,7 +40,7 @@ final class LinePayReplies {
     static ProviderResult sendResult(Replied reply) {
         Json body = Json.parse(reply.body());
         String evidence = body.extract("returnCode", "info.refundTransactionId", "info.refundTransactionDate");
-        String code = code(body);
+        String code = returnCode(body);
         if (reply.status() != 200 || code.isEmpty()) {
             String status = "http_" + reply.status();
             return new ProviderResult(

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.mollie;
 
-import static dev.refundfence.provider.PaymentReadException.require;
-import static dev.refundfence.provider.PaymentReadException.required;
+import static dev.refundfence.provider.PaymentReadException.requireReadable;
+import static dev.refundfence.provider.PaymentReadException.requireField;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Truncate;
@@ -76,7 +76,7 @@ final class MollieGateway extends HttpGateway {
                         amount.currency(),
                         BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency()))
                                 .toPlainString(),
-                        MollieRefund.KEY,
+                        MollieRefund.PROVIDER_KEY_FIELD,
                         send.providerKey(),
                         Json.optionalField("order_number", orderNumber),
                         Json.optionalField("description", Truncate.text(description, LONGEST_DESCRIPTION)));
@@ -99,12 +99,12 @@ final class MollieGateway extends HttpGateway {
                     send,
                     contract().lookup().maxRequests(),
                     from -> get(refundsPagePath(payment, from)),
-                    body -> MollieReplies.page(send, body),
+                    body -> MollieReplies.parsePage(send, body),
                     error -> MollieReplies.lookUpResult(send, error));
         }
         String id = Objects.requireNonNull(send.providerRefundId(), "no id of the refund is known");
         // Validate the id before it goes into a URL, because an operator may have typed it.
-        return MollieRefund.ID.matcher(id).matches()
+        return MollieRefund.ID_PATTERN.matcher(id).matches()
                 ? MollieReplies.lookUpByIdResult(send, get(payment + "/refunds/" + id))
                 : new ProviderResult(new Unknown("provider_refund_id_malformed"), null);
     }
@@ -113,14 +113,14 @@ final class MollieGateway extends HttpGateway {
     // this refund's id.
     @Override
     public ProviderResult find(String providerRefundId) {
-        return MollieRefund.ID.matcher(providerRefundId).matches()
+        return MollieRefund.ID_PATTERN.matcher(providerRefundId).matches()
                 ? MollieReplies.findResult(providerRefundId, get("/v2/refunds?limit=1&from=" + providerRefundId))
                 : new ProviderResult(new NotFound("no id of Mollie's"), null);
     }
 
     @Override
     public ProviderResult find(String providerRefundId, String presumedPaymentId) {
-        if (!MollieRefund.ID.matcher(providerRefundId).matches()
+        if (!MollieRefund.ID_PATTERN.matcher(providerRefundId).matches()
                 || !MollieRefund.PAYMENT_ID.matcher(presumedPaymentId).matches()) {
             return find(providerRefundId);
         }
@@ -160,7 +160,7 @@ final class MollieGateway extends HttpGateway {
                         .mapToLong(dispute -> Objects.requireNonNullElse(dispute.amount(), captured)
                                 .minor())
                         .sum();
-                require(listed >= chargedBack);
+                requireReadable(listed >= chargedBack);
             }
             total = new PaymentHint(List.of(query.providerPaymentId()), refunded);
             // The refunds are listed even if amountRefunded is zero, because that total may leave out a queued refund.
@@ -204,27 +204,27 @@ final class MollieGateway extends HttpGateway {
     }
 
     private static Money captured(Json payment) throws PaymentReadException {
-        Money amount = required(MollieRefund.amount(payment, "amount"));
+        Money amount = requireField(MollieRefund.amount(payment, "amount"));
         if (payment.has("amountCaptured")) {
-            return required(MollieRefund.amount(payment, "amountCaptured"));
+            return requireField(MollieRefund.amount(payment, "amountCaptured"));
         }
         return switch (payment.string("status")) {
             case "paid" -> amount;
             case "open", "pending", "authorized", "canceled", "expired", "failed" -> new Money(0, amount.currency());
-            default -> required(null);
+            default -> requireField(null);
         };
     }
 
     private static Money amountOrZero(Json payment, String field, Money captured) throws PaymentReadException {
-        return payment.has(field) ? required(MollieRefund.amount(payment, field)) : new Money(0, captured.currency());
+        return payment.has(field) ? requireField(MollieRefund.amount(payment, field)) : new Money(0, captured.currency());
     }
 
     private void listChargebacks(String payment, List<Dispute> disputes) throws PaymentReadException {
         Json page = fetch(payment + "/chargebacks" + MAX_PAGE_SIZE_QUERY);
-        for (Json item : required(page.items("_embedded", "chargebacks"))) {
-            disputes.add(required(MollieRefund.chargeback(item, null)));
+        for (Json item : requireField(page.items("_embedded", "chargebacks"))) {
+            disputes.add(requireField(MollieRefund.parseChargeback(item, null)));
         }
-        require(MollieRefund.isLast(page));
+        requireReadable(MollieRefund.isLastPage(page));
     }
 
     /** Adds the payment's refunds to {@code refunds}, and returns whether the list was read to its end. */
@@ -232,12 +232,12 @@ final class MollieGateway extends HttpGateway {
         Optional<String> from = Optional.empty();
         for (int pages = 0; pages < contract().lookup().maxRequests(); pages++) {
             Json page = fetch(refundsPagePath(payment, from));
-            required(MollieRefund.onPage(page)).forEach(refund -> refunds.add(refund.toEvent()));
-            if (MollieRefund.isLast(page)) {
+            requireField(MollieRefund.parsePage(page)).forEach(refund -> refunds.add(refund.toEvent()));
+            if (MollieRefund.isLastPage(page)) {
                 return true;
             }
-            from = MollieRefund.next(page);
-            require(from.isPresent());
+            from = MollieRefund.nextPageStartId(page);
+            requireReadable(from.isPresent());
         }
         return false;
     }
@@ -254,7 +254,7 @@ final class MollieGateway extends HttpGateway {
 
     private Json fetchPayment(String id) throws PaymentReadException {
         Json payment = fetch(paymentPath(id));
-        require(payment.string("id").equals(id));
+        requireReadable(payment.string("id").equals(id));
         return payment;
     }
 

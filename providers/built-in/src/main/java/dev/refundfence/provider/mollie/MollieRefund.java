@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
 record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evidence) {
 
     /** The field of a refund's metadata that holds our idempotency key, by which we recognise our own refunds. */
-    static final String KEY = "provider_key";
+    static final String PROVIDER_KEY_FIELD = "provider_key";
 
     /** The most entries that Mollie puts on a page, which is what we ask for. */
     static final int PAGE_SIZE = 250;
 
     /** The form of a refund id, which must be safe in a URL and fit its column. */
-    static final Pattern ID = Pattern.compile("re_[A-Za-z0-9_]{1,250}");
+    static final Pattern ID_PATTERN = Pattern.compile("re_[A-Za-z0-9_]{1,250}");
 
     static final Pattern PAYMENT_ID = Pattern.compile("tr_[A-Za-z0-9_]{1,250}");
 
@@ -39,14 +39,14 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
     static @Nullable MollieRefund parse(Json json) {
         Money amount = amount(json, "amount");
         if (amount == null
-                || !ID.matcher(json.string("id")).matches()
+                || !ID_PATTERN.matcher(json.string("id")).matches()
                 || !PAYMENT_ID.matcher(json.string("paymentId")).matches()) {
             return null;
         }
         // Mollie's own samples show metadata both as a JSON object and as a string of JSON. At most one of the two
         // terms is not empty.
-        String key = json.string("metadata", KEY)
-                + Json.parse(json.string("metadata")).string(KEY);
+        String key = json.string("metadata", PROVIDER_KEY_FIELD)
+                + Json.parse(json.string("metadata")).string(PROVIDER_KEY_FIELD);
         String statusText = json.string("status");
         Status status = switch (statusText) {
             case "refunded" -> Status.SUCCEEDED;
@@ -68,7 +68,7 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
     }
 
     /** The refunds on a page of a list; null if any of it is unreadable. */
-    static @Nullable List<MollieRefund> onPage(Json page) {
+    static @Nullable List<MollieRefund> parsePage(Json page) {
         List<Json> items = page.items("_embedded", "refunds");
         if (items == null) {
             return null;
@@ -79,7 +79,7 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
     }
 
     /** Whether this is a list's last page: its link {@code next} is null, or is missing and the page is not full. */
-    static boolean isLast(Json page) {
+    static boolean isLastPage(Json page) {
         Long count = page.number("count");
         return page.isNull("_links", "next") || (!page.has("_links", "next") && count != null && count < PAGE_SIZE);
     }
@@ -88,8 +88,8 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
      * The id with which the next page begins. The link itself is not followed, so that no reply can make us send our
      * API key to another host.
      */
-    static Optional<String> next(Json page) {
-        Matcher from = Pattern.compile("[?&]from=(" + ID + ")(&|$)").matcher(page.string("_links", "next", "href"));
+    static Optional<String> nextPageStartId(Json page) {
+        Matcher from = Pattern.compile("[?&]from=(" + ID_PATTERN + ")(&|$)").matcher(page.string("_links", "next", "href"));
         return from.find() ? Optional.of(from.group(1)) : Optional.empty();
     }
 
@@ -99,7 +99,7 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
     }
 
     /** Parses a chargeback; null if it is unreadable. Mollie has no open state for one: it is lost until it is reversed. */
-    static @Nullable Dispute chargeback(Json json, @Nullable Instant reportedAt) {
+    static @Nullable Dispute parseChargeback(Json json, @Nullable Instant reportedAt) {
         Money amount = amount(json, "amount");
         return json.string("id").matches("chb_[A-Za-z0-9_]{1,250}")
                         && PAYMENT_ID.matcher(json.string("paymentId")).matches()

@@ -100,7 +100,7 @@ final class MollieReplies {
     /** Interprets a page of the account's refunds that was requested to begin with this id. */
     static ProviderResult findResult(String id, HttpResult http) {
         return ProviderResult.fromHttp(http, reply -> {
-            List<MollieRefund> page = reply.status() == 200 ? MollieRefund.onPage(Json.parse(reply.body())) : null;
+            List<MollieRefund> page = reply.status() == 200 ? MollieRefund.parsePage(Json.parse(reply.body())) : null;
             return page == null || page.isEmpty()
                     ? rejectedOrUnknownResult(reply)
                     : ProviderResult.found(id, page.getFirst().toEvent());
@@ -119,9 +119,9 @@ final class MollieReplies {
         });
     }
 
-    static RefundListSearch.Page page(SendRequest send, String text) {
+    static RefundListSearch.Page parsePage(SendRequest send, String text) {
         Json body = Json.parse(text);
-        List<MollieRefund> refunds = MollieRefund.onPage(body);
+        List<MollieRefund> refunds = MollieRefund.parsePage(body);
         var reply = new Reply("listed", null, body.extract("count"));
         return refunds == null
                 ? RefundListSearch.Page.unreadable(reply)
@@ -131,8 +131,8 @@ final class MollieReplies {
                                 .map(refund ->
                                         refund.parsed().toListedRefund(send, refund.evidence(), refund.createdAt()))
                                 .toList(),
-                        MollieRefund.isLast(body),
-                        MollieRefund.next(body));
+                        MollieRefund.isLastPage(body),
+                        MollieRefund.nextPageStartId(body));
     }
 
     /** Why a payment cannot be read, if the error is Mollie's own and known; else null. */

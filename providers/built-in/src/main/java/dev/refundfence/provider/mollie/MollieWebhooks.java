@@ -75,16 +75,16 @@ final class MollieWebhooks implements WebhookReader {
         if (entity.has("mode") && !entity.string("mode").equals(mode)) {
             return new Ignored();
         }
-        if (type.startsWith("refund.") || MollieRefund.ID.matcher(named).matches()) {
+        if (type.startsWith("refund.") || MollieRefund.ID_PATTERN.matcher(named).matches()) {
             MollieRefund refund = MollieRefund.parse(entity);
             if (refund != null) {
                 return new Authentic(refund.parsed().toEvent(id, refund.evidence(), refund.createdAt()));
             }
-            if (MollieRefund.ID.matcher(named).matches()) {
+            if (MollieRefund.ID_PATTERN.matcher(named).matches()) {
                 return new Authentic(ProviderEvent.changed(id, named));
             }
         } else if (type.startsWith("chargeback.") || type.startsWith("dispute.")) {
-            Dispute chargeback = MollieRefund.chargeback(entity, event.time("createdAt"));
+            Dispute chargeback = MollieRefund.parseChargeback(entity, event.time("createdAt"));
             if (chargeback != null) {
                 return new WebhookMessage.Disputed(chargeback);
             }

@@ -55,14 +55,14 @@ final class NewebPayGateway extends HttpGateway {
         NewebPayTrade trade = parsePaymentId(send.providerPaymentId());
         String form = "RespondType=JSON&Version=1.1&" + stored + "&TimeStamp="
                 + sending.begunAt().getEpochSecond();
-        String body = "MerchantID_=" + trade.merchantId() + "&PostData_=" + keys.encrypted(form);
+        String body = "MerchantID_=" + trade.merchantId() + "&PostData_=" + keys.encrypt(form);
         return NewebPayReplies.sendResult(trade, send.amount(), post("/API/CreditCard/Close", body));
     }
 
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
         NewebPayTrade trade = parsePaymentId(query.providerPaymentId());
-        Money registered = query.registered();
+        Money registered = query.registeredAmount();
         if (registered == null) {
             throw new IllegalArgumentException("NewebPay finds a payment only if it is told the payment's amount");
         }
@@ -74,9 +74,9 @@ final class NewebPayGateway extends HttpGateway {
                                 Instant.now().getEpochSecond(),
                                 trade.orderNo(),
                                 dollars,
-                                keys.checkValue(trade, dollars),
+                                keys.querySignature(trade, dollars),
                                 trade.merchantId().startsWith(COMPOSITE_SHOP_PREFIX) ? "&Gateway=Composite" : "");
-        return new PaymentResult(NewebPayReplies.readResult(trade, keys, post("/API/QueryTradeInfo", body)));
+        return new PaymentResult(NewebPayReplies.paymentQueryResult(trade, keys, post("/API/QueryTradeInfo", body)));
     }
 
     private NewebPayTrade parsePaymentId(String providerPaymentId) {

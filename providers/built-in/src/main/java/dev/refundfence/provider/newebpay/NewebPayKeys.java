@@ -25,7 +25,7 @@ final class NewebPayKeys {
     }
 
     /** Encrypts a refund request's form text for its field {@code PostData_}. NewebPay prescribes AES-CBC and the fixed IV. */
-    String encrypted(String form) {
+    String encrypt(String form) {
         try {
             Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
             cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(bytes(key), "AES"), new IvParameterSpec(bytes(iv)));
@@ -36,13 +36,13 @@ final class NewebPayKeys {
     }
 
     /** The signature of a query for a payment, sent as its field {@code CheckValue}. */
-    String checkValue(NewebPayTrade trade, long dollars) {
+    String querySignature(NewebPayTrade trade, long dollars) {
         return digest("IV=%s&Amt=%s&MerchantID=%s&MerchantOrderNo=%s&Key=%s"
                 .formatted(iv, dollars, trade.merchantId(), trade.orderNo(), key));
     }
 
     /** Verifies a reply's signature, {@code CheckCode}. It signs the payment's ids and amount, but not its status or refundable balance. */
-    boolean isCheckCode(String given, NewebPayTrade trade, long dollars) {
+    boolean isValidCheckCode(String given, NewebPayTrade trade, long dollars) {
         String expected = digest("HashIV=%s&Amt=%s&MerchantID=%s&MerchantOrderNo=%s&TradeNo=%s&HashKey=%s"
                 .formatted(iv, dollars, trade.merchantId(), trade.orderNo(), trade.tradeNo(), key));
         return MessageDigest.isEqual(bytes(expected), bytes(given));

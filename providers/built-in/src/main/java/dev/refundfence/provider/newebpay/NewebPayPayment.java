@@ -1,7 +1,7 @@
 package dev.refundfence.provider.newebpay;
 
-import static dev.refundfence.provider.PaymentReadException.require;
-import static dev.refundfence.provider.PaymentReadException.required;
+import static dev.refundfence.provider.PaymentReadException.requireReadable;
+import static dev.refundfence.provider.PaymentReadException.requireField;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Json;
@@ -40,9 +40,9 @@ final class NewebPayPayment {
     /** Reads the {@code Result} object of NewebPay's reply. */
     static PaymentRead.Described parse(NewebPayTrade trade, NewebPayKeys keys, Json result)
             throws PaymentReadException {
-        Money amount = required(WholeDollars.parse(result.scalar("Amt")));
-        require(amount.minor() > 0 && trade.isNamedIn(result));
-        if (!keys.isCheckCode(result.string("CheckCode"), trade, WholeDollars.toDollars(amount))) {
+        Money amount = requireField(WholeDollars.parse(result.scalar("Amt")));
+        requireReadable(amount.minor() > 0 && trade.isNamedIn(result));
+        if (!keys.isValidCheckCode(result.string("CheckCode"), trade, WholeDollars.toDollars(amount))) {
             throw new PaymentReadException(new NotSent("the payment could not be read: its CheckCode is not valid"));
         }
         String type = result.string("PaymentType");
@@ -54,15 +54,15 @@ final class NewebPayPayment {
         if (UNPAID_FAILED_OR_VOIDED.contains(result.scalar("TradeStatus"))) {
             return new PaymentRead.Described(amount, new RefundedTotal(Capture.ENDED, 0, false, Map.of(), evidence));
         }
-        require(type.equals(PAYMENT_TYPE_CARD));
+        requireReadable(type.equals(PAYMENT_TYPE_CARD));
         return new PaymentRead.Described(amount, refundedTotal(result, amount, evidence));
     }
 
     private static RefundedTotal refundedTotal(Json result, Money amount, String evidence) throws PaymentReadException {
-        Progress capturing = required(PROGRESS_BY_CODE.get(result.scalar("CloseStatus")));
-        Progress refunding = required(PROGRESS_BY_CODE.get(result.scalar("BackStatus")));
+        Progress capturing = requireField(PROGRESS_BY_CODE.get(result.scalar("CloseStatus")));
+        Progress refunding = requireField(PROGRESS_BY_CODE.get(result.scalar("BackStatus")));
         String status = result.scalar("TradeStatus");
-        require(status.equals(STATUS_PAID) || (status.equals(STATUS_REFUNDED) && refunding != Progress.NONE));
+        requireReadable(status.equals(STATUS_PAID) || (status.equals(STATUS_REFUNDED) && refunding != Progress.NONE));
         Capture capture = capturing == Progress.DONE ? Capture.DONE : Capture.AWAITED;
         if (refunding == Progress.NONE) {
             if (capture == Capture.AWAITED) {
@@ -73,7 +73,7 @@ final class NewebPayPayment {
                 throw unsupportedPaymentError("only a part of it was captured, and only whole payments are refunded at NewebPay");
             }
         }
-        Money left = required(WholeDollars.parse(result.scalar("BackBalance")));
+        Money left = requireField(WholeDollars.parse(result.scalar("BackBalance")));
         long refunded = amount.minor() - left.minor();
         // The refunded amount must be zero if BackStatus shows no refund, and positive if it shows a finished one.
         // During a refund both are accepted, because we do not know when NewebPay lowers BackBalance.

@@ -1,6 +1,6 @@
 package dev.refundfence.provider.newebpay;
 
-import static dev.refundfence.provider.PaymentReadException.require;
+import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.HttpResult;
@@ -56,11 +56,11 @@ final class NewebPayReplies {
         });
     }
 
-    static PaymentRead readResult(NewebPayTrade trade, NewebPayKeys keys, HttpResult http) {
+    static PaymentRead paymentQueryResult(NewebPayTrade trade, NewebPayKeys keys, HttpResult http) {
         try {
             Json body = Json.parse(PaymentReadException.requireOkBody(http, reply -> null));
             String code = body.string("Status");
-            require(CODE.matcher(code).matches());
+            requireReadable(CODE.matcher(code).matches());
             return code.equals(SUCCESS)
                     ? NewebPayPayment.parse(trade, keys, body.object("Result"))
                     : new PaymentRead.NoAnswer(refusalOfQuery(code));

@@ -79,7 +79,7 @@ final class PayPalApi {
         // Only a rejection by PayPal is passed on. Another status would be mistaken for the reply to the request that
         // needed the token.
         if (reply.status() != 200) {
-            return PayPalReplies.rejection(reply) == null
+            return PayPalReplies.rejectionBeforeProcessing(reply) == null
                     ? new HttpResult.NeverSent("token_http_" + reply.status())
                     : reply;
         }

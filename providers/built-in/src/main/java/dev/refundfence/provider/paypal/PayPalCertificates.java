@@ -51,7 +51,7 @@ final class PayPalCertificates {
 
     /** The certificate's name in that URL; null unless the URL is at PayPal's API for our mode (live or sandbox), or at base-url. */
     @Nullable
-    String name(String address) {
+    String nameFromUrl(String address) {
         Matcher parts = CERT_URL_PATTERN.matcher(address);
         return parts.matches()
                         && List.of(

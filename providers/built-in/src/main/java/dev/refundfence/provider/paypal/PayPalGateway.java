@@ -107,14 +107,14 @@ final class PayPalGateway extends HttpGateway {
         }
         String id = Objects.requireNonNull(send.providerRefundId(), "no id of the refund is known");
         // Validate the id before it goes into a URL, because an operator may have typed it.
-        return PayPalRefund.ID.matcher(id).matches()
+        return PayPalRefund.ID_PATTERN.matcher(id).matches()
                 ? PayPalReplies.lookUpResult(send, api.get("/v2/payments/refunds/" + id))
                 : new ProviderResult(new Unknown("provider_refund_id_malformed"), null);
     }
 
     @Override
     public ProviderResult find(String providerRefundId) {
-        return PayPalRefund.ID.matcher(providerRefundId).matches()
+        return PayPalRefund.ID_PATTERN.matcher(providerRefundId).matches()
                 ? PayPalReplies.findResult(providerRefundId, api.get("/v2/payments/refunds/" + providerRefundId))
                 : new ProviderResult(new NotFound("no id of PayPal's"), null);
     }
@@ -123,12 +123,12 @@ final class PayPalGateway extends HttpGateway {
     public FoundPayment findPayment(String id) throws PaymentReadException {
         HttpResult http = api.get(capturePath(id));
         // An order's id has the form of a capture's, so only PayPal can tell which of the two this is.
-        HttpResult asOrder = PayPalReplies.isMissingOrForbidden(http) ? api.get(PayPalPayment.ORDERS + id) : null;
+        HttpResult asOrder = PayPalReplies.isMissingOrForbidden(http) ? api.get(PayPalPayment.ORDERS_PATH + id) : null;
         if (asOrder == null || PayPalReplies.isMissingOrForbidden(asOrder)) {
-            return PayPalPayment.found(id, http);
+            return PayPalPayment.parseFoundPayment(id, http);
         }
         String captureId = PayPalPayment.onlyCaptureOf(id, asOrder);
-        return PayPalPayment.found(captureId, api.get(capturePath(captureId)));
+        return PayPalPayment.parseFoundPayment(captureId, api.get(capturePath(captureId)));
     }
 
     @Override
@@ -164,7 +164,7 @@ final class PayPalGateway extends HttpGateway {
      */
     private ProviderResult lookUpInOrder(SendRequest send) {
         Function<HttpResult, ProviderResult> onError =
-                http -> ProviderResult.fromHttp(http, PayPalReplies::withoutRefund);
+                http -> ProviderResult.fromHttp(http, PayPalReplies::rejectedOrUnknownResult);
         HttpResult http = api.get(capturePath(send.providerPaymentId()));
         Json capture = Json.parse(http instanceof Replied reply && reply.status() == 200 ? reply.body() : "");
         if (!capture.string("id").equals(send.providerPaymentId())) {
@@ -187,7 +187,7 @@ final class PayPalGateway extends HttpGateway {
     }
 
     private static RefundListSearch.Page parsePage(SendRequest send, Json body) {
-        List<PayPalRefund> refunds = PayPalRefund.inOrder(body, send.providerPaymentId(), send.providerKey());
+        List<PayPalRefund> refunds = PayPalRefund.parseFromOrder(body, send.providerPaymentId(), send.providerKey());
         var reply = new Reply("listed", null, body.extract("id", "status"));
         return refunds == null
                 ? RefundListSearch.Page.unreadable(reply)

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.paypal;
 
-import static dev.refundfence.provider.PaymentReadException.require;
-import static dev.refundfence.provider.PaymentReadException.required;
+import static dev.refundfence.provider.PaymentReadException.requireReadable;
+import static dev.refundfence.provider.PaymentReadException.requireField;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Dispute;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PayPalPayment {
 
-    static final String ORDERS = "/v2/checkout/orders/";
+    static final String ORDERS_PATH = "/v2/checkout/orders/";
 
     /** Each dispute takes a request, so the read of a payment with more disputes fails. */
     private static final int MAX_DISPUTES = 5;
@@ -71,11 +71,11 @@ final class PayPalPayment {
     /** The path of the capture's order; null if it names none, as a subscription's capture does. */
     static @Nullable String orderPath(Json capture) {
         String id = capture.string("supplementary_data", "related_ids", "order_id");
-        return PayPalRefund.ID.matcher(id).matches() ? ORDERS + id : null;
+        return PayPalRefund.ID_PATTERN.matcher(id).matches() ? ORDERS_PATH + id : null;
     }
 
     /** Reads the payment from {@code http}, the reply to the request for the capture with that id. */
-    static FoundPayment found(String id, HttpResult http) throws PaymentReadException {
+    static FoundPayment parseFoundPayment(String id, HttpResult http) throws PaymentReadException {
         return new FoundPayment(id, captured(id, parseOkBody(http, "capture")));
     }
 
@@ -87,7 +87,7 @@ final class PayPalPayment {
                 .filter(capture -> !UNPAID_STATUSES.contains(capture.string("status")))
                 .map(capture -> capture.string("id"))
                 .toList();
-        require(order.string("id").equals(orderId) && ids.stream().allMatch(PayPalRefund.ID.asMatchPredicate()));
+        requireReadable(order.string("id").equals(orderId) && ids.stream().allMatch(PayPalRefund.ID_PATTERN.asMatchPredicate()));
         if (ids.size() != 1) {
             throw new IllegalArgumentException("provider_payment_id is a PayPal order with "
                     + (ids.isEmpty()
@@ -99,13 +99,13 @@ final class PayPalPayment {
 
     /** The captured amount; zero if the capture has failed or is still pending. */
     private static Money captured(String id, Json capture) throws PaymentReadException {
-        require(capture.string("id").equals(id));
-        Money amount = required(PayPalRefund.amount(capture, "amount"));
+        requireReadable(capture.string("id").equals(id));
+        Money amount = requireField(PayPalRefund.amount(capture, "amount"));
         String status = capture.string("status");
         if (UNPAID_STATUSES.contains(status) || (status.equals("PENDING") && !isHeldForDispute(capture))) {
             return new Money(0, amount.currency());
         }
-        require(Set.of("COMPLETED", "PENDING", "PARTIALLY_REFUNDED", "REFUNDED").contains(status));
+        requireReadable(Set.of("COMPLETED", "PENDING", "PARTIALLY_REFUNDED", "REFUNDED").contains(status));
         return amount;
     }
 
@@ -145,7 +145,7 @@ final class PayPalPayment {
                 .filter(refund -> listed == null || refund.parsed().status() == Status.FAILED)
                 .forEach(refund -> refunds.add(refund.toListEvent()));
         long total = all.stream()
-                .flatMap(refund -> Stream.ofNullable(refund.total()))
+                .flatMap(refund -> Stream.ofNullable(refund.captureRefundedTotal()))
                 .mapToLong(Money::minor)
                 .max()
                 .orElse(0);
@@ -183,7 +183,7 @@ final class PayPalPayment {
         HttpResult http = order == null ? null : api.get(order);
         return http == null || PayPalReplies.isMissingOrForbidden(http)
                 ? null
-                : required(PayPalRefund.inOrder(parseOkBody(http, "order"), query.providerPaymentId(), query.key()));
+                : requireField(PayPalRefund.parseFromOrder(parseOkBody(http, "order"), query.providerPaymentId(), query.key()));
     }
 
     /** Adds the refunds of our records that {@code found} lacks, each by its id. Returns whether PayPal has shown them all. */
@@ -195,9 +195,9 @@ final class PayPalPayment {
         }
         int expected = found.size() + unlisted.size();
         for (String id : unlisted) {
-            HttpResult http = PayPalRefund.ID.matcher(id).matches() ? api.get("/v2/payments/refunds/" + id) : null;
+            HttpResult http = PayPalRefund.ID_PATTERN.matcher(id).matches() ? api.get("/v2/payments/refunds/" + id) : null;
             if (http != null && !PayPalReplies.isMissingOrForbidden(http)) {
-                PayPalRefund refund = required(PayPalRefund.parse(parseOkBody(http, "refund"), query.providerPaymentId()));
+                PayPalRefund refund = requireField(PayPalRefund.parse(parseOkBody(http, "refund"), query.providerPaymentId()));
                 if (refund.id().equals(id)
                         && refund.parsed().providerPaymentId().equals(query.providerPaymentId())) {
                     found.add(refund);
@@ -208,26 +208,26 @@ final class PayPalPayment {
     }
 
     private static boolean showsTotal(PayPalRefund refund) {
-        return refund.total() != null || refund.parsed().status() == Status.FAILED;
+        return refund.captureRefundedTotal() != null || refund.parsed().status() == Status.FAILED;
     }
 
     private void listDisputes() throws PaymentReadException {
         Json page = fetch("/v1/customer/disputes?disputed_transaction_id=" + query.providerPaymentId(), "disputes");
         // PayPal may omit "items" if there are no disputes. The page must then have nothing but links and counts.
-        require(page.has()
+        requireReadable(page.has()
                 && (page.has("items")
                         || List.of("links", "total_items", "total_pages").containsAll(page.fieldNames())));
-        require(PayPalRefund.items(page, "links").stream()
+        requireReadable(PayPalRefund.items(page, "links").stream()
                 .noneMatch(link -> link.string("rel").equals("next")));
-        List<Json> items = page.has("items") ? required(page.items("items")) : List.of();
-        require(items.size() <= MAX_DISPUTES
+        List<Json> items = page.has("items") ? requireField(page.items("items")) : List.of();
+        requireReadable(items.size() <= MAX_DISPUTES
                 && items.size() >= Objects.requireNonNullElse(page.number("total_items"), 0L));
         for (Json item : items) {
             String id = item.string("dispute_id");
-            require(PayPalRefund.ID.matcher(id).matches());
+            requireReadable(PayPalRefund.ID_PATTERN.matcher(id).matches());
             // The list does not show how a dispute ended, so each one is fetched.
             Json dispute = fetch("/v1/customer/disputes/" + id, "dispute");
-            require(dispute.string("dispute_id").equals(id));
+            requireReadable(dispute.string("dispute_id").equals(id));
             addDispute(id, dispute);
         }
     }

@@ -34,7 +34,7 @@ public final class PayPalProvider extends BuiltInProvider {
     private static final ProviderContract CONTRACT = ProviderContract.NO_GUARANTEES
             .with(new KeyPromise(Alphabet.UUID, ProviderKey.UUID_LENGTH, Duration.ofHours(6), Resend.REPLAYS_ACCEPTED))
             .with(LookupPromise.by(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT))
-            .with(ProviderContract.NO_GUARANTEES.timeLimits().withWebhooks(TimeLimits.HOUR_THEN_DAILY))
+            .with(ProviderContract.NO_GUARANTEES.timeLimits().withWebhookFallbackPolling(TimeLimits.HOUR_THEN_DAILY))
             .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(6), 2))
             // The payment is fetched before each send, because only PayPal's API can confirm a dispute: a webhook's
             // body can be forged.

@@ -24,21 +24,21 @@ import org.jspecify.annotations.Nullable;
  * A refund in a reply or a webhook of PayPal's. Webhooks may have the shape of version 1 of the API, whose fields have
  * other names.
  *
- * @param total all that was refunded of the capture, at least up to and including this refund; null if PayPal does not
+ * @param captureRefundedTotal all that was refunded of the capture, at least up to and including this refund; null if PayPal does not
  *     say, or if this refund has failed
  * @param createdAt null if unknown
  * @param evidence the fields to store, without the note and the merchant's references, which may hold personal data
  */
 record PayPalRefund(
         ParsedRefund parsed,
-        @Nullable Money total,
+        @Nullable Money captureRefundedTotal,
         @Nullable Instant createdAt,
         String evidence) {
 
     /** The form of PayPal's ids, which must be safe in a URL and fit their columns. */
-    static final Pattern ID = Pattern.compile("[A-Za-z0-9-]{1,255}");
+    static final Pattern ID_PATTERN = Pattern.compile("[A-Za-z0-9-]{1,255}");
 
-    private static final Pattern CAPTURE_LINK = Pattern.compile(".*/payments/(?:captures?|sale)/(" + ID + ")");
+    private static final Pattern CAPTURE_LINK = Pattern.compile(".*/payments/(?:captures?|sale)/(" + ID_PATTERN + ")");
 
     /**
      * Parses a refund; null unless it has an id, an exact amount and a capture. {@code capture} is assumed if the
@@ -47,17 +47,17 @@ record PayPalRefund(
     static @Nullable PayPalRefund parse(Json json, String capture) {
         boolean isVersion1 = json.has("amount", "total");
         Money amount = isVersion1 ? unsignedAmount(json.object("amount")) : amount(json, "amount");
-        String payment = captureOf(json).isEmpty() ? capture : captureOf(json);
+        String payment = captureIdOf(json).isEmpty() ? capture : captureIdOf(json);
         if (amount == null
                 || payment.isEmpty()
-                || !ID.matcher(json.string("id")).matches()) {
+                || !ID_PATTERN.matcher(json.string("id")).matches()) {
             return null;
         }
         // A refund that was made without these fields shows the payment's values in them. So only a UUID is taken as
         // our idempotency key.
         String key = Stream.of("custom_id", "invoice_id", "custom", "invoice_number")
                 .map(json::string)
-                .filter(ProviderKey::isUuid)
+                .filter(ProviderKey::isVersion8Uuid)
                 .findFirst()
                 .orElse(null);
         String statusText = isVersion1 ? json.string("state").toUpperCase(Locale.ROOT) : json.string("status");
@@ -99,7 +99,7 @@ record PayPalRefund(
      * The PayPal order's refunds that belong to that capture or have that idempotency key; null if the order lacks the capture, or a refund
      * is unreadable.
      */
-    static @Nullable List<PayPalRefund> inOrder(Json order, String capture, @Nullable ProviderKey key) {
+    static @Nullable List<PayPalRefund> parseFromOrder(Json order, String capture, @Nullable ProviderKey key) {
         for (Json unit : items(order, "purchase_units")) {
             List<Json> captures = items(unit, "payments", "captures");
             if (captures.stream().anyMatch(each -> each.string("id").equals(capture))) {
@@ -122,14 +122,14 @@ record PayPalRefund(
     }
 
     /** The capture that a refund or a reversal belongs to; empty if it names none. Version 2 names it only in a link, which is not followed. */
-    static String captureOf(Json json) {
+    static String captureIdOf(Json json) {
         Stream<String> linked = items(json, "links").stream()
                 .filter(link -> List.of("up", "capture", "sale").contains(link.string("rel")))
                 .map(link -> CAPTURE_LINK.matcher(link.string("href")))
                 .filter(Matcher::matches)
                 .map(link -> link.group(1));
         return Stream.concat(linked, Stream.of(json.string("sale_id"), json.string("capture_id")))
-                .filter(ID.asMatchPredicate())
+                .filter(ID_PATTERN.asMatchPredicate())
                 .findFirst()
                 .orElse("");
     }
@@ -178,10 +178,10 @@ record PayPalRefund(
 
     /** Adds the capture's refunded total to the reply if it exceeds this refund's amount, which shows that there are other refunds. */
     private Reply withRefundedTotal(Reply reply) {
-        return total == null
-                        || total.minor()
+        return captureRefundedTotal == null
+                        || captureRefundedTotal.minor()
                                 <= Objects.requireNonNull(parsed.amount()).minor()
                 ? reply
-                : reply.with(new PaymentHint(List.of(parsed.providerPaymentId()), total));
+                : reply.with(new PaymentHint(List.of(parsed.providerPaymentId()), captureRefundedTotal));
     }
 }

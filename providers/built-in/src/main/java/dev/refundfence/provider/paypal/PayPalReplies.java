@@ -83,13 +83,13 @@ final class PayPalReplies {
         String id = body.string("id");
         boolean isMinimal = isSuccess(reply)
                 && !body.has("amount")
-                && PayPalRefund.ID.matcher(id).matches()
+                && PayPalRefund.ID_PATTERN.matcher(id).matches()
                 && Set.of("COMPLETED", "PENDING").contains(body.string("status"));
         return isMinimal
                 ? new ProviderResult(
                         new Pending(id, "PayPal has accepted it, and its amount is not confirmed yet"),
                         new Reply("pending", null, body.extract("id", "status"), id, null))
-                : withoutRefund(reply);
+                : rejectedOrUnknownResult(reply);
     }
 
     static ProviderResult lookUpResult(SendRequest send, HttpResult http) {
@@ -100,7 +100,7 @@ final class PayPalReplies {
                     .string("custom_id")
                     .equals(send.providerKey().value());
             PayPalRefund refund = parseRefund(reply, hasOurKey ? send.providerPaymentId() : "");
-            return refund == null ? withoutRefund(reply) : refund.toResult(send);
+            return refund == null ? rejectedOrUnknownResult(reply) : refund.toResult(send);
         });
     }
 
@@ -110,7 +110,7 @@ final class PayPalReplies {
             if (refund != null) {
                 return ProviderResult.found(id, refund.toLookUpEvent());
             }
-            return isMissing(reply) ? errorResult(new NotFound("by its id"), reply, null) : withoutRefund(reply);
+            return isMissing(reply) ? errorResult(new NotFound("by its id"), reply, null) : rejectedOrUnknownResult(reply);
         });
     }
 
@@ -142,11 +142,11 @@ final class PayPalReplies {
                         StopReason.PAYMENT_NOT_FOUND,
                         "PayPal does not show the capture; the id may be its order's, or the credentials another application's",
                         null)
-                : rejection(reply);
+                : rejectionBeforeProcessing(reply);
     }
 
     /** Null unless PayPal itself has rejected the request before processing it, for its rate limit or credentials. */
-    static @Nullable NotSent rejection(Replied reply) {
+    static @Nullable NotSent rejectionBeforeProcessing(Replied reply) {
         Json body = Json.parse(reply.body());
         if (reply.status() == 429 && body.string("name").equals("RATE_LIMIT_REACHED")) {
             return new NotSent("rate_limited", reply.retryAfter());
@@ -164,8 +164,8 @@ final class PayPalReplies {
                 : null;
     }
 
-    static ProviderResult withoutRefund(Replied reply) {
-        NotSent rejection = rejection(reply);
+    static ProviderResult rejectedOrUnknownResult(Replied reply) {
+        NotSent rejection = rejectionBeforeProcessing(reply);
         String why = Stream.concat(
                         Stream.of("http_" + reply.status()),
                         issues(reply).stream().limit(1))

@@ -50,7 +50,7 @@ public final class PayPalReport extends Report {
                 return parseTransaction(row);
             }
             case "SH" -> {
-                requireAccount(row.cell(3));
+                requireSameAccountInAllRows(row.cell(3));
                 extendPeriod(ReportCells.time("the period's start", row.cell(1), ZoneOffset.UTC));
                 extendPeriod(ReportCells.time("the period's end", row.cell(2), ZoneOffset.UTC));
             }
@@ -98,7 +98,7 @@ public final class PayPalReport extends Report {
                 row.number(),
                 status.isDispute() ? null : ReportCells.providerKey(row, "invoice id", "custom field"),
                 ReportCells.id(row, isDebit ? "transaction id" : "paypal reference id"),
-                ReportCells.hundredths(row, "gross transaction amount", "gross transaction currency"),
+                ReportCells.amountInHundredths(row, "gross transaction amount", "gross transaction currency"),
                 status,
                 isDebit ? ReportCells.ids(row, "paypal reference id") : List.of(),
                 ReportCells.id(row, "transaction id"),

@@ -34,7 +34,7 @@ final class PayPalWebhooks implements WebhookReader {
      * The oldest signature that is accepted. PayPal repeats a webhook for three days, and does not say whether it signs
      * each repeat anew.
      */
-    static final Duration OLDEST = Duration.ofDays(4);
+    static final Duration MAX_SIGNATURE_AGE = Duration.ofDays(4);
 
     /** The events to which the merchant must subscribe, or a refund or chargeback could go unnoticed. */
     static final List<String> REQUIRED_EVENTS = List.of(
@@ -66,7 +66,7 @@ final class PayPalWebhooks implements WebhookReader {
     @Override
     public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
         UnaryOperator<String> header = name -> String.join(",", headers.getOrDefault("paypal-" + name, List.of()));
-        String name = certificates.name(header.apply("cert-url"));
+        String name = certificates.nameFromUrl(header.apply("cert-url"));
         if (name == null) {
             return new Forged(
                     "its certificate is not at the PayPal API of this mode: set account and base-url to the webhook's mode");
@@ -77,8 +77,8 @@ final class PayPalWebhooks implements WebhookReader {
         } catch (DateTimeParseException malformed) {
             return new Forged("the header paypal-transmission-time is missing or malformed");
         }
-        if (!signedAt.isAfter(clock.instant().minus(OLDEST))) {
-            return new Forged("it was signed over " + OLDEST.toDays() + " days ago");
+        if (!signedAt.isAfter(clock.instant().minus(MAX_SIGNATURE_AGE))) {
+            return new Forged("it was signed over " + MAX_SIGNATURE_AGE.toDays() + " days ago");
         }
         if (signedAt.isAfter(clock.instant().plus(CLOCK_SKEW))) {
             return new Forged("it was signed in the future; check this machine's clock");
@@ -137,7 +137,7 @@ final class PayPalWebhooks implements WebhookReader {
         } else if (type.matches("PAYMENT\\.(CAPTURE|SALE)\\.REVERSED")) {
             // A reversal looks like a refund, but a dispute or a bank has taken the money. Reading the payment tells
             // which.
-            String named = PayPalRefund.captureOf(resource);
+            String named = PayPalRefund.captureIdOf(resource);
             boolean isThePayment =
                     named.isEmpty() && !event.string("resource_type").equals("refund");
             captures = List.of(isThePayment ? resource.string("id") : named);
@@ -150,13 +150,13 @@ final class PayPalWebhooks implements WebhookReader {
         }
         if (captures.isEmpty()
                 || captures.size() > MAX_CAPTURES_PER_EVENT
-                || !captures.stream().allMatch(PayPalRefund.ID.asMatchPredicate())) {
+                || !captures.stream().allMatch(PayPalRefund.ID_PATTERN.asMatchPredicate())) {
             return new Authentic(ProviderEvent.unreadable(id, text));
         }
         boolean isOpenInquiry = resource.string("dispute_life_cycle_stage").equals("INQUIRY")
                 && !resource.string("status").equals("RESOLVED");
         String named = resource.string("dispute_id");
-        String disputeId = PayPalRefund.ID.matcher(named).matches() ? named : PaymentHint.ANY_DISPUTE;
+        String disputeId = PayPalRefund.ID_PATTERN.matcher(named).matches() ? named : PaymentHint.ANY_DISPUTE;
         return isOpenInquiry
                 ? new Ignored()
                 : new WebhookMessage.Batch(captures.stream()

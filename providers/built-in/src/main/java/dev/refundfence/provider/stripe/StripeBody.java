@@ -55,7 +55,7 @@ record StripeBody(Json json, String text) {
             "unknown");
 
     /** The form of a Stripe id. It must be safe in a URL and fit its database column: a truncated id could be another object's. */
-    static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,255}");
+    static final Pattern ID_PATTERN = Pattern.compile("[A-Za-z0-9_-]{1,255}");
 
     /** The last epoch second of the year 9999. */
     private static final long MAX_EPOCH_SECOND = 253_402_300_799L;
@@ -70,7 +70,7 @@ record StripeBody(Json json, String text) {
     }
 
     /** For a charge, its newest refund, which has no fields if it lists none. Any other object is returned as it is. */
-    StripeBody refund() {
+    StripeBody refundObject() {
         if (!isCharge()) {
             return this;
         }
@@ -84,12 +84,12 @@ record StripeBody(Json json, String text) {
     /** The valid ids of the payment that this refund, dispute or charge belongs to. */
     List<String> paymentIds() {
         return Stream.of(idIn("payment_intent"), idIn(isCharge() ? "id" : "charge"))
-                .filter(ID.asMatchPredicate())
+                .filter(ID_PATTERN.asMatchPredicate())
                 .toList();
     }
 
     /** Of a charge: what was authorised and not captured, in Stripe's unit; zero if it does not say. */
-    long uncaptured() {
+    long uncapturedAmount() {
         Long authorised = number("amount");
         Long captured = number("amount_captured");
         return authorised == null || captured == null ? 0 : Math.max(0, authorised - captured);
@@ -100,8 +100,8 @@ record StripeBody(Json json, String text) {
      * Null if neither.
      */
     @Nullable
-    PaymentHint hint() {
-        if (refund().string("failure_reason").equals("charge_for_pending_refund_disputed")) {
+    PaymentHint paymentHint() {
+        if (refundObject().string("failure_reason").equals("charge_for_pending_refund_disputed")) {
             return new PaymentHint(paymentIds(), null);
         }
         Long refunded = number("amount_refunded");
@@ -111,7 +111,7 @@ record StripeBody(Json json, String text) {
         // After a partial capture, amount_refunded may include the uncaptured amount, which was released and not
         // refunded. So report zero, which leaves the refundable balance alone and only makes the application fetch the
         // payment from Stripe.
-        long total = uncaptured() == 0 ? refunded : 0;
+        long total = uncapturedAmount() == 0 ? refunded : 0;
         return new PaymentHint(paymentIds(), StripeAmounts.fromWire(total, string("currency")));
     }
 
@@ -122,10 +122,10 @@ record StripeBody(Json json, String text) {
 
     /** This object as a refund; null if it is no refund, or lacks a valid id, a currency or an amount. */
     @Nullable
-    StripeRefund entry() {
+    StripeRefund parseRefund() {
         Long amount = json.number("amount");
         if (!string("object").equals("refund")
-                || !ID.matcher(string("id")).matches()
+                || !ID_PATTERN.matcher(string("id")).matches()
                 || string("currency").isEmpty()
                 || amount == null) {
             return null;
@@ -161,7 +161,7 @@ record StripeBody(Json json, String text) {
 
     /** For a balance, what is available in that currency, which may be negative; null if it shows none. */
     @Nullable
-    Money available(String currency) {
+    Money availableBalance(String currency) {
         for (StripeBody funds : elements("available")) {
             Long amount = funds.json.number("amount");
             if (funds.string("currency").equalsIgnoreCase(currency) && amount != null) {
@@ -215,7 +215,7 @@ record StripeBody(Json json, String text) {
 
     /** A field that holds true or false; else null. */
     @Nullable
-    Boolean flag(String field) {
+    Boolean booleanField(String field) {
         String value = json.scalar(field);
         return (json.isString(field) || !value.matches("true|false")) ? null : Boolean.valueOf(value);
     }
@@ -223,7 +223,7 @@ record StripeBody(Json json, String text) {
     /** This object as a dispute; null if it lacks its id or names no payment, as in a thin event. */
     @Nullable
     Dispute dispute(@Nullable Instant reportedAt) {
-        return isCharge() || paymentIds().isEmpty() || !ID.matcher(string("id")).matches()
+        return isCharge() || paymentIds().isEmpty() || !ID_PATTERN.matcher(string("id")).matches()
                 ? null
                 : new Dispute(string("id"), paymentIds(), disputeStatus(), disputedAmount(), reportedAt);
     }
@@ -286,15 +286,15 @@ record StripeBody(Json json, String text) {
 
     /** Whether this is certainly the last page. */
     boolean isLastPage() {
-        return Objects.equals(flag("has_more"), false);
+        return Objects.equals(booleanField("has_more"), false);
     }
 
-    Reply reply(String defaultStatus) {
-        return reply(defaultStatus, hint());
+    Reply toReply(String defaultStatus) {
+        return toReply(defaultStatus, paymentHint());
     }
 
-    Reply reply(String defaultStatus, @Nullable PaymentHint hint) {
-        StripeRefund refund = entry();
+    Reply toReply(String defaultStatus, @Nullable PaymentHint hint) {
+        StripeRefund refund = parseRefund();
         String status = refund == null || refund.status().isEmpty() ? defaultStatus : refund.status();
         return refund == null
                 ? new Reply(status, null, payload(), null, null, hint, null)

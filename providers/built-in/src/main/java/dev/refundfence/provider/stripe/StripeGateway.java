@@ -41,7 +41,7 @@ final class StripeGateway extends HttpGateway {
 
     @Override
     public boolean isOtherFormOfId(String id) {
-        return StripeRequest.isCharge(id);
+        return StripeRequest.isChargeId(id);
     }
 
     @Override
@@ -87,7 +87,7 @@ final class StripeGateway extends HttpGateway {
             case PROVIDER_ID -> {
                 String id = Objects.requireNonNull(send.providerRefundId(), "no id of the refund is known");
                 // Validate the id: an operator may have typed it.
-                yield StripeBody.ID.matcher(id).matches()
+                yield StripeBody.ID_PATTERN.matcher(id).matches()
                         ? StripeReplies.lookUpResult(send, get(REFUNDS + "/" + id))
                         : new ProviderResult(new ProviderOutcome.Unknown("provider_refund_id_malformed"), null);
             }
@@ -121,15 +121,15 @@ final class StripeGateway extends HttpGateway {
 
     @Override
     public ProviderResult find(String providerRefundId) {
-        return StripeBody.ID.matcher(providerRefundId).matches()
-                ? StripePayments.find(providerRefundId, contract().lookup().maxRequests(), this::get)
+        return StripeBody.ID_PATTERN.matcher(providerRefundId).matches()
+                ? StripePayments.findRefund(providerRefundId, contract().lookup().maxRequests(), this::get)
                 : new ProviderResult(new ProviderOutcome.NotFound("no id of Stripe's"), null);
     }
 
     @Override
     public @Nullable Money balance(String currency) {
         return get("/v1/balance") instanceof HttpResult.Replied reply && reply.status() == 200
-                ? StripeBody.parse(reply.body()).available(currency)
+                ? StripeBody.parse(reply.body()).availableBalance(currency)
                 : null;
     }
 

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.stripe;
 
-import static dev.refundfence.provider.PaymentReadException.require;
-import static dev.refundfence.provider.PaymentReadException.required;
+import static dev.refundfence.provider.PaymentReadException.requireReadable;
+import static dev.refundfence.provider.PaymentReadException.requireField;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
@@ -106,7 +106,7 @@ final class StripePayments {
                     + " give the charge that succeeded, or its payment intent (pi_…)");
         }
         String intent = found.idIn("payment_intent");
-        require(StripeRequest.isPaymentId(intent) && !StripeRequest.isCharge(intent));
+        requireReadable(StripeRequest.isPaymentId(intent) && !StripeRequest.isChargeId(intent));
         return findPayment(intent, get);
     }
 
@@ -114,14 +114,14 @@ final class StripePayments {
      * Looks up a refund by Stripe's id, whoever made it. The id must be valid. If the refund's payment had to be read to rule out a
      * released rest, the result also has that payment's refunded total.
      */
-    static ProviderResult find(String id, int maxPages, Function<String, HttpResult> get) {
+    static ProviderResult findRefund(String id, int maxPages, Function<String, HttpResult> get) {
         HttpResult http = get.apply(StripeGateway.REFUNDS + "/" + id);
         ProviderResult result = StripeReplies.findResult(id, http);
         if (result.reports().isEmpty() || !(http instanceof Replied reply)) {
             return result;
         }
         StripeRefund refund =
-                Objects.requireNonNull(StripeBody.parse(reply.body()).entry());
+                Objects.requireNonNull(StripeBody.parse(reply.body()).parseRefund());
         StripePayments payment = new StripePayments(refund.paymentId(), get, maxPages);
         return switch (payment.fetchKindOf(refund, false)) {
             case REFUND ->
@@ -152,14 +152,14 @@ final class StripePayments {
         };
         StripePayments payment = new StripePayments(send.providerPaymentId(), limited, maxRequests);
         ProviderResult result =
-                StripeReplies.fromList(send, maxRequests, last -> limited.apply(payment.refundsPagePath(last)));
+                StripeReplies.searchRefundList(send, maxRequests, last -> limited.apply(payment.refundsPagePath(last)));
         if (result.reports().isEmpty() || !(replies.getLast() instanceof Replied reply)) {
             return result;
         }
         StripeBody page = StripeBody.parse(reply.body());
         List<StripeBody> items = page.items();
         StripeRefund oldest =
-                items == null || items.isEmpty() ? null : items.getLast().entry();
+                items == null || items.isEmpty() ? null : items.getLast().parseRefund();
         EntryKind kind = oldest == null || !page.isLastPage() ? EntryKind.REFUND : payment.fetchKindOf(oldest, true);
         if (oldest == null || kind == EntryKind.REFUND || kind == EntryKind.UNANSWERED) {
             return result;
@@ -178,7 +178,7 @@ final class StripePayments {
         }
         StripeBody charge = chargeOf(payment);
         long refunded = recordRefundedTotal(charge, captured.currency());
-        if (required(charge.flag("disputed"))) {
+        if (requireField(charge.booleanField("disputed"))) {
             listDisputes();
         }
         Money total = StripeAmounts.fromWire(refunded, captured.currency());
@@ -200,11 +200,11 @@ final class StripePayments {
     }
 
     private Money captured(StripeBody payment) throws PaymentReadException {
-        boolean isCharge = StripeRequest.isCharge(paymentId);
-        long wire = required(payment.number(isCharge ? "amount_captured" : "amount_received"));
+        boolean isCharge = StripeRequest.isChargeId(paymentId);
+        long wire = requireField(payment.number(isCharge ? "amount_captured" : "amount_received"));
         // A bank debit's charge may show a captured amount while it is pending, or after it has failed.
         boolean isPaid = !isCharge || payment.string("status").equals("succeeded");
-        return required(StripeAmounts.fromWire(isPaid ? wire : 0, payment.string("currency")));
+        return requireField(StripeAmounts.fromWire(isPaid ? wire : 0, payment.string("currency")));
     }
 
     private static Split splitOf(StripeBody payment, StripeBody charge) {
@@ -224,12 +224,12 @@ final class StripePayments {
      * listed refunds add up to less.
      */
     private long recordRefundedTotal(StripeBody charge, String currency) throws PaymentReadException {
-        long refunded = required(charge.number("amount_refunded"));
-        require(charge.number("amount") != null && charge.number("amount_captured") != null);
+        long refunded = requireField(charge.number("amount_refunded"));
+        requireReadable(charge.number("amount") != null && charge.number("amount_captured") != null);
         Money total = StripeAmounts.fromWire(refunded, currency);
         // The refunded total of a disputed or partly captured charge is not trusted. Report zero instead, which leaves
         // the refundable balance alone and only makes the application read the payment again.
-        boolean isTotalTrusted = !required(charge.flag("disputed")) && total != null && charge.uncaptured() == 0;
+        boolean isTotalTrusted = !requireField(charge.booleanField("disputed")) && total != null && charge.uncapturedAmount() == 0;
         refundedTotalHint = new PaymentHint(List.of(paymentId), isTotalTrusted ? total : new Money(0, currency));
         return refunded;
     }
@@ -238,10 +238,10 @@ final class StripePayments {
     // stop no refund.
     private void listDisputes() throws PaymentReadException {
         StripeBody page = fetch(listPath("/v1/disputes"), "Disputes");
-        List<StripeBody> items = required(page.items());
-        require(page.isLastPage() && !items.isEmpty());
+        List<StripeBody> items = requireField(page.items());
+        requireReadable(page.isLastPage() && !items.isEmpty());
         for (StripeBody item : items) {
-            Dispute dispute = required(item.dispute(null));
+            Dispute dispute = requireField(item.dispute(null));
             if (!item.isInquiry()) {
                 disputes.add(dispute);
             }
@@ -254,7 +254,7 @@ final class StripePayments {
             throws PaymentReadException {
         boolean complete = listRefunds();
         List<StripeRefund> entries = listed.stream()
-                .map(item -> Objects.requireNonNull(item.entry()))
+                .map(item -> Objects.requireNonNull(item.parseRefund()))
                 .toList();
         EntryKind oldest = complete && !entries.isEmpty() ? kindOf(entries.getLast(), charge, true) : EntryKind.REFUND;
         if (oldest != EntryKind.REFUND) {
@@ -274,10 +274,10 @@ final class StripePayments {
                 .sum();
         // If the list is too long to read, it is enough that Stripe's refunded total equals the sum of the refunds in
         // our records. That does not hold after a partial capture, whose total may include the released rest.
-        if (!complete && matchesOurRecords && charge.uncaptured() == 0) {
+        if (!complete && matchesOurRecords && charge.uncapturedAmount() == 0) {
             return RefundCoverage.EXPLAINED;
         }
-        long refunded = required(charge.number("amount_refunded"));
+        long refunded = requireField(charge.number("amount_refunded"));
         isListBelowTotal = listedSum < refunded;
         // The sublist leaves out the released rest, which is the last entry.
         if (!complete || mayHavePaidAlready || isListBelowTotal || sumsBelowOurRecords(entries.subList(0, listed.size()), query)) {
@@ -289,7 +289,7 @@ final class StripePayments {
         if (refunded > 0) {
             StripeBody later = chargeOf(fetchPayment());
             isListBelowTotal = listedSum < recordRefundedTotal(later, currency);
-            if (required(later.flag("disputed")) && !required(charge.flag("disputed"))) {
+            if (requireField(later.booleanField("disputed")) && !requireField(charge.booleanField("disputed"))) {
                 listDisputes();
             }
             // The later total is also unchanged if a listed refund has failed and an equal one is new. So list again.
@@ -302,8 +302,8 @@ final class StripePayments {
     private boolean hasListChanged(List<StripeRefund> before) throws PaymentReadException {
         List<StripeBody> changed = new ArrayList<>();
         for (StripeBody item :
-                required(fetch(refundsPagePath(Optional.empty()), "Refunds").items())) {
-            StripeRefund now = required(item.entry());
+                requireField(fetch(refundsPagePath(Optional.empty()), "Refunds").items())) {
+            StripeRefund now = requireField(item.parseRefund());
             if (before.stream().noneMatch(then -> then.id().equals(now.id()) && hasFailed(then) == hasFailed(now))) {
                 changed.add(item);
                 listed.removeIf(old -> now.id().equals(old.string("id")));
@@ -342,8 +342,8 @@ final class StripePayments {
         Optional<String> last = Optional.empty();
         for (int pages = 0; pages < maxPages; pages++) {
             StripeBody page = fetch(refundsPagePath(last), "Refunds");
-            for (StripeBody item : required(page.items())) {
-                last = Optional.of(required(item.entry()).id());
+            for (StripeBody item : requireField(page.items())) {
+                last = Optional.of(requireField(item.parseRefund()).id());
                 listed.add(item);
             }
             if (page.isLastPage()) {
@@ -364,7 +364,7 @@ final class StripePayments {
             Money total = refunded == null ? null : StripeAmounts.fromWire(refunded, payment.string("currency"));
             // The refunded total leaves out disputed money. So report zero for a disputed charge, which only makes the
             // application read the whole payment with its disputes.
-            boolean disputed = Boolean.TRUE.equals(chargeOf(payment).flag("disputed"));
+            boolean disputed = Boolean.TRUE.equals(chargeOf(payment).booleanField("disputed"));
             refundedTotalHint = total == null
                     ? null
                     : new PaymentHint(List.of(paymentId), disputed ? new Money(0, total.currency()) : total);
@@ -375,10 +375,10 @@ final class StripePayments {
     }
 
     private EntryKind kindOf(StripeRefund refund, StripeBody charge, boolean knownAsOldest) throws PaymentReadException {
-        if (isCertainlyRefund(refund) || charge.uncaptured() == 0 || refund.wireAmount() != charge.uncaptured()) {
+        if (isCertainlyRefund(refund) || charge.uncapturedAmount() == 0 || refund.wireAmount() != charge.uncapturedAmount()) {
             return EntryKind.REFUND;
         }
-        if (refund.wireAmount() > required(charge.number("amount_captured"))) {
+        if (refund.wireAmount() > requireField(charge.number("amount_captured"))) {
             return EntryKind.RELEASED;
         }
         if (!knownAsOldest && !isOldest(refund)) {
@@ -408,7 +408,7 @@ final class StripePayments {
 
     /** The balance transaction's category; empty if Stripe refuses to show it, since that permission is optional. */
     private String reportingCategory(String transaction) throws PaymentReadException {
-        if (!StripeBody.ID.matcher(transaction).matches()) {
+        if (!StripeBody.ID_PATTERN.matcher(transaction).matches()) {
             return "";
         }
         try {
@@ -437,20 +437,20 @@ final class StripePayments {
     }
 
     private StripeBody fetchById() throws PaymentReadException {
-        StripeBody payment = StripeRequest.isCharge(paymentId)
+        StripeBody payment = StripeRequest.isChargeId(paymentId)
                 ? fetch("/v1/charges/" + paymentId, "Charges")
                 : fetch("/v1/payment_intents/" + paymentId + "?expand%5B%5D=" + LATEST_CHARGE_FIELD, "PaymentIntents and Charges");
-        require(payment.string("id").equals(paymentId));
+        requireReadable(payment.string("id").equals(paymentId));
         return payment;
     }
 
     /** Only an explicit null in "payment_intent" proves that a charge has no intent; with the field missing, it is assumed to have one. */
     private boolean isChargeOfIntent(StripeBody payment) {
-        return StripeRequest.isCharge(paymentId) && !payment.isNull("payment_intent");
+        return StripeRequest.isChargeId(paymentId) && !payment.isNull("payment_intent");
     }
 
     private StripeBody chargeOf(StripeBody payment) {
-        return StripeRequest.isCharge(paymentId) ? payment : payment.object(LATEST_CHARGE_FIELD);
+        return StripeRequest.isChargeId(paymentId) ? payment : payment.object(LATEST_CHARGE_FIELD);
     }
 
     private String refundsPagePath(Optional<String> last) {
@@ -459,7 +459,7 @@ final class StripePayments {
     }
 
     private String listPath(String path) {
-        return path + "?" + StripeRequest.parameterFor(paymentId) + "=" + paymentId + "&limit=" + MAX_PAGE_SIZE;
+        return path + "?" + StripeRequest.paymentParameterName(paymentId) + "=" + paymentId + "&limit=" + MAX_PAGE_SIZE;
     }
 
     /** {@code resources} names what a restricted API key must be allowed to read, for the error message. */

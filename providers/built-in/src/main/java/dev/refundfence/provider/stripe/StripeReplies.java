@@ -73,12 +73,12 @@ final class StripeReplies {
 
     /** The refund in {@code object} as an event with that id; null if {@code object} is no readable refund. */
     static @Nullable ProviderEvent toEvent(String id, StripeBody object) {
-        return toEvent(id, object, object.hint());
+        return toEvent(id, object, object.paymentHint());
     }
 
     /** Like {@link #toEvent(String, StripeBody)}, with this hint in place of the refund's own. */
     static @Nullable ProviderEvent toEvent(String id, StripeBody object, @Nullable PaymentHint hint) {
-        StripeRefund refund = object.entry();
+        StripeRefund refund = object.parseRefund();
         if (refund == null) {
             return null;
         }
@@ -90,7 +90,7 @@ final class StripeReplies {
                 id,
                 new ProviderEvent.RefundRef(refund.providerKey(), refund.id()),
                 refund.toParsedRefund()::comparedWith,
-                object.reply("no_status", hint),
+                object.toReply("no_status", hint),
                 new ReportedRefund(
                         refund.id(), object.paymentIds(), refund.amount(), refund.state(), createdNoLaterThan));
     }
@@ -115,7 +115,7 @@ final class StripeReplies {
     }
 
     /** Looks the refund up in a list. {@code fetch} requests the page after a refund id, or the first page. */
-    static ProviderResult fromList(SendRequest send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
+    static ProviderResult searchRefundList(SendRequest send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
         return RefundListSearch.search(
                 send, maxRequests, fetch, body -> parsePage(send, StripeBody.parse(body)), http -> lookUpResult(send, http));
     }
@@ -123,14 +123,14 @@ final class StripeReplies {
     private static RefundListSearch.Page parsePage(SendRequest send, StripeBody body) {
         List<StripeBody> items = body.items();
         if (items == null) {
-            return RefundListSearch.Page.unreadable(body.reply(LISTED_STATUS));
+            return RefundListSearch.Page.unreadable(body.toReply(LISTED_STATUS));
         }
         List<ListedRefund> refunds = new ArrayList<>();
         for (StripeBody item : items) {
-            StripeRefund refund = item.entry();
+            StripeRefund refund = item.parseRefund();
             Money amount = refund == null ? null : refund.amount();
             if (refund == null || amount == null) {
-                return RefundListSearch.Page.unreadable(body.reply(LISTED_STATUS));
+                return RefundListSearch.Page.unreadable(body.toReply(LISTED_STATUS));
             }
             refunds.add(new ListedRefund(
                     refund.id(),
@@ -138,13 +138,13 @@ final class StripeReplies {
                     amount,
                     refund.createdAt(),
                     refund.toParsedRefund().comparedWith(send),
-                    item.reply(LISTED_STATUS),
+                    item.toReply(LISTED_STATUS),
                     toEvent(refund.id(), item)));
         }
         Optional<String> lastId = refunds.isEmpty()
                 ? Optional.empty()
                 : Optional.of(refunds.getLast().id());
-        return new RefundListSearch.Page(body.reply(LISTED_STATUS), refunds, body.isLastPage(), lastId);
+        return new RefundListSearch.Page(body.toReply(LISTED_STATUS), refunds, body.isLastPage(), lastId);
     }
 
     private ProviderResult read(HttpResult http) {
@@ -153,8 +153,8 @@ final class StripeReplies {
             ProviderOutcome outcome = outcome(reply, body);
             PaymentHint hint = outcome instanceof Declined && StripeRefusals.saysRefundedOrDisputed(body)
                     ? new PaymentHint(List.of(send.providerPaymentId()), null)
-                    : body.hint();
-            return new ProviderResult(outcome, body.reply("http_" + reply.status(), hint))
+                    : body.paymentHint();
+            return new ProviderResult(outcome, body.toReply("http_" + reply.status(), hint))
                     .withReason(body.string("error", "message"));
         });
     }
@@ -163,7 +163,7 @@ final class StripeReplies {
         String code = StripeRefusals.errorCode(body);
         return switch (reply.status()) {
             case 200, 201 -> {
-                StripeRefund refund = body.entry();
+                StripeRefund refund = body.parseRefund();
                 yield refund == null
                         ? new Unknown("unreadable_answer")
                         : refund.toParsedRefund().comparedWith(send);

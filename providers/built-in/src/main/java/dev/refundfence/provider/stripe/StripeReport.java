@@ -48,7 +48,7 @@ public final class StripeReport extends Report {
 
     @Override
     protected @Nullable SettlementLine read(CsvRow row) {
-        requireAccount(row.text("account_id"));
+        requireSameAccountInAllRows(row.text("account_id"));
         // Prefer "created_utc": "created" is in the time zone that was chosen for the download, which the file does not
         // name.
         String created = row.optional("created_utc") == null ? "created" : "created_utc";
@@ -97,7 +97,7 @@ public final class StripeReport extends Report {
             countSkipped("dispute of no amount");
             return null;
         }
-        Money settled = ReportCells.decimal(row, "gross", "currency");
+        Money settled = ReportCells.decimalAmount(row, "gross", "currency");
         if (row.text("gross").startsWith("-") != (status == Status.SUCCEEDED || status == Status.CHARGEBACK)) {
             throw ReportCells.invalid(
                     row,
@@ -123,7 +123,7 @@ public final class StripeReport extends Report {
                 row.number(),
                 ofDispute ? null : ReportCells.providerKey(row, PROVIDER_KEY_COLUMN),
                 id,
-                lacksCustomerAmount ? settled : ReportCells.decimal(row, "customer_facing_amount", "customer_facing_currency"),
+                lacksCustomerAmount ? settled : ReportCells.decimalAmount(row, "customer_facing_amount", "customer_facing_currency"),
                 status,
                 namesNoPayment ? List.of() : ReportCells.ids(row, "payment_intent_id", "charge_id"),
                 String.join("", ReportCells.ids(row, "balance_transaction_id")),

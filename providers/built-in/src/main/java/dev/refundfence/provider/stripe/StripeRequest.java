@@ -54,7 +54,7 @@ record StripeRequest(String version, String form) {
                         parameter(
                                 "metadata[" + PROVIDER_KEY + "]",
                                 send.providerKey().value()),
-                        parameter(parameterFor(send.providerPaymentId()), send.providerPaymentId()),
+                        parameter(paymentParameterName(send.providerPaymentId()), send.providerPaymentId()),
                         parameter("metadata[order_number]", labels.orderNumber(LONGEST_METADATA_VALUE)),
                         parameter("metadata[reason]", labels.reason(LONGEST_METADATA_VALUE)),
                         parameter("reason", FORWARDED_REASONS.contains(labels.reason()) ? labels.reason() : ""),
@@ -109,12 +109,12 @@ record StripeRequest(String version, String form) {
         return PAYMENT_ID.matcher(id).matches();
     }
 
-    static boolean isCharge(String id) {
+    static boolean isChargeId(String id) {
         return isPaymentId(id) && !id.startsWith("pi_");
     }
 
     /** The name of the parameter by which a request names this payment. */
-    static String parameterFor(String paymentId) {
-        return isCharge(paymentId) ? "charge" : "payment_intent";
+    static String paymentParameterName(String paymentId) {
+        return isChargeId(paymentId) ? "charge" : "payment_intent";
     }
 }

@@ -66,7 +66,7 @@ final class StripeWebhooks implements WebhookReader {
         if (!signed.matches()) {
             return new Forged("it has no well-formed Stripe-Signature header: let every proxy pass that header on");
         }
-        String text = WebhookReader.text(body);
+        String text = WebhookReader.decodeUtf8(body);
         if (text == null) {
             return new Forged("its body is not UTF-8: let every proxy pass the body on unchanged");
         }
@@ -110,8 +110,8 @@ final class StripeWebhooks implements WebhookReader {
                 return object.isInquiry() ? new WebhookMessage.Ignored() : disputeMessage(event, unreadable);
             }
             boolean aboutRefund = type.isEmpty() || type.startsWith("refund.") || type.startsWith("charge.refund");
-            PaymentHint hint = object.hint();
-            ProviderEvent refund = StripeReplies.toEvent(id, object.refund(), hint);
+            PaymentHint hint = object.paymentHint();
+            ProviderEvent refund = StripeReplies.toEvent(id, object.refundObject(), hint);
             if (refund != null && aboutRefund) {
                 return new Authentic(refund);
             }
@@ -144,13 +144,13 @@ final class StripeWebhooks implements WebhookReader {
         // their objects.
         private static boolean isOfAnotherAccount(StripeBody event, String account) {
             String named = event.string("account");
-            Boolean live = event.flag("livemode");
+            Boolean live = event.booleanField("livemode");
             return (!named.isEmpty() && !account.startsWith(named + "/"))
                     || (live != null && !account.endsWith(live ? "/live" : "/test"));
         }
 
         private static boolean isId(String text) {
-            return StripeBody.ID.matcher(text).matches();
+            return StripeBody.ID_PATTERN.matcher(text).matches();
         }
     }
 }

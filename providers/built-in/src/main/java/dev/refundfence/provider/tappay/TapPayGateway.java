@@ -80,7 +80,7 @@ final class TapPayGateway extends HttpGateway {
         requirePaymentId(id);
         HttpResult result = post("/tpc/transaction/query", "{\"filters\":{\"rec_trade_id\":" + Json.quoted(id) + "}}");
         Json body = Json.parse(PaymentReadException.requireOkBody(result, error -> null));
-        return TapPayPayment.read(id, settings.get(TapPayProvider.MERCHANT_ID), body);
+        return TapPayPayment.parse(id, settings.get(TapPayProvider.MERCHANT_ID), body);
     }
 
     /**
@@ -93,7 +93,7 @@ final class TapPayGateway extends HttpGateway {
         }
         byte[] derived = Hmac.sign(
                 key.value().getBytes(UTF_8), Integer.toString(refusedBefore).getBytes(UTF_8));
-        return HexFormat.of().formatHex(derived).substring(0, TapPayProvider.KEY_LENGTH);
+        return HexFormat.of().formatHex(derived).substring(0, TapPayProvider.IDEMPOTENCY_KEY_LENGTH);
     }
 
     private HttpResult post(String path, String object) {

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.tappay;
 
-import static dev.refundfence.provider.PaymentReadException.require;
-import static dev.refundfence.provider.PaymentReadException.required;
+import static dev.refundfence.provider.PaymentReadException.requireReadable;
+import static dev.refundfence.provider.PaymentReadException.requireField;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Json;
@@ -20,7 +20,7 @@ final class TapPayPayment {
 
     private TapPayPayment() {}
 
-    static PaymentRead.Described read(String id, String merchant, Json body) throws PaymentReadException {
+    static PaymentRead.Described parse(String id, String merchant, Json body) throws PaymentReadException {
         Json trade = extractTradeRecord(id, merchant, body);
         Money paid = amount(trade, "original_amount");
         long refunded = amount(trade, "refunded_amount").minor();
@@ -42,17 +42,17 @@ final class TapPayPayment {
     }
 
     private static Json extractTradeRecord(String id, String merchant, Json body) throws PaymentReadException {
-        String code = TapPayReplies.code(body);
+        String code = TapPayReplies.statusCode(body);
         // Status 2 is a success too: it marks the last page of a list.
         if (!code.equals("0") && !code.equals("2")) {
             throw new PaymentReadException(TapPayReplies.readFailure(code));
         }
-        List<Json> found = required(body.items("trade_records"));
+        List<Json> found = requireField(body.items("trade_records"));
         if (found.isEmpty()) {
-            throw new PaymentReadException(TapPayReplies.NOT_FOUND);
+            throw new PaymentReadException(TapPayReplies.PAYMENT_NOT_FOUND);
         }
         Json trade = found.getFirst();
-        require(found.size() == 1 && trade.string("rec_trade_id").equals(id));
+        requireReadable(found.size() == 1 && trade.string("rec_trade_id").equals(id));
         // The API key (TapPay's "partner key") can query the payments of several merchants, so check that this one is
         // our merchant's.
         if (trade.has("merchant_id") && !trade.scalar("merchant_id").equals(merchant)) {
@@ -62,7 +62,7 @@ final class TapPayPayment {
                     null));
         }
         String currency = trade.string("currency");
-        require(Money.isCurrency(currency));
+        requireReadable(Money.isCurrency(currency));
         if (!currency.equals(WholeDollars.TWD)) {
             throw new PaymentReadException(
                     new NotSent(StopReason.PAYMENT_CURRENCY_DIFFERS, "TapPay took the payment in " + currency, null));
@@ -71,7 +71,7 @@ final class TapPayPayment {
     }
 
     private static Money amount(Json trade, String field) throws PaymentReadException {
-        return required(WholeDollars.parse(trade.scalar(field)));
+        return requireField(WholeDollars.parse(trade.scalar(field)));
     }
 
     private static Capture captureStatus(Json trade, long refunded, long left) throws PaymentReadException {
@@ -81,13 +81,13 @@ final class TapPayPayment {
                 switch (trade.scalar("is_captured")) {
                     case "true" -> Capture.DONE;
                     case "false" -> Capture.AWAITED;
-                    default -> required(null);
+                    default -> requireField(null);
                 };
             // Status 3 is "wholly refunded". It counts as captured even if is_captured is false: that flag stays false
             // after a refund before the capture, and no capture will come.
-            case "3" -> required(refunded > 0 && left == 0 ? Capture.DONE : null);
+            case "3" -> requireField(refunded > 0 && left == 0 ? Capture.DONE : null);
             case "-1", "4", "5" -> Capture.ENDED;
-            default -> required(null);
+            default -> requireField(null);
         };
     }
 }

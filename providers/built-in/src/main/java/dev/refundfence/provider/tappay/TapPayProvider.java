@@ -23,14 +23,14 @@ public final class TapPayProvider extends BuiltInProvider {
 
     static final String MERCHANT_ID = "merchant-id";
     static final String PARTNER_KEY = "partner-key";
-    static final int KEY_LENGTH = 20;
+    static final int IDEMPOTENCY_KEY_LENGTH = 20;
 
     private static final String SANDBOX_HOST = "sandbox.tappaysdk.com";
 
     // After a lost reply the request is not sent again. TapPay's sandbox refuses a repeated idempotency key, but TapPay
     // does not promise that, and its refusal does not say whether the first request made a refund.
     private static final ProviderContract CONTRACT = new ProviderContract(
-            new KeyPromise(Alphabet.LETTERS_AND_DIGITS, KEY_LENGTH, Duration.ZERO, Resend.NO_PROMISE),
+            new KeyPromise(Alphabet.LETTERS_AND_DIGITS, IDEMPOTENCY_KEY_LENGTH, Duration.ZERO, Resend.NO_PROMISE),
             new LookupPromise(List.of(LookupWay.DIFFERENCE), Duration.ofMinutes(1), 3, Duration.ofHours(1), 1),
             new TimeLimits(
                     Duration.ofHours(1),

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 /** Maps the {@code status} codes in TapPay's replies to outcomes. Unless the HTTP status is 200, a refund's outcome is unknown. */
 final class TapPayReplies {
 
-    static final NotSent NOT_FOUND = new NotSent(
+    static final NotSent PAYMENT_NOT_FOUND = new NotSent(
             StopReason.PAYMENT_NOT_FOUND,
             "TapPay does not show the payment; its id is wrong, it is too old, or it is another merchant's",
             null);
@@ -32,7 +32,7 @@ final class TapPayReplies {
     private TapPayReplies() {}
 
     /** Empty if the body has no status code. */
-    static String code(Json body) {
+    static String statusCode(Json body) {
         String code = body.scalar("status");
         return CODE.matcher(code).matches() ? code : "";
     }
@@ -41,7 +41,7 @@ final class TapPayReplies {
         Json body = Json.parse(reply.body());
         String evidence =
                 body.extract("status", "refund_id", "refund_amount", "currency", "is_captured", "bank_result_code");
-        String code = code(body);
+        String code = statusCode(body);
         if (reply.status() != 200 || code.isEmpty()) {
             String status = "http_" + reply.status();
             return new ProviderResult(
@@ -59,7 +59,7 @@ final class TapPayReplies {
     static NotSent readFailure(String code) {
         ProviderOutcome meaning = errorOutcome(code);
         if (meaning instanceof Declined declined && declined.reviewReason() == null) {
-            return NOT_FOUND;
+            return PAYMENT_NOT_FOUND;
         }
         return meaning instanceof NotSent credentials
                 ? credentials

@@ -72,7 +72,7 @@ class AdyenSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction refusal() {
+    protected Reaction refusalReply() {
         return answering(422, "{\"status\":422,\"errorCode\":\"137\",\"errorType\":\"validation\"}");
     }
 
@@ -98,7 +98,7 @@ class AdyenSuiteTest extends ProviderSuite {
 
     @Override
     protected Map<String, List<String>> signed(String body, Instant at) {
-        return Map.of("authorization", List.of(adyen.signed(body).headers().get("authorization")));
+        return Map.of("authorization", List.of(adyen.signedWebhook(body).headers().get("authorization")));
     }
 
     private String[] fields(RefundCase reported) {

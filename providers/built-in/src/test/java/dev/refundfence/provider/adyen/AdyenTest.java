@@ -59,7 +59,7 @@ class AdyenTest {
             SendRequest send = account.sendRequest(payment, new Money(1_200, currency));
 
             assertThat(account.gateway().send(send).outcome()).isInstanceOf(Pending.class);
-            assertThat(adyen.moved(payment)).containsExactly(1_200L);
+            assertThat(adyen.paidOrPendingAmounts(payment)).containsExactly(1_200L);
             assertThat(event(adyen.events().getLast()).outcomeFor().apply(send)).isInstanceOf(Succeeded.class);
         }
     }
@@ -278,6 +278,6 @@ class AdyenTest {
     }
 
     private static List<WebhookMessage> hear(String body) {
-        return account.readWebhook(adyen.signed(body).headers(), body);
+        return account.readWebhook(adyen.signedWebhook(body).headers(), body);
     }
 }

@@ -50,7 +50,7 @@ class EcPayFakeTest {
             assertThat(total(account.read(id, twd(150_000))))
                     .extracting(RefundedTotal::capture, RefundedTotal::minor, RefundedTotal::pending)
                     .containsExactly(Capture.DONE, 70_000L, false);
-            assertThat(ecPay.moved(id)).containsExactly(50_000L, 20_000L);
+            assertThat(ecPay.paidOrPendingAmounts(id)).containsExactly(50_000L, 20_000L);
         }
     }
 

@@ -58,7 +58,7 @@ class EcPaySuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction refusal() {
+    protected Reaction refusalReply() {
         return form("A1", "10100027");
     }
 

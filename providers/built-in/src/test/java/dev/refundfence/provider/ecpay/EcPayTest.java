@@ -71,7 +71,7 @@ class EcPayTest {
                 "ItemName=a~b!(c)*&MerchantID=3002607|07574A2E1B8CB604DA6DC9357C5548B6C35809D45E9C95A26515BDEBEA2B1F59"
             })
     void signs_as_the_vectors_say(String form, String value) {
-        assertThat(EcPayForm.checkMacValue(EcPayForm.fields(form), KEY, IV)).isEqualTo(value);
+        assertThat(EcPayForm.checkMacValue(EcPayForm.parse(form), KEY, IV)).isEqualTo(value);
     }
 
     @Test

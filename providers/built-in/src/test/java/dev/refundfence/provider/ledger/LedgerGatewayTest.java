@@ -211,7 +211,7 @@ class LedgerGatewayTest {
     @Test
     void debit_that_would_change_an_address_is_no_payment() {
         assertThatIllegalArgumentException().isThrownBy(() -> LedgerPayment.of("wallet/.."));
-        assertThat(LedgerPayment.of("wallet/..1").debitTx()).isEqualTo("..1");
+        assertThat(LedgerPayment.of("wallet/..1").debitId()).isEqualTo("..1");
     }
 
     @Test

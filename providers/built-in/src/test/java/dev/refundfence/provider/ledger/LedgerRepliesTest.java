@@ -63,7 +63,7 @@ class LedgerRepliesTest {
 
     @Test
     void the_id_of_a_debit_is_not_found_as_a_refund() {
-        var result = LedgerReplies.findResult(ID, answered(200, entry("OK", 0).replace("REFUND", "DEBIT")));
+        var result = LedgerReplies.findByIdResult(ID, answered(200, entry("OK", 0).replace("REFUND", "DEBIT")));
 
         assertThat(result.outcome()).isInstanceOf(ProviderOutcome.NotFound.class);
     }
@@ -73,7 +73,7 @@ class LedgerRepliesTest {
         String event = "{\"type\":\"refund.succeeded\",\"timestamp\":\"2026-11-30T12:00:00.123456Z\",\"data\":%s}"
                 .formatted(entry("OK", 1500));
 
-        assertThat(LedgerReplies.report("evt", LedgerBody.ofEvent(event))
+        assertThat(LedgerReplies.toProviderEvent("evt", LedgerBody.ofEvent(event))
                         .refund()
                         .createdNoLaterThan())
                 .isEqualTo("2026-11-30T12:00:00.123456Z");

@@ -68,7 +68,7 @@ class LedgerSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction refusal() {
+    protected Reaction refusalReply() {
         return answering(200, LedgerSends.entry("EXCEEDS_REFUNDABLE", 0));
     }
 

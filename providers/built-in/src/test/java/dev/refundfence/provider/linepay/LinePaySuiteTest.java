@@ -46,7 +46,7 @@ class LinePaySuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction refusal() {
+    protected Reaction refusalReply() {
         return answering(200, "{\"returnCode\":\"1163\",\"returnMessage\":\"Too late.\"}");
     }
 

@@ -96,7 +96,7 @@ class LinePayTest {
                         Pending.class,
                         pending -> assertThat(pending.providerRefundId()).isEqualTo(REFUND));
 
-        assertThat(linePay.moved(PAYMENT)).containsExactly(2_000L);
+        assertThat(linePay.paidOrPendingAmounts(PAYMENT)).containsExactly(2_000L);
         assertThat(((PaymentRead.Described) account.read(PAYMENT, PAID)).captured())
                 .isEqualTo(PAID);
         assertThat(total().minor()).isEqualTo(2_000);

@@ -23,7 +23,7 @@ class MollieRefusalsTest {
 
     private static final RefundKey KEY = new RefundKey(new Caller("shop"), new OperationKey("refund-1"));
     private static final SendRequest SEND =
-            new SendRequest(KEY, "mollie", ProviderKey.uuid(KEY), "tr_1", new Money(1_000, "EUR"), null, null, null);
+            new SendRequest(KEY, "mollie", ProviderKey.deriveUuid(KEY), "tr_1", new Money(1_000, "EUR"), null, null, null);
 
     @ParameterizedTest
     @CsvSource({

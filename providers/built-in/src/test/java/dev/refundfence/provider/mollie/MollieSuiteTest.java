@@ -49,7 +49,7 @@ class MollieSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction refusal() {
+    protected Reaction refusalReply() {
         return answering(422, rejectionOf(422));
     }
 
@@ -69,7 +69,7 @@ class MollieSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction foundWithoutPayment() {
+    protected Reaction foundByIdAloneReply() {
         return page(refund(RefundCase.DONE));
     }
 

@@ -63,7 +63,7 @@ class MollieTest {
             mollie.capture("tr_" + currency, 100_000, currency);
             assertThat(send(account.sendRequest("tr_" + currency, new Money(1_234, currency))))
                     .isInstanceOf(Pending.class);
-            assertThat(mollie.moved("tr_" + currency)).containsExactly(1_234L);
+            assertThat(mollie.paidOrPendingAmounts("tr_" + currency)).containsExactly(1_234L);
         }
         assertThat(account.sendRequest("tr_1", new Money(10, "JPY")).sentRequest())
                 .contains("\"10\"");
@@ -78,7 +78,7 @@ class MollieTest {
 
         send(send);
 
-        assertThat(mollie.moved("tr_1")).as("what a resend would do").hasSize(2);
+        assertThat(mollie.paidOrPendingAmounts("tr_1")).as("what a resend would do").hasSize(2);
         assertThat(new MollieProvider().contract().resendWindow()).isNegative();
     }
 
@@ -217,7 +217,7 @@ class MollieTest {
     void a_refusal_names_its_one_cause() {
         assertThat(List.of(
                         account.readWebhook(Map.of(), "{}"),
-                        account.readWebhook(mollie.signed("{ }").headers(), "{}")))
+                        account.readWebhook(mollie.signedWebhook("{ }").headers(), "{}")))
                 .map(heard -> ((Forged) heard.getFirst()).why())
                 .satisfiesExactly(
                         why -> assertThat(why).contains("X-Mollie-Signature"),
@@ -241,6 +241,6 @@ class MollieTest {
     }
 
     private WebhookMessage hear(String event) {
-        return account.readWebhook(mollie.signed(event).headers(), event).getFirst();
+        return account.readWebhook(mollie.signedWebhook(event).headers(), event).getFirst();
     }
 }

@@ -48,7 +48,7 @@ class NewebPayFakeTest {
             assertThat(total(account.read(id, whole)))
                     .extracting(RefundedTotal::capture, RefundedTotal::minor, RefundedTotal::pending)
                     .containsExactly(Capture.DONE, 150_000L, false);
-            assertThat(newebPay.moved(id)).containsExactly(150_000L);
+            assertThat(newebPay.paidOrPendingAmounts(id)).containsExactly(150_000L);
         }
     }
 

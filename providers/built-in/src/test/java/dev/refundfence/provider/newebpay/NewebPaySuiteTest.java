@@ -53,7 +53,7 @@ class NewebPaySuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction refusal() {
+    protected Reaction refusalReply() {
         return answering(200, ACCEPTED.replace("SUCCESS", "TRA10029"));
     }
 

@@ -52,13 +52,13 @@ class NewebPayTest {
         var voided = NewebPayTrade.of("MS127874575", "Vanespl_ec_1641348593/23111221191660146");
         String code = "A71CAB190914DD9432C49B49AA71A5A291EFFFBFFE149417818C0E04D3BEB40B";
 
-        assertThat(keys.encrypted("RespondType=String&Version=1.0&Amt=30&MerchantOrderNo=Vanespl_ec_1641348593"
+        assertThat(keys.encrypt("RespondType=String&Version=1.0&Amt=30&MerchantOrderNo=Vanespl_ec_1641348593"
                         + "&IndexType=1&TimeStamp=1641348593"))
                 .isEqualTo("61d27f528031d936b29c87802479e4e51e9cc72935abba1cade58c7524504e72a86f00fe167dca60"
                         + "eefc3f9c17917154a7c626641829b6bac38e3863b97c1b11a91399194a674a8fc2820c2247954fc5"
                         + "b16a2094e89a3fa79b15b3bf0c8dbf0677b7420af3e5c528426e1e0e6c41206b");
-        assertThat(keys.isCheckCode(code, voided, 30)).isTrue();
-        assertThat(keys.isCheckCode(code, voided, 31)).isFalse();
+        assertThat(keys.isValidCheckCode(code, voided, 30)).isTrue();
+        assertThat(keys.isValidCheckCode(code, voided, 31)).isFalse();
     }
 
     @Test
@@ -102,7 +102,7 @@ class NewebPayTest {
             assertThat(send.sentRequest()).isEqualTo(fields);
             assertThat(server.requests().getFirst())
                     .startsWith("POST /API/CreditCard/Close ")
-                    .endsWith("MerchantID_=MS127874575&PostData_=" + new NewebPayKeys(KEY, IV).encrypted(sent));
+                    .endsWith("MerchantID_=MS127874575&PostData_=" + new NewebPayKeys(KEY, IV).encrypt(sent));
             assertThat(result.outcome()).isInstanceOf(Pending.class);
             assertThat(result.reply().amount()).isEqualTo(THIRTY);
         }

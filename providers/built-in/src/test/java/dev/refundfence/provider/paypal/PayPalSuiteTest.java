@@ -47,8 +47,8 @@ class PayPalSuiteTest extends ProviderSuite {
         return Map.of(
                 "POST /v1/oauth2/token",
                 answering(200, "{\"access_token\":\"token\",\"expires_in\":32400}"),
-                "GET " + FakePayPal.CERTIFICATE,
-                answering(200, FakePayPal.KEY.certificate()),
+                "GET " + FakePayPal.CERTIFICATE_PATH,
+                answering(200, FakePayPal.SIGNING_KEY.certificate()),
                 "GET /v2/payments/captures/" + CAPTURE + " ",
                 answering(200, """
                     {"id":"%s","status":"COMPLETED","amount":{"currency_code":"EUR","value":"15.00"},\
@@ -71,7 +71,7 @@ class PayPalSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction refusal() {
+    protected Reaction refusalReply() {
         return answering(
                 422, "{\"name\":\"UNPROCESSABLE_ENTITY\",\"details\":[{\"issue\":\"CAPTURE_FULLY_REFUNDED\"}]}");
     }
@@ -106,8 +106,8 @@ class PayPalSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Duration signatureLife() {
-        return PayPalWebhooks.OLDEST.plusMinutes(1);
+    protected Duration expiredSignatureAge() {
+        return PayPalWebhooks.MAX_SIGNATURE_AGE.plusMinutes(1);
     }
 
     @Override

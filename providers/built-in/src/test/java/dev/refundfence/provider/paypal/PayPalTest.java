@@ -81,7 +81,7 @@ class PayPalTest {
             paypal.capture(CAPTURE + currency, 100_000, currency);
             assertThat(send(account.sendRequest(CAPTURE + currency, new Money(1_200, currency))))
                     .isInstanceOf(Succeeded.class);
-            assertThat(paypal.moved(CAPTURE + currency)).containsExactly(1_200L);
+            assertThat(paypal.paidOrPendingAmounts(CAPTURE + currency)).containsExactly(1_200L);
         }
         assertThat(account.sendRequest(CAPTURE, new Money(1_200, "TWD")).sentRequest())
                 .contains("\"12\"");
@@ -94,7 +94,7 @@ class PayPalTest {
         assertThat(send(send)).isEqualTo(new NotSent("no_access_token"));
         paypal.advanceClock(Duration.ofHours(10));
         assertThat(send(send)).isEqualTo(new NotSent("access_token_refused"));
-        assertThat(paypal.moved(CAPTURE)).isEmpty();
+        assertThat(paypal.paidOrPendingAmounts(CAPTURE)).isEmpty();
 
         account.read(send);
 
@@ -240,7 +240,7 @@ class PayPalTest {
         paypal.refundInDashboard(CAPTURE, 1_000);
         String reversal = paypal.events().getLast().replace("CAPTURE.REFUNDED", "CAPTURE.REVERSED");
 
-        assertThat(account.readWebhook(paypal.signed(reversal).headers(), reversal))
+        assertThat(account.readWebhook(paypal.signedWebhook(reversal).headers(), reversal))
                 .containsExactly(
                         new WebhookMessage.Hinted(new PaymentHint(List.of(CAPTURE), null, PaymentHint.ANY_DISPUTE)));
     }
@@ -301,7 +301,7 @@ class PayPalTest {
             """.formatted(kind, field, CAPTURE, amount);
 
         var heard = (Authentic)
-                account.readWebhook(paypal.signed(event).headers(), event).getFirst();
+                account.readWebhook(paypal.signedWebhook(event).headers(), event).getFirst();
 
         assertThat(heard.event().refund())
                 .isEqualTo(new ReportedRefund("R1", List.of(CAPTURE), new Money(3_000, "EUR"), Status.SUCCEEDED));
@@ -313,7 +313,7 @@ class PayPalTest {
     void the_reversal_of_a_sale_has_its_payment_read(String field) {
         String event = "{\"event_type\":\"PAYMENT.SALE.REVERSED\",\"resource\":{%s:\"%s\"}}".formatted(field, CAPTURE);
 
-        assertThat(account.readWebhook(paypal.signed(event).headers(), event))
+        assertThat(account.readWebhook(paypal.signedWebhook(event).headers(), event))
                 .containsExactly(
                         new WebhookMessage.Hinted(new PaymentHint(List.of(CAPTURE), null, PaymentHint.ANY_DISPUTE)));
     }
@@ -382,7 +382,7 @@ class PayPalTest {
         try (var server = new RawServer(answering(503, ""))) {
             account = new TestAccount(new PayPalProvider(), server.address(), paypal.settings());
 
-            assertThat(account.readWebhook(paypal.signed(event).headers(), event))
+            assertThat(account.readWebhook(paypal.signedWebhook(event).headers(), event))
                     .hasOnlyElementsOfType(WebhookMessage.Ignored.class);
         }
     }
@@ -401,7 +401,7 @@ class PayPalTest {
 
     /** The last event, with these headers in place of its own. */
     private List<WebhookMessage> hear(Map<String, String> changed) {
-        Webhook webhook = paypal.signed(paypal.events().getLast());
+        Webhook webhook = paypal.signedWebhook(paypal.events().getLast());
         Map<String, String> headers = new HashMap<>(webhook.headers());
         headers.putAll(changed);
         return account.readWebhook(headers, webhook.body());

@@ -198,7 +198,7 @@ class RecordingsTest {
                     .filter(exchange -> exchange.call().matches("POST /v2/payments/captures/.*/refund"))
                     .forEach(exchange -> playPayPalRefund(playback, account, exchange));
 
-            playback.assume(FakePayPal.CERTIFICATE, FakePayPal.KEY.certificate());
+            playback.assume(FakePayPal.CERTIFICATE_PATH, FakePayPal.SIGNING_KEY.certificate());
             for (Path file : files("solidusio/solidus_paypal_commerce_platform/spec/jobs", ".*\\.json")) {
                 playPayPalEvent(playback, account, Files.readString(file));
             }
@@ -255,7 +255,7 @@ class RecordingsTest {
         }
         playback.noteEvent(body);
         List<WebhookMessage> read =
-                account.readWebhook(playback.fake.signed(body).headers(), body);
+                account.readWebhook(playback.fake.signedWebhook(body).headers(), body);
         playback.judge("event", event.path("id"), says, Meanings.of(read));
     }
 
@@ -369,7 +369,7 @@ class RecordingsTest {
     private static String hearAdyen(Playback playback, TestAccount account, JsonNode item) {
         String body = "{\"live\":\"false\",\"notificationItems\":[{\"NotificationRequestItem\":" + item + "}]}";
         playback.noteEvent(body);
-        return Meanings.of(account.readWebhook(playback.fake.signed(body).headers(), body));
+        return Meanings.of(account.readWebhook(playback.fake.signedWebhook(body).headers(), body));
     }
 
     private static void playAdyenReport(Playback playback, Path file) throws IOException {

@@ -209,7 +209,7 @@ class StripeGatewayTest {
     @ParameterizedTest
     @ValueSource(strings = {"../charges/ch_1", "..", "re_1?expand=charge", "re_1&charge=ch_2", "re_1#", "re%2f1"})
     void refund_id_that_would_change_an_address_is_neither_read_nor_asked_for(String id) throws IOException {
-        assertThat(StripeBody.parse(refund("succeeded").replace("re_1", id)).entry())
+        assertThat(StripeBody.parse(refund("succeeded").replace("re_1", id)).parseRefund())
                 .isNull();
         try (RawServer server = new RawServer(answering(200, refund("succeeded")))) {
             gateway(server.address()).lookUp(StripeSends.known(id), LookupWay.PROVIDER_ID);

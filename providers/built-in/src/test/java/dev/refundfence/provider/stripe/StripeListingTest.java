@@ -32,7 +32,7 @@ class StripeListingTest {
 
     private static ProviderResult read(String... pages) {
         Deque<String> left = new ArrayDeque<>(List.of(pages));
-        return StripeReplies.fromList(
+        return StripeReplies.searchRefundList(
                 sendRequest(null), pages.length, last -> new Replied(200, Map.of(), left.remove()));
     }
 

@@ -234,7 +234,7 @@ class StripePaymentsTest extends ScriptedPayment {
             bodies.subList(0, answered).forEach(body -> replies.add(new Replied(200, Map.of(), body)));
             replies.add(new Replied(500, Map.of(), error("api_error", "", "")));
 
-            ProviderResult result = StripePayments.find("re_1000", 2, answering(replies));
+            ProviderResult result = StripePayments.findRefund("re_1000", 2, answering(replies));
 
             assertThat(asked).hasSameSizeAs(replies);
             assertThat(result.outcome()).isInstanceOf(ProviderOutcome.Unknown.class);
@@ -244,7 +244,7 @@ class StripePaymentsTest extends ScriptedPayment {
 
     @Test
     void a_look_up_that_asks_for_the_payment_passes_its_total_on() {
-        ProviderResult result = StripePayments.find("re_5", 2, answering(byHand("5"), intent(10000, 5, false)));
+        ProviderResult result = StripePayments.findRefund("re_5", 2, answering(byHand("5"), intent(10000, 5, false)));
 
         assertThat(result.reports().getFirst().reply().hint().refunded().minor())
                 .isEqualTo(5);
@@ -252,7 +252,7 @@ class StripePaymentsTest extends ScriptedPayment {
 
     @Test
     void a_look_up_that_sees_a_dispute_asks_for_a_read() {
-        ProviderResult result = StripePayments.find("re_5", 2, answering(byHand("5"), intent(9000, 5, true)));
+        ProviderResult result = StripePayments.findRefund("re_5", 2, answering(byHand("5"), intent(9000, 5, true)));
 
         assertThat(result.reports().getFirst().reply().hint().refunded().minor())
                 .isZero();

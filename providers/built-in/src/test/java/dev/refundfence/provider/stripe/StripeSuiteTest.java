@@ -66,7 +66,7 @@ class StripeSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction refusal() {
+    protected Reaction refusalReply() {
         return answering(400, StripeSends.error("invalid_request_error", "charge_already_refunded", "charge"));
     }
 

@@ -54,7 +54,7 @@ class TapPaySuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction refusal() {
+    protected Reaction refusalReply() {
         return answering(200, "{\"status\":11000,\"msg\":\"No such record\"}");
     }
 

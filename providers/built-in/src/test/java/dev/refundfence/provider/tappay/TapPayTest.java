@@ -77,7 +77,7 @@ class TapPayTest {
 
         assertThat(result.outcome()).isEqualTo(new Succeeded("DR0"));
         assertThat(result.reply().amount()).isEqualTo(TWENTY);
-        assertThat(tapPay.moved(PAYMENT)).containsExactly(2_000L);
+        assertThat(tapPay.paidOrPendingAmounts(PAYMENT)).containsExactly(2_000L);
         assertThat(((PaymentRead.Described) account.read(PAYMENT, PAID)).captured())
                 .isEqualTo(PAID);
         assertThat(total().minor()).isEqualTo(2_000);
@@ -110,7 +110,7 @@ class TapPayTest {
         assertThat(send(send, 0)).isEqualTo(new Unknown("code_6002"));
         assertThat(send(send, 1)).isInstanceOf(Succeeded.class);
         assertThat(send(send, 1)).isEqualTo(new Unknown("code_6002"));
-        assertThat(tapPay.moved(PAYMENT)).containsExactly(2_000L);
+        assertThat(tapPay.paidOrPendingAmounts(PAYMENT)).containsExactly(2_000L);
     }
 
     @Test

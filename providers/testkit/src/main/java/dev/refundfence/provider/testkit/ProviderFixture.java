@@ -76,13 +76,13 @@ public abstract class ProviderFixture {
     }
 
     /** The query that fetches the payment from the provider before {@link #sendRequest} is sent. The refund is for the whole payment. */
-    protected final PaymentQuery query() {
+    protected final PaymentQuery paymentQuery() {
         return new PaymentQuery(
                 type().name(), account(), paymentId(), amount(), sendRequest().providerKey(), 0L, amount());
     }
 
     /**
-     * The reply to {@link #query} when the payment is fully refunded. Override it if the provider has no look-up, so
+     * The reply to {@link #paymentQuery} when the payment is fully refunded. Override it if the provider has no look-up, so
      * that a refund is recognised by the rise of the payment's refunded total.
      */
     protected Reaction whollyRefunded() {
@@ -90,7 +90,7 @@ public abstract class ProviderFixture {
     }
 
     /**
-     * The replies to {@link #query}, in order. They are used only if the adapter implements
+     * The replies to {@link #paymentQuery}, in order. They are used only if the adapter implements
      * {@link ProviderGateway#findPayment}, which gets the same replies.
      */
     protected List<Reaction> payment() {
@@ -101,9 +101,9 @@ public abstract class ProviderFixture {
     protected abstract @Nullable Reaction reply(RefundCase reported);
 
     /** A final refusal of a send, because of the payment or the amount. */
-    protected abstract Reaction refusal();
+    protected abstract Reaction refusalReply();
 
-    /** Whether {@link #refusal} is final. Override it if the provider's final refusals cannot be told from temporary ones. */
+    /** Whether {@link #refusalReply} is final. Override it if the provider's final refusals cannot be told from temporary ones. */
     protected boolean hasFinalRefusals() {
         return true;
     }
@@ -130,7 +130,7 @@ public abstract class ProviderFixture {
     }
 
     /** The reply to {@link ProviderGateway#find} for our refund, once it is done. */
-    protected Reaction foundWithoutPayment() {
+    protected Reaction foundByIdAloneReply() {
         return found(LookupWay.PROVIDER_ID, RefundCase.DONE);
     }
 
@@ -155,7 +155,7 @@ public abstract class ProviderFixture {
     }
 
     /** An age at which a signature is too old, where the provider signs the time. */
-    protected Duration signatureLife() {
+    protected Duration expiredSignatureAge() {
         return Duration.ofMinutes(10);
     }
 

@@ -141,12 +141,12 @@ public abstract class ProviderSuite extends ProviderFixture {
         if (type().contract().key().resend() != ProviderContract.Resend.NO_KEY) {
             cases.put(
                     "a send has our key",
-                    () -> assertThat(send(refusal()).requests().getFirst())
+                    () -> assertThat(send(refusalReply()).requests().getFirst())
                             .contains(sendRequest().providerKey().value()));
         }
         cases.put(
                 "a final refusal is declined",
-                () -> assertThat(send(refusal()).outcome())
+                () -> assertThat(send(refusalReply()).outcome())
                         .isInstanceOfSatisfying(
                                 Declined.class,
                                 declined -> assertThat(declined.reviewReason() == null)
@@ -205,7 +205,7 @@ public abstract class ProviderSuite extends ProviderFixture {
 
     private void checkFindRefundById() {
         String id = refundId();
-        Reaction done = foundWithoutPayment();
+        Reaction done = foundByIdAloneReply();
         assertThat(exchange((gateway, send) -> gateway.find(id), done, LONG_TIMEOUT)
                         .result()
                         .reports())
@@ -249,7 +249,7 @@ public abstract class ProviderSuite extends ProviderFixture {
         for (Reaction unreadable : unreadableReplies()) {
             try (RawServer server = new RawServer(sideReplies(), unreadable)) {
                 assertThat(gateway(server.address(), LONG_TIMEOUT)
-                                .readPayment(query())
+                                .readPayment(paymentQuery())
                                 .read())
                         .isInstanceOf(PaymentRead.NoAnswer.class);
             }
@@ -268,7 +268,7 @@ public abstract class ProviderSuite extends ProviderFixture {
             assertThat(gateway(forFind.address(), LONG_TIMEOUT).findPayment(paymentId()))
                     .isEqualTo(new ProviderGateway.FoundPayment(paymentId(), amount()));
             assertThat(gateway(forRead.address(), LONG_TIMEOUT)
-                            .readPayment(query())
+                            .readPayment(paymentQuery())
                             .read())
                     .isInstanceOfSatisfying(
                             PaymentRead.Described.class,
@@ -300,7 +300,7 @@ public abstract class ProviderSuite extends ProviderFixture {
     private void checkRefundedTotal() throws IOException {
         try (RawServer server = new RawServer(sideReplies(), whollyRefunded())) {
             var shown = (PaymentRead.Described)
-                    gateway(server.address(), LONG_TIMEOUT).readPayment(query()).read();
+                    gateway(server.address(), LONG_TIMEOUT).readPayment(paymentQuery()).read();
             RefundedTotal total = Objects.requireNonNull(shown.total());
             assertThat(List.of(shown.captured().minor(), total.minor())).containsOnly(amount().minor());
             assertThat(total.evidence())
@@ -328,7 +328,7 @@ public abstract class ProviderSuite extends ProviderFixture {
             assertThat(List.of(readWebhook(now, tampered(body)), readWebhook(Map.of(), body)))
                     .hasOnlyElementsOfType(WebhookMessage.Forged.class);
             // Not every provider signs the time.
-            Stream.of(signatureLife().negated(), Duration.ofMinutes(10))
+            Stream.of(expiredSignatureAge().negated(), Duration.ofMinutes(10))
                     .map(offset -> signed(body, Instant.now().plus(offset)))
                     .filter(then -> !then.equals(now))
                     .forEach(then -> assertThat(readWebhook(then, body)).isInstanceOf(WebhookMessage.Forged.class));

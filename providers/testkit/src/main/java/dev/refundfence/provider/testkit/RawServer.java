@@ -28,7 +28,7 @@ public final class RawServer implements AutoCloseable {
     /** What to do after reading a request. The result says whether the connection stays open. */
     @FunctionalInterface
     public interface Reaction {
-        boolean keepsOpen(OutputStream out, CountDownLatch closing) throws IOException, InterruptedException;
+        boolean respond(OutputStream out, CountDownLatch closing) throws IOException, InterruptedException;
     }
 
     private static final Pattern CONTENT_LENGTH = Pattern.compile("(?im)^content-length: *(\\d+)");
@@ -74,7 +74,7 @@ public final class RawServer implements AutoCloseable {
     /** Writes this text as it is, and keeps the connection open and silent until the server is closed. */
     public static Reaction hangingAfter(String raw) {
         return (out, closing) -> {
-            closingAfter(raw).keepsOpen(out, closing);
+            closingAfter(raw).respond(out, closing);
             closing.await();
             return false;
         };
@@ -133,7 +133,7 @@ public final class RawServer implements AutoCloseable {
                 if (request.isEmpty()) {
                     return;
                 }
-                open = reactionTo(request).keepsOpen(socket.getOutputStream(), closing);
+                open = reactionTo(request).respond(socket.getOutputStream(), closing);
             }
         } catch (IOException gone) {
             // The client disconnected or the test is over.

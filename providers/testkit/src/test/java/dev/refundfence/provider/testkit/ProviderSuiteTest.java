@@ -187,7 +187,7 @@ class ProviderSuiteTest {
         }
 
         @Override
-        protected RawServer.Reaction refusal() {
+        protected RawServer.Reaction refusalReply() {
             return answering(200, "no");
         }
 

@@ -11,7 +11,7 @@ import tools.jackson.databind.introspect.AnnotatedParameter;
 import tools.jackson.databind.introspect.NopAnnotationIntrospector;
 
 /** Makes every record component a required JSON field, unless it is marked {@link Nullable}. */
-final class NullableFields extends NopAnnotationIntrospector {
+final class RequiredUnlessNullable extends NopAnnotationIntrospector {
 
     private static final long serialVersionUID = 1L;
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** An order service's requests through Temporal, against a real database. */
 @Tag("service")
-class CallerStepsTest {
+class SignedRequestHandlerTest {
     private static StoreFixture store;
     private static TestActivityEnvironment temporal;
     private static RefundActivities steps;

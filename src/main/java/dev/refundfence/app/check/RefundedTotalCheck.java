@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * makes one refund, and checks that the total rises by exactly that amount. The refund is of the smallest amount, or of
  * the whole payment if the provider has no partial refunds. Use an instance once, on one thread.
  */
-public final class DifferenceCheck {
+public final class RefundedTotalCheck {
 
     // The pause between reads of the payment. Providers without keys refuse all calls for a time if an account calls too often.
     private static final Duration READ_INTERVAL = Duration.ofSeconds(5);
@@ -43,7 +43,7 @@ public final class DifferenceCheck {
     private final Map<Promise, Finding> findings = new EnumMap<>(Promise.class);
 
     /** {@code captured} is the payment's amount. {@code progress} receives a line of text before each step. */
-    public DifferenceCheck(
+    public RefundedTotalCheck(
             ProviderGateway gateway, PaymentUnderTest testPayment, Money captured, Consumer<String> progress) {
         this.gateway = gateway;
         this.contract = gateway.contract();
@@ -103,13 +103,13 @@ public final class DifferenceCheck {
                     Promise.AMOUNTS,
                     NOT_CHECKABLE,
                     "No refund is made during the daily batch, "
-                            + contract.account().noSends() + ".");
+                            + contract.account().dailyBatch() + ".");
         } else {
             Money amount = contract.capabilities().partialRefunds()
                     ? new Money(ProviderCheck.smallestAmountMinor(contract, captured.currency()), captured.currency())
                     : captured;
             progress.accept("refunding " + amount);
-            ProviderOutcome outcome = gateway.send(ProviderCheck.sendRequest(gateway, testPayment, amount))
+            ProviderOutcome outcome = gateway.send(ProviderCheck.newRefundRequest(gateway, testPayment, amount))
                     .outcome();
             if (outcome instanceof ProviderOutcome.Succeeded || outcome instanceof ProviderOutcome.Pending) {
                 awaitHigherTotal(before, amount);

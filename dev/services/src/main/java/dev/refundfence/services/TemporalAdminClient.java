@@ -18,10 +18,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Administrative requests to a Temporal server without TLS. */
-final class TemporalProbe {
+final class TemporalAdminClient {
     private final String address;
 
-    TemporalProbe(String address) {
+    TemporalAdminClient(String address) {
         this.address = address;
     }
 

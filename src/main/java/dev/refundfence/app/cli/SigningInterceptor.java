@@ -9,7 +9,7 @@ import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.http.client.ClientHttpResponse;
 
 /** Signs each request of a {@code RestClient}, immediately before it is sent. */
-public record SignedRequests(Signer signer) implements ClientHttpRequestInterceptor {
+public record SigningInterceptor(Signer signer) implements ClientHttpRequestInterceptor {
 
     @Override
     public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)

@@ -3,7 +3,7 @@ package dev.refundfence.core;
 import java.util.Locale;
 
 /** An enum whose constants are stored, logged and shown as their names in lower case: {@code MANUAL_REVIEW} as {@code manual_review}. */
-public interface Worded {
+public interface LowerCaseEnum {
 
     /** Implemented by {@link Enum#name}. */
     String name();
@@ -18,7 +18,7 @@ public interface Worded {
      *
      * @throws IllegalArgumentException if it has none
      */
-    static <E extends Enum<E> & Worded> E parse(Class<E> type, String word) {
+    static <E extends Enum<E> & LowerCaseEnum> E parse(Class<E> type, String word) {
         return Enum.valueOf(type, word.toUpperCase(Locale.ROOT));
     }
 }

@@ -20,7 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Starts the local stack (database, Temporal, ledger and application), by default in a background process that {@link Down} ends. */
+/** Starts the local stack (database, Temporal, ledger and application), by default in a background process that {@link DownCommand} ends. */
 @Command(
         name = "up",
         mixinStandardHelpOptions = true,
@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
             "A port that is taken: set STACK_APPLICATION_PORT, STACK_LEDGER_PORT, STACK_TEMPORAL_PORT,",
             "STACK_TEMPORAL_UI_PORT or STACK_DATABASE_PORT."
         })
-final class Up implements Callable<Integer> {
+final class UpCommand implements Callable<Integer> {
     @Option(names = "--foreground", description = "Stay in this terminal; Ctrl-C stops everything.")
     private boolean foreground;
 

@@ -15,9 +15,9 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 
 /** Maps the ledger's database exceptions to problem responses. */
 @RestControllerAdvice
-class Problems extends ProblemResponses {
+class LedgerProblemResponses extends ProblemResponses {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Problems.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LedgerProblemResponses.class);
 
     @ExceptionHandler
     ResponseEntity<Problem> busy(Busy busy) {
@@ -25,7 +25,7 @@ class Problems extends ProblemResponses {
         return respond(
                 Reason.BUSY.toProblem(
                         "the rows are locked or all connections are in use; nothing was booked, send the same request again"),
-                retryAfter(SOON));
+                retryAfter(SHORT_RETRY_AFTER));
     }
 
     @ExceptionHandler({DatabaseFailedException.class, CommitUnknownException.class})
@@ -34,6 +34,6 @@ class Problems extends ProblemResponses {
         return respond(
                 RequestProblem.DATABASE_UNAVAILABLE.toProblem("whether it was booked is not known;"
                         + " send the same request with the same Idempotency-Key again"),
-                retryAfter(SOON));
+                retryAfter(SHORT_RETRY_AFTER));
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Records debits, refunds and settlements ("entries") and updates the wallets' balances. Each idempotency key is executed once; a repeated
  * request gets the stored result. Safe for many threads and processes on one database. See {@code docs/reference/ledger.md}.
  */
-public final class Book {
+public final class Bookkeeper {
 
     /**
      * A refund that finds no debit inserts a tombstone (a cancelled entry) under the debit's key. If the debit arrives just before that,
@@ -24,13 +24,13 @@ public final class Book {
 
     private final LedgerTransactions transactions;
 
-    public Book(LedgerTransactions transactions) {
+    public Bookkeeper(LedgerTransactions transactions) {
         this.transactions = transactions;
     }
 
     /** Books the request so that a refund moves its money immediately and is never left pending. */
-    public BookingResult book(EntryRequest request) {
-        return book(request, Execution.AT_ONCE);
+    public BookingResult bookOnce(EntryRequest request) {
+        return bookOnce(request, RefundTiming.AT_ONCE);
     }
 
     /**
@@ -40,7 +40,7 @@ public final class Book {
      * @throws Busy if rows stayed locked too long; nothing was booked
      * @throws CommitUnknownException if the COMMIT was not acknowledged; repeat the request to learn what happened
      */
-    public BookingResult book(EntryRequest request, Execution execution) {
+    public BookingResult bookOnce(EntryRequest request, RefundTiming execution) {
         Optional<Refusal> invalid = Rules.validate(request);
         if (invalid.isPresent()) {
             // An invalid request is never stored, so an entry under its key must come from a different request. That
@@ -73,16 +73,16 @@ public final class Book {
      * @throws Busy if rows stayed locked too long; nothing was changed
      * @throws CommitUnknownException if the COMMIT was not acknowledged; look the refund up to learn what happened
      */
-    public ChangeResult finish(EntryKey refund, Ending ending) {
-        return applyTransition(refund, ending == Ending.OK ? Transition.SUCCEED : Transition.FAIL);
+    public ChangeResult finishPendingRefund(EntryKey refund, PendingOutcome ending) {
+        return applyTransition(refund, ending == PendingOutcome.OK ? Transition.SUCCEED : Transition.FAIL);
     }
 
     /**
      * Takes the money of a successful refund out of the wallet again, as when a bank cannot deliver it. The debit can then be refunded
      * again. Changes nothing if the balance is too low.
      *
-     * @throws Busy as {@link #finish}
-     * @throws CommitUnknownException as {@link #finish}
+     * @throws Busy as {@link #finishPendingRefund}
+     * @throws CommitUnknownException as {@link #finishPendingRefund}
      */
     public ChangeResult returnRefund(EntryKey refund) {
         return applyTransition(refund, Transition.RETURN);
@@ -121,7 +121,7 @@ public final class Book {
     private Optional<BookingResult> replayOrConflict(EntryRequest request) {
         return findEntry(request.key())
                 .map(entry ->
-                        entry.isRepeatedBy(request) ? new BookingResult.Stored(entry.replay()) : keyConflict(request));
+                        entry.isRepeatedBy(request) ? new BookingResult.Stored(entry.replayedResult()) : keyConflict(request));
     }
 
     private Optional<StoredEntry> findEntry(EntryKey key) {
@@ -163,16 +163,16 @@ public final class Book {
         /** Why a change was not made. */
         enum NotAppliedReason {
             /** The refund is not PENDING (needed to finish it) or not OK (needed to return it). */
-            STATUS,
+            WRONG_STATUS,
             /** The refund arrived before its debit, so it only cancelled that debit and paid nothing that could be taken back. */
-            NOTHING_MOVED,
+            NOTHING_WAS_PAID,
             /** The balance would become negative. */
-            WALLET_HOLDS_LESS
+            BALANCE_TOO_LOW
         }
     }
 
     /** How a pending refund ends. */
-    public enum Ending {
+    public enum PendingOutcome {
         /** The refund succeeds: its amount is credited to the wallet. */
         OK,
         /** No money moves, and the amount reserved on the debit is released. */

@@ -24,7 +24,7 @@ import org.jooq.Record;
  * Recomputes the stored wallet balances and per-debit totals from the entries (debits, refunds and settlements), and reports what differs.
  * Reads one snapshot, so it can run while the ledger is in use. Thread-safe.
  */
-public final class Audit {
+public final class LedgerAudit {
 
     private static final WalletTx DEBIT = WALLET_TX.as("debit");
     private static final WalletTx REFUND = WALLET_TX.as("refund");
@@ -40,12 +40,12 @@ public final class Audit {
 
     private final LedgerTransactions transactions;
 
-    public Audit(LedgerTransactions transactions) {
+    public LedgerAudit(LedgerTransactions transactions) {
         this.transactions = transactions;
     }
 
     /** All inconsistencies; empty if there are none. */
-    public List<Difference> differences() {
+    public List<Difference> findDifferences() {
         return transactions.read(sql -> {
             // All statements must read one snapshot, or concurrent bookings would appear as differences.
             sql.connection(connection -> connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ));

@@ -15,16 +15,16 @@ import java.sql.SQLException;
  * Stores, sends and completes a refund in plain JDBC and HTTP, for the benchmark's three baseline designs. The database writes are
  * idempotent. A repeated send pays again unless the provider honours its idempotency key. Thread-safe.
  */
-final class PlainSteps implements NaiveWorkflow.Steps {
-    static final String BY_KEY = " WHERE operation_key = ?";
+final class BaselineSteps implements NaiveWorkflow.Steps {
+    static final String WHERE_KEY = " WHERE operation_key = ?";
 
     final HikariDataSource pool = new HikariDataSource();
     private final BenchHttp http = new BenchHttp(
-            BenchHttp.CALLER, BaselineMain.environmentVariable("REFUNDS_CALLERS_SHOP_SECRETS_0"), FakeLedger.TIMEOUT);
+            BenchHttp.CALLER, BaselineMain.environmentVariable("REFUNDS_CALLERS_SHOP_SECRETS_0"), FakeLedger.READ_TIMEOUT);
     private final String providerUrl = BaselineMain.environmentVariable(
             BaselineMain.usesStripe() ? CountingStripe.BASE_URL_VARIABLE : "REFUNDS_PROVIDERS_LEDGER_BASE_URL");
 
-    PlainSteps() throws SQLException {
+    BaselineSteps() throws SQLException {
         pool.setJdbcUrl(BaselineMain.environmentVariable("REFUNDS_DB_URL"));
         pool.setUsername(BaselineMain.environmentVariable("REFUNDS_DB_USER"));
         pool.setPassword(BaselineMain.environmentVariable("REFUNDS_DB_PASSWORD"));
@@ -36,13 +36,13 @@ final class PlainSteps implements NaiveWorkflow.Steps {
         pool.addDataSourceProperty("useServerPrepStmts", "true");
         pool.addDataSourceProperty("cachePrepStmts", "true");
         pool.addDataSourceProperty("openTelemetry", "DISABLED");
-        commit("""
+        executeAndCommit("""
                 CREATE TABLE IF NOT EXISTS payments (
                     payment_id VARCHAR(128) PRIMARY KEY, caller VARCHAR(64), provider VARCHAR(32), provider_account VARCHAR(128),
                     provider_payment_id VARCHAR(255), currency CHAR(3), captured_minor BIGINT, created_at DATETIME(6),
                     reserved_minor BIGINT DEFAULT 0, refunded_minor BIGINT DEFAULT 0,
                     CHECK (reserved_minor + refunded_minor <= captured_minor))""");
-        commit("""
+        executeAndCommit("""
                 CREATE TABLE IF NOT EXISTS refund_jobs (
                     operation_key VARCHAR(128) PRIMARY KEY, caller VARCHAR(64), payment_id VARCHAR(128), amount_minor BIGINT,
                     state VARCHAR(16) DEFAULT 'ready', attempt BIGINT DEFAULT 0, called_at DATETIME(6), receipt TEXT,
@@ -90,11 +90,11 @@ final class PlainSteps implements NaiveWorkflow.Steps {
                 .put("account_id", "wallet")
                 .put("amount_minor", refund.amountMinor())
                 .put("currency", "EUR");
-        return http.post(providerUrl + FakeLedger.SEND, refund.key(), body.toString());
+        return http.post(providerUrl + FakeLedger.SEND_PATH, refund.key(), body.toString());
     }
 
     String lookUp(Refund refund) throws IOException, InterruptedException {
-        HttpResponse<String> answer = http.get(providerUrl + FakeLedger.LOOK_UP + refund.key());
+        HttpResponse<String> answer = http.get(providerUrl + FakeLedger.LOOK_UP_PATH + refund.key());
         if (answer.statusCode() != 200) {
             throw new IOException("a call was begun, but the provider does not know " + refund.key());
         }
@@ -103,7 +103,7 @@ final class PlainSteps implements NaiveWorkflow.Steps {
 
     @Override
     public void complete(Refund refund, String receipt) throws SQLException {
-        String close = "UPDATE refund_jobs SET state = 'succeeded', receipt = ?" + BY_KEY + " AND state <> 'succeeded'";
+        String close = "UPDATE refund_jobs SET state = 'succeeded', receipt = ?" + WHERE_KEY + " AND state <> 'succeeded'";
         String moveToRefunded = "UPDATE payments SET reserved_minor = reserved_minor - ?, refunded_minor = refunded_minor + ?"
                 + " WHERE payment_id = ?";
         try (Connection connection = pool.getConnection()) {
@@ -115,7 +115,7 @@ final class PlainSteps implements NaiveWorkflow.Steps {
     }
 
     /** Runs one statement in its own transaction, and returns whether it matched exactly one row. */
-    boolean commit(String sql, Object... values) throws SQLException {
+    boolean executeAndCommit(String sql, Object... values) throws SQLException {
         try (Connection connection = pool.getConnection()) {
             boolean found = update(connection, sql, values);
             connection.commit();

@@ -58,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An import never removes a recorded outflow. After a {@link RefusedException} the transaction must be rolled back.
  */
-final class EarlierRefunds {
+final class EarlierRefundImporter {
 
     /** How far in the future {@code refunded_at} may be, because a caller may give its local time as UTC. */
     private static final Duration MAX_FUTURE_OFFSET = Duration.ofDays(1);
@@ -71,14 +71,14 @@ final class EarlierRefunds {
     private final Map<String, KnownRefund> known;
     private final boolean hasNoRefundRequest;
 
-    private EarlierRefunds(LockedPayment payment, DeclaredHistory history) {
+    private EarlierRefundImporter(LockedPayment payment, DeclaredHistory history) {
 
         this.payment = payment;
         this.history = history;
         this.read = history.read();
         this.total = read == null ? null : read.total();
         this.known = knownRefunds(payment, read != null);
-        this.hasNoRefundRequest = payment.allBooks().hasOnlyHistory();
+        this.hasNoRefundRequest = payment.allBooks().hasOnlyDeclaredRefunds();
         history.listed().stream()
                 .filter(entry -> entry.refund() != null)
                 .forEach(entry -> addRefundListedByProvider(Objects.requireNonNull(entry.refund()), ownOperationKey(entry)));
@@ -88,13 +88,13 @@ final class EarlierRefunds {
     }
 
     /** Imports the declared refunds. Returns whether the payment's records have changed. */
-    static boolean declare(LockedPayment payment, DeclaredHistory history) {
+    static boolean importDeclared(LockedPayment payment, DeclaredHistory history) {
         payment.markForRecount();
-        return new EarlierRefunds(payment, history).declareAll();
+        return new EarlierRefundImporter(payment, history).importAll();
     }
 
     /** Whether the payment's records already have all these refunds, with the same amounts and operation keys. */
-    static boolean areDeclared(LockedPayment payment, List<EarlierRefund> refunds) {
+    static boolean areImported(LockedPayment payment, List<EarlierRefund> refunds) {
         String currency = payment.row.getCurrency();
         Map<Integer, KnownRefund> matches = HistoryMatching.match(
                 refunds, currency, knownRefunds(payment, false).values());
@@ -119,7 +119,7 @@ final class EarlierRefunds {
                                 outflow.source() != Outflow.Source.TOTAL
                                         && !outflow.reference().startsWith(ParsedRefund.LOCAL_ID_PREFIX),
                                 outflow.amount(),
-                                outflow.counts(),
+                                outflow.lowersBalance(),
                                 outflow.createdNoLaterThan(),
                                 books.entry(outflow).operationKey(),
                                 wasReadAtProvider || outflow.isHistory() || outflow.source() == Outflow.Source.CALLER));
@@ -160,10 +160,10 @@ final class EarlierRefunds {
                                 REFUND_JOBS.CALLER.eq(payment.row.getCaller())));
     }
 
-    private boolean declareAll() {
+    private boolean importAll() {
         // A provider without idempotency keys shows only a refunded total, in which a send of ours that is under way
         // would look like a declared refund.
-        if (payment.allBooks().isTurnTaken()) {
+        if (payment.allBooks().hasRefundInFlightWithoutKey()) {
             throw new RefusedException(
                     RefusalCode.PROVIDER_UNAVAILABLE,
                     "earlier_refunds: a refund of this payment is being sent; repeat this request when it has ended");
@@ -173,7 +173,7 @@ final class EarlierRefunds {
                 HistoryMatching.match(history.declared(), payment.row.getCurrency(), known.values());
         boolean changed = false;
         for (int i = 0; i < history.declared().size(); i++) {
-            changed |= declare("earlier_refunds[" + i + "]", history.declared().get(i), matches.get(i));
+            changed |= importDeclared("earlier_refunds[" + i + "]", history.declared().get(i), matches.get(i));
         }
         long after = DifferenceRules.expectedTotal(payment.allBooks());
         if (after > before && after > payment.row.getCapturedMinor()) {
@@ -200,7 +200,7 @@ final class EarlierRefunds {
     }
 
     /** {@code match} is null if neither our records nor the provider's list have this refund. */
-    private boolean declare(String field, EarlierRefund refund, @Nullable KnownRefund match) {
+    private boolean importDeclared(String field, EarlierRefund refund, @Nullable KnownRefund match) {
         String key = refund.operationKey();
         RefundJobsRecord requested = key == null ? null : Jobs.find(payment.sql, refundKey(key));
         validate(field, refund, match, requested);
@@ -318,7 +318,7 @@ final class EarlierRefunds {
         row.setClosedAt(at);
         Transitions.insert(payment, row, TransitionCause.DECLARED);
         outflow.linkToRefund(row);
-        outflow.bookAs(row, at);
+        outflow.recordAsPayoutOf(row, at);
     }
 
     private static String declaredOrGeneratedId(EarlierRefund refund) {

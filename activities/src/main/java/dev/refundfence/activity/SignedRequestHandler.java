@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Accepts or cancels a refund for a caller that comes through Temporal, if its signature is valid. Thread-safe. */
-public record CallerSteps(RequestVerifier verifier, RefundRequests requests, Cancellations cancels) {
+public record SignedRequestHandler(RequestVerifier verifier, RefundRequests requests, Cancellations cancellations) {
 
-    private static final Logger LOG = LoggerFactory.getLogger(CallerSteps.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SignedRequestHandler.class);
 
     /**
      * Accepts a request from inside the refund's workflow, so it starts no workflow. Repeating a stored request needs no signature: it
@@ -64,7 +64,7 @@ public record CallerSteps(RequestVerifier verifier, RefundRequests requests, Can
         AcceptAnswer.Refused refusal =
                 verifier.verify(key.caller(), keyOnlyRequest.signature(), signer -> signer.signCancel(key));
         if (refusal == null) {
-            return cancels.cancel(key);
+            return cancellations.cancel(key);
         }
         LOG.warn("{}: refund {} is not cancelled", refusal.code().word(), key);
         return new CancelAnswer.SignatureInvalid();

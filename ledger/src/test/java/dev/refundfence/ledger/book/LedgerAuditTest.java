@@ -3,7 +3,7 @@ package dev.refundfence.ledger.book;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.book.Audit.Difference;
+import dev.refundfence.ledger.book.LedgerAudit.Difference;
 import dev.refundfence.services.DatabaseServer;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Uses its own ledger, because it corrupts rows that other tests would audit. */
 @Tag("service")
-class AuditTest {
+class LedgerAuditTest {
 
     private static TestLedger ledger;
 
@@ -48,7 +48,7 @@ class AuditTest {
     @Test
     void books_that_are_right_show_no_difference() {
         bookSampleEntries();
-        assertThat(ledger.audit().differences()).noneMatch(this::isMine);
+        assertThat(ledger.audit().findDifferences()).noneMatch(this::isMine);
     }
 
     @Test
@@ -99,7 +99,7 @@ class AuditTest {
     @Test
     void entry_whose_wallet_is_gone_is_found() throws SQLException {
         damage("DELETE FROM wallets");
-        assertThat(ledger.audit().differences().stream().filter(this::isMine).map(Difference::rule))
+        assertThat(ledger.audit().findDifferences().stream().filter(this::isMine).map(Difference::rule))
                 .contains("account_id of an entry");
     }
 
@@ -117,7 +117,7 @@ class AuditTest {
     }
 
     private void assertFound(String difference) {
-        assertThat(ledger.audit().differences().stream().filter(this::isMine).map(Difference::toString))
+        assertThat(ledger.audit().findDifferences().stream().filter(this::isMine).map(Difference::toString))
                 .containsExactly(difference);
     }
 

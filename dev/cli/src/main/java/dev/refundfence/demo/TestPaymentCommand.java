@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
             "  review       the provider reports another amount, so an operator must decide",
             "A fate lasts until the stack stops; declined lasts for ever."
         })
-final class TestPayment implements Callable<Integer> {
+final class TestPaymentCommand implements Callable<Integer> {
 
     enum Fate {
         SUCCEEDS,
@@ -79,7 +79,7 @@ final class TestPayment implements Callable<Integer> {
         // The ledger is called first, because it refuses a reused id with another amount. The application would not notice that mistake: it
         // takes a higher amount as a further capture.
         ledger.capture(new ShopPayment(id, "ledger", payment.providerPaymentId(), captured.minor(), currency));
-        if (new HttpRefundClient(application, StackCaller.CALLER, LoginFile.callerSecret(LocalStack.folder()))
+        if (new HttpRefundClient(application, StackCaller.NAME, LoginFile.callerSecret(LocalStack.folder()))
                         .register(payment)
                 instanceof Registration.Refused refused) {
             throw new IllegalArgumentException(refused.message());
@@ -90,7 +90,7 @@ final class TestPayment implements Callable<Integer> {
         }
         System.out.printf(
                 "payment %s of %s is registered for caller %s, with provider ledger as %s%n",
-                id, captured, StackCaller.CALLER, payment.providerPaymentId());
+                id, captured, StackCaller.NAME, payment.providerPaymentId());
         return ExitStatus.SUCCESS;
     }
 

@@ -1,11 +1,11 @@
 package dev.refundfence.ledger.fault;
 
-import dev.refundfence.ledger.book.Book;
+import dev.refundfence.ledger.book.Bookkeeper;
 import dev.refundfence.ledger.book.EntryKey;
 import dev.refundfence.ledger.book.EntryRequest;
-import dev.refundfence.ledger.book.Execution;
-import dev.refundfence.ledger.fault.Fault.Target;
-import dev.refundfence.ledger.fault.FaultKind.Moment;
+import dev.refundfence.ledger.book.RefundTiming;
+import dev.refundfence.ledger.fault.Fault.CandidateRequest;
+import dev.refundfence.ledger.fault.FaultKind.InjectionPoint;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -17,14 +17,14 @@ import org.springframework.web.context.request.RequestContextHolder;
 /** Injects faults before a refund is executed. No transaction is open, so a delay blocks no other request. */
 @Component
 @Profile({"dev", "test"})
-class FaultyExecutions implements Function<EntryRequest, Execution> {
+class PreExecutionFaults implements Function<EntryRequest, RefundTiming> {
 
     private final FaultPlan plan;
-    private final Book book;
+    private final Bookkeeper book;
     private final FaultyWebhookSender webhooks;
     private final ExpiringKeys expiringKeys;
 
-    FaultyExecutions(FaultPlan plan, Book book, FaultyWebhookSender webhooks, ExpiringKeys expiringKeys) {
+    PreExecutionFaults(FaultPlan plan, Bookkeeper book, FaultyWebhookSender webhooks, ExpiringKeys expiringKeys) {
         this.plan = plan;
         this.book = book;
         this.webhooks = webhooks;
@@ -32,18 +32,18 @@ class FaultyExecutions implements Function<EntryRequest, Execution> {
     }
 
     @Override
-    public Execution apply(EntryRequest request) {
-        return request instanceof EntryRequest.Refund refund ? injectIntoRefund(refund) : Execution.AT_ONCE;
+    public RefundTiming apply(EntryRequest request) {
+        return request instanceof EntryRequest.Refund refund ? injectIntoRefund(refund) : RefundTiming.AT_ONCE;
     }
 
-    private Execution injectIntoRefund(EntryRequest.Refund refund) {
+    private RefundTiming injectIntoRefund(EntryRequest.Refund refund) {
         EntryKey key = refund.key();
         expiringKeys.expireIfDue(key);
-        Target target = new Target(key.txId(), refund.refTx(), book.find(key).isPresent());
-        plan.toInject(Moment.REQUEST, target).forEach(this::inject);
+        CandidateRequest target = new CandidateRequest(key.txId(), refund.refTx(), book.find(key).isPresent());
+        plan.selectFaults(InjectionPoint.REQUEST_RECEIVED, target).forEach(this::inject);
         Optional<Fault> pending = target.replay() ? Optional.empty() : injectIntoFirstRequest(key.txId(), target);
         new CurrentRefund(key, pending).storeInRequest();
-        return pending.isPresent() ? Execution.PENDING : Execution.AT_ONCE;
+        return pending.isPresent() ? RefundTiming.PENDING : RefundTiming.AT_ONCE;
     }
 
     private void inject(Fault fault) {
@@ -55,8 +55,8 @@ class FaultyExecutions implements Function<EntryRequest, Execution> {
     }
 
     /** Applies the faults that affect only a refund's first request, not its repeats. Returns the one that makes it pending, if any. */
-    private Optional<Fault> injectIntoFirstRequest(String key, Target target) {
-        List<Fault> faults = plan.toInject(Moment.EXECUTION, target).toList();
+    private Optional<Fault> injectIntoFirstRequest(String key, CandidateRequest target) {
+        List<Fault> faults = plan.selectFaults(InjectionPoint.BEFORE_EXECUTION, target).toList();
         for (Fault fault : faults) {
             switch (fault.kind) {
                 case HIDE -> plan.hide(key, fault.spec.ms());
@@ -72,9 +72,9 @@ class FaultyExecutions implements Function<EntryRequest, Execution> {
      * The refund of the current HTTP request. It is kept as a request attribute for {@link FaultyReplies}, which needs the caller's name to
      * change the refund later, and cannot find it in the reply.
      *
-     * @param pending the fault that keeps the refund pending, if any
+     * @param pendingFault the fault that keeps the refund pending, if any
      */
-    record CurrentRefund(EntryKey refund, Optional<Fault> pending) {
+    record CurrentRefund(EntryKey refund, Optional<Fault> pendingFault) {
 
         private static final String ATTRIBUTE = CurrentRefund.class.getName();
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Validates a provider's whole settlement file before any of it is stored. Keeps only 24 bytes of each refund line in memory. Not
  * thread-safe.
  */
-final class FileCheck {
+final class SettlementFileCheck {
 
     private static final int MAX_LINES = 1_000_000;
 
@@ -32,7 +32,7 @@ final class FileCheck {
     private final SettlementAccount account;
     private final ReportFormat format;
     private final Report report;
-    private final List<SettlementLine> sample = new ArrayList<>();
+    private final List<SettlementLine> firstLines = new ArrayList<>();
     private final LongStream.Builder lineNumbers = LongStream.builder();
     private final LongStream.Builder lineHashes = LongStream.builder();
     private final LongStream.Builder refundIdHashes = LongStream.builder();
@@ -42,20 +42,20 @@ final class FileCheck {
     private final @Nullable String warning;
 
     /** Throws {@link IllegalArgumentException}, with a message for the operator, if the file must be refused. */
-    FileCheck(CsvFile csv, SettlementAccount account) {
+    SettlementFileCheck(CsvFile csv, SettlementAccount account) {
         this.account = account;
         format = account.formatOf(csv);
         report = account.open(csv);
         LineErrors errors = report.readAll(this::addLine);
         reportRepeats(errors);
         if (errors.count() > 0) {
-            throw new IllegalArgumentException(errors.count() + " of " + report.rows() + " lines are wrong:\n  "
+            throw new IllegalArgumentException(errors.count() + " of " + report.rowCount() + " lines are wrong:\n  "
                     + String.join("\n  ", errors.firstErrors()));
         }
         warning = report.warning();
     }
 
-    Content content(String sha256, String name, @Nullable String ignoredWarning) {
+    Content toContent(String sha256, String name, @Nullable String ignoredWarning) {
         return new Content(
                 account.provider(),
                 account.account(),
@@ -63,8 +63,8 @@ final class FileCheck {
                 format.name(),
                 name,
                 lineCount,
-                report.from(),
-                report.until(),
+                report.periodStart(),
+                report.periodEnd(),
                 ignoredWarning,
                 report.skippedRows());
     }
@@ -75,8 +75,8 @@ final class FileCheck {
     }
 
     /** The first refund lines, at most {@link SettlementFiles#CHUNK_SIZE}. */
-    List<SettlementLine> sample() {
-        return sample;
+    List<SettlementLine> firstLines() {
+        return firstLines;
     }
 
     /** Why the file may be incomplete or of another account; null if there is no sign of that. */
@@ -91,8 +91,8 @@ final class FileCheck {
             throw new IllegalArgumentException(
                     "it has more than " + MAX_LINES + " refunds, or their sum is too large; download shorter periods");
         }
-        if (sample.size() < SettlementFiles.CHUNK_SIZE) {
-            sample.add(line);
+        if (firstLines.size() < SettlementFiles.CHUNK_SIZE) {
+            firstLines.add(line);
         }
         refundCount += line.status() == SettlementLine.Status.SUCCEEDED ? 1 : 0;
         lineNumbers.add(line.line());

@@ -23,21 +23,21 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Renders errors that arise outside the controllers as {@code application/problem+json}, like all other errors. */
 @RestController
-public class ErrorPage implements ErrorController {
+public class ProblemErrorController implements ErrorController {
 
     @Bean
     static TomcatContextCustomizer installProblemReportValve() {
         return context ->
-                ((StandardHost) context.getParent()).setErrorReportValveClass(ContainerProblems.class.getName());
+                ((StandardHost) context.getParent()).setErrorReportValveClass(ProblemReportValve.class.getName());
     }
 
     @RequestMapping("${server.error.path:${error.path:/error}}")
     ResponseEntity<Problem> error(HttpServletRequest request) {
         Object status = request.getAttribute(RequestDispatcher.ERROR_STATUS_CODE);
-        return ProblemResponses.respond(problem(status instanceof Integer number ? number : 404), new HttpHeaders());
+        return ProblemResponses.respond(problemForStatus(status instanceof Integer number ? number : 404), new HttpHeaders());
     }
 
-    static Problem problem(int status) {
+    static Problem problemForStatus(int status) {
         return switch (status) {
             case 404 -> RequestProblem.NOT_FOUND.toProblem("nothing is served here");
             case 405 -> RequestProblem.METHOD_NOT_ALLOWED.toProblem("this path does not take this method");
@@ -52,7 +52,7 @@ public class ErrorPage implements ErrorController {
      * Renders errors that Tomcat raises before routing, such as an encoded slash in the path. Public because Tomcat instantiates it by
      * name. Thread-safe.
      */
-    public static final class ContainerProblems extends ErrorReportValve {
+    public static final class ProblemReportValve extends ErrorReportValve {
 
         @Override
         protected void report(Request request, Response response, @Nullable Throwable failure) {
@@ -60,7 +60,7 @@ public class ErrorPage implements ErrorController {
             if (!isError || response.getContentWritten() > 0 || !response.setErrorReported()) {
                 return;
             }
-            Problem problem = ErrorPage.problem(response.getStatus());
+            Problem problem = ProblemErrorController.problemForStatus(response.getStatus());
             response.setStatus(problem.status());
             response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
             response.setCharacterEncoding(StandardCharsets.UTF_8);

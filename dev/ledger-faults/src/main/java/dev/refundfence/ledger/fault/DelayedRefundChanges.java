@@ -1,7 +1,7 @@
 package dev.refundfence.ledger.fault;
 
-import dev.refundfence.ledger.book.Book;
-import dev.refundfence.ledger.book.Book.ChangeResult;
+import dev.refundfence.ledger.book.Bookkeeper;
+import dev.refundfence.ledger.book.Bookkeeper.ChangeResult;
 import dev.refundfence.ledger.book.EntryKey;
 import dev.refundfence.ledger.book.LedgerTransactions.Busy;
 import dev.refundfence.sql.CommitUnknownException;
@@ -20,25 +20,25 @@ import org.springframework.stereotype.Component;
 /** After a delay, makes a pending refund succeed or fail, or reverses a successful one. A restart loses the in-memory schedule. */
 @Component
 @Profile({"dev", "test"})
-class DelayedChanges implements DisposableBean {
+class DelayedRefundChanges implements DisposableBean {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DelayedChanges.class);
+    private static final Logger LOG = LoggerFactory.getLogger(DelayedRefundChanges.class);
     private static final long RETRY_MILLIS = 1_000;
 
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("delayed-changes").daemon().factory());
-    private final Book book;
+    private final Bookkeeper book;
 
-    DelayedChanges(Book book) {
+    DelayedRefundChanges(Bookkeeper book) {
         this.book = book;
     }
 
-    void schedule(long millis, EntryKey refund, Function<Book, ChangeResult> change) {
+    void schedule(long millis, EntryKey refund, Function<Bookkeeper, ChangeResult> change) {
         // The task logs its own failures, so the future is not needed.
         Future<?> unused = scheduler.schedule(() -> applyChange(refund, change), millis, TimeUnit.MILLISECONDS);
     }
 
-    private void applyChange(EntryKey refund, Function<Book, ChangeResult> change) {
+    private void applyChange(EntryKey refund, Function<Bookkeeper, ChangeResult> change) {
         try {
             LOG.info("delayed change of {}: {}", refund, change.apply(book));
         } catch (Busy | DatabaseFailedException | CommitUnknownException outage) {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param effect A text that says what the proposed decision does; the approval must quote it. For {@code send} it also names what else was
  *     paid back from the payment, and changes with that.
  */
-record ReviewStateAnswer(
+record ReviewStateResponse(
         String version,
         List<Choice> choices,
         List<Entry> outflows,
@@ -40,8 +40,8 @@ record ReviewStateAnswer(
         @Nullable Long proposal,
         @Nullable String effect) {
 
-    static ReviewStateAnswer of(ReviewState state) {
-        return new ReviewStateAnswer(
+    static ReviewStateResponse of(ReviewState state) {
+        return new ReviewStateResponse(
                 state.version(),
                 state.choices().stream().map(Choice::of).toList(),
                 state.outflows().stream().map(Entry::of).toList(),
@@ -64,7 +64,7 @@ record ReviewStateAnswer(
         static Choice of(ReviewState.Choice choice) {
             ResolutionAnswer.Refused obstacle = choice.obstacle();
             Problem problem =
-                    obstacle == null ? null : ReviewService.problem(obstacle).problem();
+                    obstacle == null ? null : ReviewService.toProblem(obstacle).problem();
             return new Choice(
                     choice.resolution().word(),
                     choice.needsApproval(),

@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
  * Base of {@code pause}, {@code resume} and {@code rate-limit}. Each changes a provider's controls (whether sending refunds to it is paused
  * and how many requests a second it gets), and then prints them.
  */
-abstract class ProviderCommand extends PrintingCommand {
+abstract class ProviderControlsCommand extends PrintingCommand {
 
     @Parameters(index = "0", paramLabel = "PROVIDER", description = "The provider's configured name, such as ledger.")
     private String provider;
@@ -35,7 +35,7 @@ abstract class ProviderCommand extends PrintingCommand {
         String path = "/providers/" + encode(provider);
         ApiClient api = ApiClient.forOperator();
         JsonNode controls = changedControls.isEmpty() ? api.get(path) : update(api, path, changedControls);
-        return print(controls, () -> TextTables.fields(out(), controls));
+        return print(controls, () -> TextTables.printFields(out(), controls));
     }
 
     @Command(
@@ -43,7 +43,7 @@ abstract class ProviderCommand extends PrintingCommand {
             mixinStandardHelpOptions = true,
             description =
                     "Stops sends to a provider on all instances immediately. Look-ups and calls in flight continue.")
-    static final class Pause extends ProviderCommand {
+    static final class Pause extends ProviderControlsCommand {
 
         @Option(names = "--reason", required = true, description = "The reason, for the record.")
         private String reason;
@@ -59,7 +59,7 @@ abstract class ProviderCommand extends PrintingCommand {
             mixinStandardHelpOptions = true,
             description =
                     "Prints the pause of a provider and lifts it. Waiting refunds go out at the provider's rate limit.")
-    static final class Resume extends ProviderCommand {
+    static final class Resume extends ProviderControlsCommand {
 
         @Option(names = "--reason", required = true, description = "The reason, for the record.")
         private String reason;
@@ -107,7 +107,7 @@ abstract class ProviderCommand extends PrintingCommand {
             if (current.path("sends_paused").asBoolean()) {
                 body.put("changed_at", current.path("changed_at").asString());
                 printProgress("Lifting this pause:");
-                TextTables.fields(spec.commandLine().getErr(), current);
+                TextTables.printFields(spec.commandLine().getErr(), current);
                 spec.commandLine().getErr().flush();
             }
             return api.put(path, body);
@@ -119,7 +119,7 @@ abstract class ProviderCommand extends PrintingCommand {
             mixinStandardHelpOptions = true,
             description = "Sets or shows a provider's rate limit, shared by all instances.",
             footer = "The limit holds within a tenth over ten seconds. One second may see twice as many requests.")
-    static final class RateLimit extends ProviderCommand {
+    static final class RateLimit extends ProviderControlsCommand {
 
         @Parameters(
                 index = "1",

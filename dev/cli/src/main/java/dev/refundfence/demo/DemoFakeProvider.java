@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
  * Lets the demo run against the fake of a real provider, such as Stripe. The demo's payments and faults are written for the ledger, our
  * reference provider ({@code docs/reference/ledger.md}); this class translates them for the fake.
  */
-final class FakeProviderShop implements FaultyProvider, AutoCloseable {
+final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
 
     private record Fault(Map<String, Object> spec, AtomicLong timesInjected) {
 
@@ -61,7 +61,7 @@ final class FakeProviderShop implements FaultyProvider, AutoCloseable {
     private long requestCount;
 
     /** Starts the fake of the provider with this name. Throws {@link IllegalArgumentException} if there is no such fake. */
-    FakeProviderShop(String name) throws IOException {
+    DemoFakeProvider(String name) throws IOException {
         this.name = name;
         fake = FakeProvider.start(name);
         fake.beforeRefunding(this::injectDueFaults);
@@ -87,7 +87,7 @@ final class FakeProviderShop implements FaultyProvider, AutoCloseable {
     }
 
     /** Converts the example payments for this provider: all in euros, or in whole Taiwan dollars if it has no idempotency keys. */
-    List<ShopPayment> payments(List<ShopPayment> examples) {
+    List<ShopPayment> convertPayments(List<ShopPayment> examples) {
         return IntStream.range(0, examples.size())
                 .mapToObj(number -> new ShopPayment(
                         examples.get(number).paymentId(),
@@ -105,7 +105,7 @@ final class FakeProviderShop implements FaultyProvider, AutoCloseable {
     /**
      * Converts the example refunds to match {@code payments}. NewebPay refunds only in full, so there each payment gets one full refund.
      */
-    List<RefundRequest> requests(List<RefundRequest> examples, List<ShopPayment> payments) {
+    List<RefundRequest> convertRequests(List<RefundRequest> examples, List<ShopPayment> payments) {
         if (hasIdempotencyKeys()) {
             return inEuros(examples);
         }
@@ -162,7 +162,7 @@ final class FakeProviderShop implements FaultyProvider, AutoCloseable {
 
     @Override
     public void capture(ShopPayment order) {
-        fake.capture(order.debit(), order.capturedMinor(), order.currency());
+        fake.capture(order.providerReference(), order.capturedMinor(), order.currency());
     }
 
     @Override
@@ -213,19 +213,19 @@ final class FakeProviderShop implements FaultyProvider, AutoCloseable {
 
     @Override
     public Map<String, RefundTotal> paidByPayment(List<ShopPayment> orders) {
-        return totalsByPayment(orders, fake::moved);
+        return totalsByPayment(orders, fake::paidOrPendingAmounts);
     }
 
     @Override
     public Map<String, RefundTotal> returnedByPayment(List<ShopPayment> orders) {
-        return totalsByPayment(orders, fake::returned);
+        return totalsByPayment(orders, fake::failedAmounts);
     }
 
     private static Map<String, RefundTotal> totalsByPayment(List<ShopPayment> orders, Function<String, List<Long>> amounts) {
         return orders.stream()
                 .collect(Collectors.toMap(
                         ShopPayment::paymentId,
-                        order -> amounts.apply(order.debit()).stream()
+                        order -> amounts.apply(order.providerReference()).stream()
                                 .reduce(RefundTotal.ZERO, RefundTotal::plusRefund, RefundTotal::plus)));
     }
 

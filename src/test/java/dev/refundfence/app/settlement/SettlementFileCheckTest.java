@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What is read of each format, and what is refused before anything is stored. */
-class FileCheckTest {
+class SettlementFileCheckTest {
 
     private static final String KEY = "abcdefgh23456789";
 
@@ -55,7 +55,7 @@ class FileCheckTest {
 
     @Test
     void stripes_refunds_are_negative_and_its_period_is_that_of_all_rows() throws IOException {
-        FileCheck check = check(SampleFormat.STRIPE);
+        SettlementFileCheck check = check(SampleFormat.STRIPE);
 
         assertThat(lines(check))
                 .containsExactly("3 re_1 succeeded 25.00 EUR [ch_1] null", "4 re_2 returned 700 JPY [ch_2] null");
@@ -64,7 +64,7 @@ class FileCheckTest {
 
     @Test
     void adyens_refund_is_the_modification_with_its_gross_amount() throws IOException {
-        FileCheck check = check(SampleFormat.ADYEN);
+        SettlementFileCheck check = check(SampleFormat.ADYEN);
 
         assertThat(lines(check))
                 .containsExactly(
@@ -118,7 +118,7 @@ class FileCheckTest {
 
     @Test
     void paypals_amounts_are_hundredths_even_of_yen_and_a_refund_that_we_received_is_none_of_ours() throws IOException {
-        FileCheck check = check(SampleFormat.PAYPAL);
+        SettlementFileCheck check = check(SampleFormat.PAYPAL);
 
         assertThat(lines(check)).containsExactly("5 7RE1 succeeded 700 JPY [5PAY] " + KEY);
         assertThat(period(check)).isEqualTo("2026-12-23T08:00:00Z 2026-12-24T07:59:59Z");
@@ -187,9 +187,9 @@ class FileCheckTest {
             """)
     void row_that_may_give_money_back_and_is_not_read_is_named(
             SampleFormat format, String known, String other, String named) throws IOException {
-        FileCheck check = check(format, FILES.get(format).replace(known, other));
+        SettlementFileCheck check = check(format, FILES.get(format).replace(known, other));
 
-        assertThat(check.content("", "", null).skippedRows()).isEqualTo(named);
+        assertThat(check.toContent("", "", null).skippedRows()).isEqualTo(named);
     }
 
     @ParameterizedTest
@@ -202,9 +202,9 @@ class FileCheckTest {
     @ParameterizedTest
     @CsvSource({"STRIPE", "PLAIN"})
     void report_of_a_day_without_activity_is_taken(SampleFormat format) throws IOException {
-        FileCheck check = check(format, FILES.get(format).lines().findFirst().orElseThrow());
+        SettlementFileCheck check = check(format, FILES.get(format).lines().findFirst().orElseThrow());
 
-        assertThat(check.sample()).isEmpty();
+        assertThat(check.firstLines()).isEmpty();
         assertThat(check.warning()).isNull();
     }
 
@@ -228,7 +228,7 @@ class FileCheckTest {
                 .isThrownBy(() -> check(other, FILES.get(format)))
                 .withMessageContaining("it is " + format.installed().title() + ", and cards takes "
                         + other.installed().title());
-        assertThat(check(format, FILES.get(SampleFormat.PLAIN)).sample()).hasSize(1);
+        assertThat(check(format, FILES.get(SampleFormat.PLAIN)).firstLines()).hasSize(1);
     }
 
     @ParameterizedTest
@@ -243,7 +243,7 @@ class FileCheckTest {
     void totals_row_must_match_the_rows_above_it() throws IOException {
         String stripe = FILES.get(SampleFormat.STRIPE);
 
-        assertThat(check(SampleFormat.STRIPE, stripe + "Total,,eur,94.00").sample())
+        assertThat(check(SampleFormat.STRIPE, stripe + "Total,,eur,94.00").firstLines())
                 .hasSize(2);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> check(SampleFormat.STRIPE, stripe + "Total,,eur,69.00"))
@@ -254,7 +254,7 @@ class FileCheckTest {
     void damaged_character_matters_only_in_a_value_that_is_read() throws IOException {
         String stripe = FILES.get(SampleFormat.STRIPE);
 
-        assertThat(check(SampleFormat.STRIPE, stripe.replace("1.92", "\uFFFD")).sample())
+        assertThat(check(SampleFormat.STRIPE, stripe.replace("1.92", "\uFFFD")).firstLines())
                 .hasSize(2);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> check(SampleFormat.STRIPE, stripe.replace("re_1", "re_\uFFFD")));
@@ -284,31 +284,31 @@ class FileCheckTest {
     void example_of_the_documentation_is_a_settlement_file() throws IOException {
         String example = Files.readString(Folders.home().resolve("examples/settlement.csv"));
 
-        assertThat(check(SampleFormat.PLAIN, example).sample()).hasSize(58);
+        assertThat(check(SampleFormat.PLAIN, example).firstLines()).hasSize(58);
     }
 
-    private static FileCheck check(SampleFormat format) throws IOException {
+    private static SettlementFileCheck check(SampleFormat format) throws IOException {
         return check(format, FILES.get(format));
     }
 
-    private static FileCheck check(SampleFormat configured, String text) throws IOException {
+    private static SettlementFileCheck check(SampleFormat configured, String text) throws IOException {
         try (CsvFile csv =
                 new CsvFile(TextFiles.open(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))))) {
-            return new FileCheck(
+            return new SettlementFileCheck(
                     csv, new SettlementAccount("cards", "Shop/live", configured.installed(), Duration.ZERO));
         }
     }
 
-    private static List<String> lines(FileCheck check) {
-        return check.sample().stream()
+    private static List<String> lines(SettlementFileCheck check) {
+        return check.firstLines().stream()
                 .map(line -> line.line() + " " + line.providerRefundId() + " "
                         + line.status().word() + " " + line.amount() + " " + line.providerPaymentIds() + " "
                         + line.providerKey())
                 .toList();
     }
 
-    private static String period(FileCheck check) {
-        return check.content("", "", null).periodFrom() + " "
-                + check.content("", "", null).periodUntil();
+    private static String period(SettlementFileCheck check) {
+        return check.toContent("", "", null).periodFrom() + " "
+                + check.toContent("", "", null).periodUntil();
     }
 }

@@ -44,7 +44,7 @@ import java.util.concurrent.locks.LockSupport;
  *
  * <p>Worker A runs outside Temporal on purpose. Temporal usually drops a stalled worker's task before that worker can try to write.
  */
-record LateWorker(Stack stack, DemoLedger ledger, ApplicationTables tables, PrintStream out) {
+record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, PrintStream out) {
 
     private static final String PAYMENT_ID = "maria-1";
     private static final Money AMOUNT = new Money(3_000, "EUR");
@@ -61,7 +61,7 @@ record LateWorker(Stack stack, DemoLedger ledger, ApplicationTables tables, Prin
     boolean run() {
         out.printf("%nOne worker stalls, and wakes too late%n");
         ledger.capture(PAYMENT);
-        ledger.setFaults(PAYMENT.debit(), List.of(Map.of("do", "webhook_never")));
+        ledger.setFaults(PAYMENT.providerReference(), List.of(Map.of("do", "webhook_never")));
         Demo.client(stack).register(new NewPayment(PAYMENT_ID, PAYMENT.provider(), PAYMENT.providerPaymentId(), AMOUNT));
         SchemaAccess schema = stack.applicationSchema();
         try (HikariDataSource pool =
@@ -115,7 +115,7 @@ record LateWorker(Stack stack, DemoLedger ledger, ApplicationTables tables, Prin
         RefundTotal paid = ledger.paidByPayment(List.of(PAYMENT)).getOrDefault(PAYMENT_ID, RefundTotal.ZERO);
         out.printf(
                 "  The refund is %s. Refunds at the ledger: %s, of %s in all.%n",
-                tables.state(PAYMENT_ID), "" + paid.count(), new Money(paid.minor(), AMOUNT.currency()));
+                tables.state(PAYMENT_ID), "" + paid.count(), new Money(paid.totalMinor(), AMOUNT.currency()));
         return kept && refused && paid.equals(new RefundTotal(1, AMOUNT.minor()));
     }
 

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
-/** Stops what {@link Up} started, and nothing else. */
+/** Stops what {@link UpCommand} started, and nothing else. */
 @Command(
         name = "down",
         mixinStandardHelpOptions = true,
         description = "Stops the stack that `up` started. Its data are kept.")
-final class Down implements Callable<Integer> {
+final class DownCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Progress progress = Progress.to(System.out);

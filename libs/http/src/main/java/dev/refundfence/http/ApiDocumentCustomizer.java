@@ -31,7 +31,7 @@ import org.springframework.web.method.HandlerMethod;
  * Adds to one OpenAPI document what springdoc cannot read from the controllers: the errors, and that fields are written in snake case
  * and are required unless they are nullable.
  */
-public final class ApiDocument implements OperationCustomizer, OpenApiCustomizer {
+public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApiCustomizer {
 
     private final String title;
     private final List<ProblemCode> codes;
@@ -41,7 +41,7 @@ public final class ApiDocument implements OperationCustomizer, OpenApiCustomizer
     /**
      * {@code codes}: the service's error codes besides {@link RequestProblem}. {@code finalCustomizer} may edit the result.
      */
-    public ApiDocument(String title, List<? extends ProblemCode> codes, Consumer<OpenAPI> finalCustomizer) {
+    public ApiDocumentCustomizer(String title, List<? extends ProblemCode> codes, Consumer<OpenAPI> finalCustomizer) {
         this.finalCustomizer = finalCustomizer;
         this.title = title;
         this.codes = Stream.<ProblemCode>concat(Stream.of(RequestProblem.values()), codes.stream())
@@ -59,7 +59,7 @@ public final class ApiDocument implements OperationCustomizer, OpenApiCustomizer
                 parameter
                         .description("Names the business fact, the same in every repetition")
                         .getSchema()
-                        .pattern("^" + OperationKey.CHARACTERS + "$");
+                        .pattern("^" + OperationKey.FORMAT_REGEX + "$");
             }
         });
         ApiResponse created = operation.getResponses().get("201");
@@ -149,7 +149,7 @@ public final class ApiDocument implements OperationCustomizer, OpenApiCustomizer
                 continue;
             }
             String name = StrictJson.snakeCase(field.getName());
-            if (!NullableFields.isNullable(field)
+            if (!RequiredUnlessNullable.isNullable(field)
                     && (schema.getRequired() == null || !schema.getRequired().contains(name))) {
                 schema.addRequiredItem(name);
             }

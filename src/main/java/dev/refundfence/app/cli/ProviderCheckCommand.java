@@ -1,6 +1,6 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.check.DifferenceCheck;
+import dev.refundfence.app.check.RefundedTotalCheck;
 import dev.refundfence.app.check.Finding;
 import dev.refundfence.app.check.ProviderCheck;
 import dev.refundfence.app.check.ProviderCheck.PaymentUnderTest;
@@ -38,14 +38,14 @@ import picocli.CommandLine.Parameters;
             "and refuses those of a live account. The output has no secret. Exit status 1 if a promise is broken,",
             "if the prerequisites are not shown to hold, or if no refund could be made."
         })
-final class CheckCommand extends PrintingCommand {
+final class ProviderCheckCommand extends PrintingCommand {
 
     /** The command {@code provider}, which only holds the subcommand {@code check}. */
     @Command(
             name = "provider",
             mixinStandardHelpOptions = true,
             description = "Checks a provider against your own test account.",
-            subcommands = CheckCommand.class)
+            subcommands = ProviderCheckCommand.class)
     static final class ProviderGroup {}
 
     private static final int MAX_PORT = 65_535;
@@ -111,7 +111,7 @@ final class CheckCommand extends PrintingCommand {
             Money amount = parseCapturedAmount(gateway);
             printProgress("This refunds "
                     + (gateway.contract().capabilities().partialRefunds() ? "the smallest amount" : "all") + where);
-            findings = new DifferenceCheck(gateway, subject, amount, step -> printProgress("  " + step)).run();
+            findings = new RefundedTotalCheck(gateway, subject, amount, step -> printProgress("  " + step)).run();
         } else {
             printProgress("This makes two tiny refunds" + where);
             try (WebhookListener listener = webhookListener(type, settings)) {
@@ -124,7 +124,7 @@ final class CheckCommand extends PrintingCommand {
                                 "%-31s %-14s %s%n",
                                 finding.promise().title(),
                                 finding.verdict().word(),
-                                TextTables.clean(finding.text()))));
+                                TextTables.sanitize(finding.text()))));
         boolean failed = findings.stream().anyMatch(finding -> switch (finding.promise()) {
             case AMOUNTS, PREREQUISITES -> finding.verdict() != Finding.Verdict.KEPT;
             default -> finding.verdict() == Finding.Verdict.BROKEN;
@@ -148,7 +148,7 @@ final class CheckCommand extends PrintingCommand {
     private ProviderProperties loadProviderSettings() {
         var environment = new StandardEnvironment();
         ConfigDataEnvironmentPostProcessor.applyTo(environment);
-        return SettingsCheck.provider(Binder.get(environment), providerName);
+        return SettingsCheck.bindProvider(Binder.get(environment), providerName);
     }
 
     private @Nullable WebhookListener webhookListener(ProviderType type, ProviderSettings settings) {

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  *
  * @param kill whether the application is killed and started again half way
  */
-record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintStream out) {
+record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream out) {
 
     private static final Duration TIME_LIMIT = Duration.ofMinutes(5);
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
@@ -42,8 +42,8 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                 requests,
                 shopPayments,
                 payments -> provider.hasIdempotencyKeys()
-                        ? FaultScenario.all(requests, payments, provider.hasLookUp())
-                        : FaultScenario.withoutKeys());
+                        ? FaultScenario.withIdempotencyKeys(requests, payments, provider.hasLookUp())
+                        : FaultScenario.withoutIdempotencyKeys());
     }
 
     /** Like the other {@code run}, with the faults that {@code plan} chooses for the payments. */
@@ -69,7 +69,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
 
         RefundSubmitter.Result submitted = submit(requests, kill ? this::killAndRestart : () -> {});
         try (ApplicationTables tables = new ApplicationTables(stack.applicationSchema())) {
-            long returns = scenarios.stream().filter(FaultScenario::isReturn).count();
+            long returns = scenarios.stream().filter(FaultScenario::returnsMoney).count();
             awaitEnd(tables, submitted.accepted(), returns);
             List<Long> injectionCounts = provider.injectionCounts();
             // Clears the faults, because one of them hides refunds from the provider's answers, and the report must count those too.
@@ -82,11 +82,11 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                     provider.paidByPayment(payments),
                     provider.returnedByPayment(payments),
                     tables.bookedByPayment(),
-                    tables.refundsByState());
+                    tables.countRefundsByState());
             printFaults(scenarios, injectionCounts.iterator(), tables);
             submitted.printRefusals(out);
             report.print(out);
-            return report.isClean();
+            return report.passed();
         }
     }
 
@@ -94,7 +94,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
      * Leaves two refunds in manual review, because the provider reports a wrong amount for them. One waits for a
      * decision, and the other for the approval of a proposed decision.
      */
-    void leaveTwoInReview() {
+    void leaveTwoRefundsInReview() {
         List<ShopPayment> payments = List.of(
                 new ShopPayment("pay-9001", "ledger", "shopper-9001/order-9001", 24_900, "EUR"),
                 new ShopPayment("pay-9002", "ledger", "shopper-9002/order-9002", 6_450, "GBP"));
@@ -117,7 +117,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         while (reviewer.openReviewCount() < requests.size() && System.nanoTime() < deadline) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
-        reviewer.proposeBooking(requests.getLast());
+        reviewer.proposeConfirmingPaid(requests.getLast());
         out.printf(
                 Locale.ROOT,
                 "%n%d more refunds are left waiting for a person at the desk%n",
@@ -157,11 +157,11 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         long stuckAt = System.nanoTime() + STALL_TIMEOUT.toNanos();
         try (ProgressDisplay bar = new ProgressDisplay("closing", accepted.size())) {
             while (System.nanoTime() < deadline) {
-                Map<String, Long> states = tables.refundsByState();
-                bar.stepTo(accepted.size() - Report.undecided(states));
+                Map<String, Long> states = tables.countRefundsByState();
+                bar.stepTo(accepted.size() - Report.countUnfinished(states));
                 // Failed refunds count too: if the provider's reply is lost and the money comes back before the application asks again, the
                 // refund ends as failed, not as returned.
-                if (Report.undecided(states) == 0 && tables.failedOrReturned() >= returned) {
+                if (Report.countUnfinished(states) == 0 && tables.countFailedOrReturned() >= returned) {
                     return;
                 }
                 if (provider.hasIdempotencyKeys()) {
@@ -203,7 +203,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
             printRow(
                     1,
                     "kill of the application",
-                    tables.callsWithoutResult() + " calls that it had begun were never heard of, and looked up");
+                    tables.countCallsWithoutResult() + " calls that it had begun were never heard of, and looked up");
         }
         Map<String, Long> calls = tables.calls();
         out.printf(
