@@ -75,8 +75,8 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
         Duration lockOutLeft =
                 gateway.contract().looksUpByDifference() ? controls.lockOutLeft(query.provider()) : Duration.ZERO;
         if (lockOutLeft.isPositive()) {
-            return new PaymentResult(
-                    new PaymentRead.NoAnswer(new NotSent(StopReason.LOCKED_OUT, "the account is locked out", lockOutLeft)));
+            return new PaymentResult(new PaymentRead.NoAnswer(
+                    new NotSent(StopReason.LOCKED_OUT, "the account is locked out", lockOutLeft)));
         }
         try {
             PaymentResult result = gateway.readPayment(

@@ -65,7 +65,8 @@ public record RefundActivitiesImpl(
 
     @Override
     public CallReport reconcile(Fence fence, Permits permits) {
-        return StepRunner.run("reconcile", () -> permitBalances.spend(permits, () -> call(fence, NextAction.RECONCILE)));
+        return StepRunner.run(
+                "reconcile", () -> permitBalances.spend(permits, () -> call(fence, NextAction.RECONCILE)));
     }
 
     @Override

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * {@code refunds.allow-unsigned-requests}. Temporal repeats an operation that throws. Thread-safe.
  */
 @ServiceImpl(service = RefundService.class)
-public record RefundServiceImpl(SignedRequestHandler signedRequests, PaymentActivityImpl payments, StatusActivityImpl statuses) {
+public record RefundServiceImpl(
+        SignedRequestHandler signedRequests, PaymentActivityImpl payments, StatusActivityImpl statuses) {
 
     @OperationImpl
     public OperationHandler<PaymentRequest, RegisterResult> register() {
@@ -39,7 +40,8 @@ public record RefundServiceImpl(SignedRequestHandler signedRequests, PaymentActi
 
     @OperationImpl
     public OperationHandler<RefundRequest, AcceptResult> request() {
-        return sync(RefundRequest::signature, request -> ClientResults.toClient(signedRequests.acceptIfSigned(request)));
+        return sync(
+                RefundRequest::signature, request -> ClientResults.toClient(signedRequests.acceptIfSigned(request)));
     }
 
     @OperationImpl

@@ -94,7 +94,9 @@ public final class Registrations {
                 findStored(payments, request, request.providerRef().providerPaymentId(), matchByProviderId);
         // Answer a repeat from the database, unless register() was called without an amount: that asks the provider
         // again, which may have captured more by now.
-        if (stored != null && (matchByProviderId || request.captured() != null) && isAlreadyStored(request, stored.payment())) {
+        if (stored != null
+                && (matchByProviderId || request.captured() != null)
+                && isAlreadyStored(request, stored.payment())) {
             return new RegisterAnswer.AlreadyRegistered(stored);
         }
         Payment payment = paymentToStore(payments, request, stored, matchByProviderId);
@@ -111,7 +113,10 @@ public final class Registrations {
 
     /** The payment with the ids under which it is or will be stored. {@code stored}: its row, if already found. */
     private Payment paymentToStore(
-            KnownPayments known, ValidPaymentRequest request, @Nullable StoredPayment stored, boolean matchByProviderId) {
+            KnownPayments known,
+            ValidPaymentRequest request,
+            @Nullable StoredPayment stored,
+            boolean matchByProviderId) {
         Payment named = resolvePayment(request);
         String providersId = named.providerRef().providerPaymentId();
         if (stored == null && !providersId.equals(request.providerRef().providerPaymentId())) {
@@ -192,8 +197,8 @@ public final class Registrations {
         }
         return known.find(new Payment.ProviderRef(request.providerRef().provider(), gateway.account(), providersId))
                 .filter(owner -> owner.payment().caller().equals(request.caller()))
-                .filter(owner ->
-                        !hasCallerChosenId(request) || owner.payment().paymentId().equals(providersId))
+                .filter(owner -> !hasCallerChosenId(request)
+                        || owner.payment().paymentId().equals(providersId))
                 .orElse(null);
     }
 
@@ -271,8 +276,8 @@ public final class Registrations {
             // If the provider captures only once, keep the registered amount. A higher amount at the provider then
             // means a wrong registration (such as dollars for cents), which must block refunds until the caller
             // corrects it.
-            Payment shown = findVisiblePayment(
-                            new Payment.ProviderRef(at.provider(), requireGateway(at).account(), at.providerPaymentId()))
+            Payment shown = findVisiblePayment(new Payment.ProviderRef(
+                            at.provider(), requireGateway(at).account(), at.providerPaymentId()))
                     .filter(registered -> !mayHaveFurtherCapture(registered))
                     .orElseGet(() -> resolvePayment(request));
             Payment known = findVisiblePayment(shown.providerRef()).orElse(null);
@@ -461,7 +466,8 @@ public final class Registrations {
                 throw refusalWhileBusy(name);
             }
             try {
-                Thread.sleep(readQuota.reserve(name, requestsPerSecond, requests, MAX_RATE_LIMIT_WAIT)
+                Thread.sleep(readQuota
+                        .reserve(name, requestsPerSecond, requests, MAX_RATE_LIMIT_WAIT)
                         .orElseThrow(() -> refusalWhileBusy(name)));
                 return call.get();
             } finally {

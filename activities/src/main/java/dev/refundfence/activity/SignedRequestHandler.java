@@ -41,8 +41,8 @@ public record SignedRequestHandler(RequestVerifier verifier, RefundRequests requ
                 : verifier.decrypt(refundRequest).orElse(refundRequest);
         return switch (RefundRequestValidator.parse(decrypted)) {
             case RefundRequestValidator.Parsed(ValidRefundRequest request) -> {
-                AcceptAnswer.Refused refusal =
-                        verifier.verify(request.key().caller(), decrypted.signature(), signer -> signer.signRefund(decrypted));
+                AcceptAnswer.Refused refusal = verifier.verify(
+                        request.key().caller(), decrypted.signature(), signer -> signer.signRefund(decrypted));
                 // The encrypted reason and metadata could not be decrypted. With allow-unsigned-requests no signature
                 // check catches that, so refuse here instead of dropping them silently.
                 if (refusal == null && decrypted.encryptedText() != null) {

@@ -61,8 +61,8 @@ public record StatusActivityImpl(RequestVerifier verifier, RefundRenderer render
             return null;
         }
         RefundKey key = new RefundKey(new Caller(caller), new OperationKey(operationKey));
-        RequestSigner signer =
-                verifier.matchingSigner(key.caller(), String.valueOf(request.signature()), any -> any.signStatus(request));
+        RequestSigner signer = verifier.matchingSigner(
+                key.caller(), String.valueOf(request.signature()), any -> any.signStatus(request));
         return signer == null ? null : new VerifiedRequest(key, signer);
     }
 }

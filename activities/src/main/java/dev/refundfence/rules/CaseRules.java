@@ -214,17 +214,19 @@ record CaseRules(PaymentBooks books) {
                 .mapToLong(Refund::amountMinor)
                 .sum();
         Refund own = outflow.paysRefundId() == null ? null : books.find(outflow.paysRefundId());
-        if (own == null || !(outflow.kind() == Kind.TRANSFER ? own.isReportedAsPaid() : books.isBookedPayout(outflow))) {
+        if (own == null
+                || !(outflow.kind() == Kind.TRANSFER ? own.isReportedAsPaid() : books.isBookedPayout(outflow))) {
             return declaredPaidMinor;
         }
         // The outflow has also paid the refund that it belongs to. Add that refund's amount, unless operators said that
         // it is a duplicate of the refund which they declared paid by this outflow.
-        boolean isOwedSeparately = (outflow.kind() == Kind.REFUND && !own.matchesOwnSend(outflow, books.countedMinor(outflow)))
-                || books.sameDebtAnswers().stream()
-                        .anyMatch(answer -> answer.isSameDebt()
-                                && Objects.equals(answer.outflowId(), outflow.id())
-                                && answer.refundId() != own.id()
-                                && !answer.isAboutRefund(own));
+        boolean isOwedSeparately =
+                (outflow.kind() == Kind.REFUND && !own.matchesOwnSend(outflow, books.countedMinor(outflow)))
+                        || books.sameDebtAnswers().stream()
+                                .anyMatch(answer -> answer.isSameDebt()
+                                        && Objects.equals(answer.outflowId(), outflow.id())
+                                        && answer.refundId() != own.id()
+                                        && !answer.isAboutRefund(own));
         return isOwedSeparately ? declaredPaidMinor + own.amountMinor() : declaredPaidMinor;
     }
 

@@ -107,7 +107,8 @@ public final class DifferenceRules {
     /** Infers the send's outcome from the payment's total. No outcome, not even a not-found, leads to a resend. */
     public static ProviderOutcome inferOutcome(Send send, PaymentAfterSend read) {
         RefundedTotal total = read.total();
-        String providerRefundId = send.pendingReply() == null ? null : send.pendingReply().providerRefundId();
+        String providerRefundId =
+                send.pendingReply() == null ? null : send.pendingReply().providerRefundId();
         if (providerRefundId != null) {
             Long listed = total.listed().get(providerRefundId);
             if (listed == null) {

@@ -1,7 +1,7 @@
 package dev.refundfence.rules;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.Money;
 import dev.refundfence.provider.ReportedRefund;
 import java.time.Duration;
 import java.time.Instant;
@@ -211,7 +211,9 @@ public record Outflow(
     public boolean needsLookUp() {
         boolean isDismissedUnproven = status.overruled() && status.proven() == null && !isCallerReportedLoss();
         return status.needsLookUp()
-                || (kind != Kind.TRANSFER && watched && (lowersBalance() || isDismissedButShownPaid() || isDismissedUnproven));
+                || (kind != Kind.TRANSFER
+                        && watched
+                        && (lowersBalance() || isDismissedButShownPaid() || isDismissedUnproven));
     }
 
     /** A text that changes when the money or its unchecked reports change, to detect that an operator decided on outdated data. */

@@ -52,7 +52,8 @@ public record OutflowStatus(
             if (newStatus == Status.SUCCEEDED) {
                 return new OpenHint(reportedStatus, newIsRefutable && refutable, since, 0, overdue);
             }
-            return new OpenHint(newStatus, newIsRefutable && (refutable || reportedStatus != newStatus), since, 0, overdue);
+            return new OpenHint(
+                    newStatus, newIsRefutable && (refutable || reportedStatus != newStatus), since, 0, overdue);
         }
 
         private OpenHint afterContradictingLookUp(LookupPromise promise, Instant now) {
@@ -104,7 +105,9 @@ public record OutflowStatus(
         // to pending again, and we may have missed the success in between.
         boolean agrees = reported == Status.FAILED
                 ? state == State.REVERSED && (overruled || proven == Status.FAILED)
-                : state == State.CONFIRMED && reported != Status.UNKNOWN && !(reported == Status.PENDING && proven != null);
+                : state == State.CONFIRMED
+                        && reported != Status.UNKNOWN
+                        && !(reported == Status.PENDING && proven != null);
         if (agrees) {
             return this;
         }
@@ -117,7 +120,9 @@ public record OutflowStatus(
                 revives ? State.REPORTED : state,
                 proven,
                 overruled && !revives,
-                openHint == null ? new OpenHint(reported, refutable, now, 0, false) : openHint.mergedWith(reported, refutable));
+                openHint == null
+                        ? new OpenHint(reported, refutable, now, 0, false)
+                        : openHint.mergedWith(reported, refutable));
     }
 
     /**

@@ -238,7 +238,8 @@ public final class PaymentBooks {
     public PaymentBooks with(Refund refund) {
         Map<Long, Refund> changed = new LinkedHashMap<>(refunds);
         changed.put(refund.id(), refund);
-        return new PaymentBooks(captured, firstRefusedAt, changed.values(), outflows, sameDebtAnswers, summedRefunds, readState);
+        return new PaymentBooks(
+                captured, firstRefusedAt, changed.values(), outflows, sameDebtAnswers, summedRefunds, readState);
     }
 
     /** A copy in which this outflow is new or changed. */
@@ -247,7 +248,8 @@ public final class PaymentBooks {
                         outflows.stream().filter(other -> other.id() != outflow.id()), Stream.of(outflow))
                 .sorted(Comparator.comparingLong(Outflow::id))
                 .toList();
-        return new PaymentBooks(captured, firstRefusedAt, refunds(), changed, sameDebtAnswers, summedRefunds, readState);
+        return new PaymentBooks(
+                captured, firstRefusedAt, refunds(), changed, sameDebtAnswers, summedRefunds, readState);
     }
 
     /** A copy whose {@link SummedRefunds} are these stored totals of the payment, less the refunds that are loaded. */
@@ -357,7 +359,8 @@ public final class PaymentBooks {
     /** Whether the refund may be the retry of an earlier request. */
     boolean followsUnpaidRequest(Refund refund) {
         return Outflow.isBefore(firstRefusedAt, refund.acceptedAt())
-                || refunds.values().stream().anyMatch(first -> first.id() < refund.id() && first.mayBeReplacedByNewRequest());
+                || refunds.values().stream()
+                        .anyMatch(first -> first.id() < refund.id() && first.mayBeReplacedByNewRequest());
     }
 
     private boolean isByOperator(Outflow outflow) {
@@ -384,7 +387,9 @@ public final class PaymentBooks {
     public OutflowEntry entry(Outflow outflow) {
         Refund refund = refunds.get(outflow.paysRefundId());
         return new OutflowEntry(
-                outflow, outflow.lowersBalance() ? countedMinor(outflow) : 0, refund == null ? null : refund.operationKey());
+                outflow,
+                outflow.lowersBalance() ? countedMinor(outflow) : 0,
+                refund == null ? null : refund.operationKey());
     }
 
     /** The payment's balance. Each refund lowers it by the sum of its outflows, and by at least its own amount while it is open. */
@@ -592,8 +597,8 @@ public final class PaymentBooks {
      */
     Stream<Outflow> outflowsForFingerprint() {
         return outflows.stream()
-                .filter(outflow ->
-                        outflow.lowersBalance() && (!isOrdinarySend(outflow) || isByOperator(outflow) || outflow.watched()));
+                .filter(outflow -> outflow.lowersBalance()
+                        && (!isOrdinarySend(outflow) || isByOperator(outflow) || outflow.watched()));
     }
 
     /** The outflows that lower the balance and are not just our own sends, such as dashboard refunds. */

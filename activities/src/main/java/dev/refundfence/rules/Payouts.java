@@ -62,7 +62,8 @@ record Payouts(PaymentBooks books) {
             return true;
         }
         if (isOurSend(other)) {
-            return wasKnownToRequester(payout, other) || (leftAfterSendSucceeded(payout, other) && looksDeliberate(payout, other));
+            return wasKnownToRequester(payout, other)
+                    || (leftAfterSendSucceeded(payout, other) && looksDeliberate(payout, other));
         }
         Kind kind = payout.outflow().kind();
         return kind == other.outflow().kind()
@@ -87,7 +88,8 @@ record Payouts(PaymentBooks books) {
         return paysOnlyRefundsMatching(
                 payout,
                 refund -> books.isAlsoOwed(refund, answer -> answer.isAboutOutflow(other.outflow()))
-                        || paysOnlyRefundsMatching(other, its -> books.isAlsoOwed(refund, answer -> answer.isAboutRefund(its))));
+                        || paysOnlyRefundsMatching(
+                                other, its -> books.isAlsoOwed(refund, answer -> answer.isAboutRefund(its))));
     }
 
     /**

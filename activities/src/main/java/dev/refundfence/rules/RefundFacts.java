@@ -98,7 +98,8 @@ public record RefundFacts(
 
     private Optional<Instant> latestStartIncludingLost(Stream<Call> sends) {
         return Stream.concat(
-                        sends.map(Call::begunAt), Stream.ofNullable(failoverDoubt()).map(FailoverDoubt::until))
+                        sends.map(Call::begunAt),
+                        Stream.ofNullable(failoverDoubt()).map(FailoverDoubt::until))
                 .max(Comparator.naturalOrder());
     }
 
@@ -107,12 +108,16 @@ public record RefundFacts(
         Instant recorded =
                 lastSendBegunAt().orElse(Instant.EPOCH).plus(contract.lookup().visibilityDelay());
         FailoverDoubt doubt = failoverDoubt();
-        return doubt == null || recorded.isAfter(doubt.lostSendVisibleFrom(contract)) ? recorded : doubt.lostSendVisibleFrom(contract);
+        return doubt == null || recorded.isAfter(doubt.lostSendVisibleFrom(contract))
+                ? recorded
+                : doubt.lostSendVisibleFrom(contract);
     }
 
     /** Whether the current claim is a look-up, although no send can have reached the provider, not even one that the database has lost. */
     public boolean isLookUpOfUnsentRefund() {
-        return action == NextAction.RECONCILE && failoverDoubt() == null && openSends().isEmpty();
+        return action == NextAction.RECONCILE
+                && failoverDoubt() == null
+                && openSends().isEmpty();
     }
 
     /** Whether the current claim's look-up has found that the provider offers none for this payment. */

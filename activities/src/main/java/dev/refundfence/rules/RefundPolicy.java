@@ -293,7 +293,10 @@ public final class RefundPolicy {
      */
     private boolean isFirstStopForNewCause(StopReason reason, Wait wait) {
         Wait before = facts.waitBefore();
-        return before != null && before.cause() != reason && reason == wait.cause() && countStopsAfterTimeLimit(wait) == 1;
+        return before != null
+                && before.cause() != reason
+                && reason == wait.cause()
+                && countStopsAfterTimeLimit(wait) == 1;
     }
 
     private long countStopsAfterTimeLimit(Wait wait) {
@@ -355,7 +358,9 @@ public final class RefundPolicy {
         if (isUnknownForTooLong()) {
             return review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
-        if (facts.isLookUpUnsupported() && facts.failoverDoubt() == null && !facts.openSends().isEmpty()) {
+        if (facts.isLookUpUnsupported()
+                && facts.failoverDoubt() == null
+                && !facts.openSends().isEmpty()) {
             // No later look-up can answer either. Only a resend can, while the provider remembers the key.
             return isResendAllowedNow() && resend(text) instanceof Reschedule again
                     ? again
@@ -411,10 +416,12 @@ public final class RefundPolicy {
 
     /** The time until an unanswered send can no longer arrive; null if no look-up after that is needed or possible. */
     private @Nullable Duration untilLastLookUp() {
-        boolean isNeeded =
-                facts.failoverDoubt() == null && contract.lookup().findsWithoutId() && facts.needsLookUpAfterLastSend(this::latestArrival);
+        boolean isNeeded = facts.failoverDoubt() == null
+                && contract.lookup().findsWithoutId()
+                && facts.needsLookUpAfterLastSend(this::latestArrival);
         return isNeeded
-                ? Duration.between(now, latestArrival(facts.lastUnansweredSendAt().orElseThrow()))
+                ? Duration.between(
+                        now, latestArrival(facts.lastUnansweredSendAt().orElseThrow()))
                 : null;
     }
 
@@ -444,7 +451,8 @@ public final class RefundPolicy {
         }
         // The first resend replaces a lost request. Later ones wait longer, because the provider may replay the same
         // reply.
-        Duration wait = facts.undeclinedSends().size() == 1 ? Backoff.MIN_WAIT : Backoff.equalToElapsed(sinceFirstSend());
+        Duration wait =
+                facts.undeclinedSends().size() == 1 ? Backoff.MIN_WAIT : Backoff.equalToElapsed(sinceFirstSend());
         // If the key would be too old by the time of the resend, go to review now.
         return sinceFirstSend().plus(wait).compareTo(contract.resendWindow()) < 0
                 ? new Reschedule(NextAction.SEND, wait, Explanation.because(text + "; the same key may be sent again"))

@@ -165,7 +165,9 @@ public record Suspects(PaymentBooks books, Refund refund) {
             // not succeeded when the caller asked, so that the caller cannot have known of it.
             return other.byOperator()
                     && mayBePaid
-                    && (other.id() > refund.id() || other.amountMinor() == refund.amountMinor() || isOpenOrPaidAfterRequest(other));
+                    && (other.id() > refund.id()
+                            || other.amountMinor() == refund.amountMinor()
+                            || isOpenOrPaidAfterRequest(other));
         }
         Long shown = refund.newestIdShownToApprover();
         // A line of an uploaded file gets its refund id only after the file's approval. So a refund that the approver

@@ -27,12 +27,14 @@ class LimitedOperatorTest extends PaymentWithAPast {
     void a_look_up_by_the_providers_id_neither_shows_nor_changes_the_payment() {
         register();
         var request = new ValidPaymentRequest(new Caller("outlet"), charge, at(charge), null);
-        assertThat(registrations.lookUpAndRegister(request, "ann")).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+        assertThat(registrations.lookUpAndRegister(request, "ann"))
+                .isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
         captured += 1_000;
 
         VisibleCallers.limitTo(Set.of("outlet"));
 
-        assertRefusedWhole(() -> registrations.lookUpAndRegister(request, "ann"), RefusalCode.PAYMENT_CONFLICT, "another caller");
+        assertRefusedWhole(
+                () -> registrations.lookUpAndRegister(request, "ann"), RefusalCode.PAYMENT_CONFLICT, "another caller");
     }
 
     @Test

@@ -407,7 +407,9 @@ class LostKeyRenewalTest {
     }
 
     private void isPaidOnce() {
-        assertThat(fake.paidOrPendingAmounts(payment)).as("what the provider has paid").containsExactly(AMOUNT.minor());
+        assertThat(fake.paidOrPendingAmounts(payment))
+                .as("what the provider has paid")
+                .containsExactly(AMOUNT.minor());
     }
 
     private static void isKeyTooOld(ResolutionAnswer answer) {

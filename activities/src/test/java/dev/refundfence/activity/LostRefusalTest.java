@@ -137,7 +137,9 @@ class LostRefusalTest {
     }
 
     private void isPaidOnce() {
-        assertThat(stripe.paidOrPendingAmounts(payment)).as("what Stripe has paid").containsExactly(1_500L);
+        assertThat(stripe.paidOrPendingAmounts(payment))
+                .as("what Stripe has paid")
+                .containsExactly(1_500L);
         assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
     }
 }

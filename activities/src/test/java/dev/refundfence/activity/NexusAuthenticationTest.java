@@ -58,7 +58,9 @@ public class NexusAuthenticationTest {
     });
     // Without a store, because no request gets that far.
     private final RefundServiceImpl service = new RefundServiceImpl(
-            new SignedRequestHandler(allowingUnsigned, null, null), new PaymentActivityImpl(allowingUnsigned, null), statuses);
+            new SignedRequestHandler(allowingUnsigned, null, null),
+            new PaymentActivityImpl(allowingUnsigned, null),
+            statuses);
 
     @AutoClose
     private final TestWorkflowEnvironment temporal = TestWorkflowEnvironment.newInstance(

@@ -69,7 +69,8 @@ class RefundPolicyTest {
 
     @Test
     void a_pending_refund_waits_for_its_webhook_where_one_can_arrive() {
-        var contract = Contracts.USUAL.with(Contracts.TIME_LIMITS.withWebhookFallbackPolling(List.of(Duration.ofHours(7))));
+        var contract =
+                Contracts.USUAL.with(Contracts.TIME_LIMITS.withWebhookFallbackPolling(List.of(Duration.ofHours(7))));
 
         Decision decision = RefundPolicy.decide(
                 CallHistory.of("send 0 pending").facts(), outcome("pending"), contract, CallHistory.at(1));

@@ -10,8 +10,8 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REFUND_TRANSITIONS;
 import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
-import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;

@@ -63,7 +63,8 @@ final class DatabaseCheck {
             int matched = statement.executeUpdate("UPDATE wallets SET balance_minor = 0 WHERE caller = ''");
             connection.rollback();
             if (matched != 1) {
-                throw startFailure("counts changed rows instead of matched ones; is there a proxy in front of it?", null);
+                throw startFailure(
+                        "counts changed rows instead of matched ones; is there a proxy in front of it?", null);
             }
         } catch (SQLException failure) {
             throw startFailure("refuses a write: " + rootCauseSummary(failure), failure);
@@ -80,7 +81,8 @@ final class DatabaseCheck {
         return String.valueOf(innermost.getMessage()).lines().findFirst().orElse("no reason given");
     }
 
-    private void requireSetting(Connection connection, String query, String expected, String complaint) throws SQLException {
+    private void requireSetting(Connection connection, String query, String expected, String complaint)
+            throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet result = statement.executeQuery(query)) {
             result.next();

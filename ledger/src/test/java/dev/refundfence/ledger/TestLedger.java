@@ -1,7 +1,7 @@
 package dev.refundfence.ledger;
 
-import dev.refundfence.ledger.book.LedgerAudit;
 import dev.refundfence.ledger.book.Bookkeeper;
+import dev.refundfence.ledger.book.LedgerAudit;
 import dev.refundfence.ledger.book.LedgerTransactions;
 import dev.refundfence.ledger.book.Wallets;
 import dev.refundfence.ledger.book.WebhookEvents;

@@ -126,7 +126,8 @@ public final class BatchApi {
     }
 
     private BatchResponse toResponse(Actor actor, Batch found) {
-        // Re-read the batch together with its line counts, so that the response never shows an ended batch with waiting lines.
+        // Re-read the batch together with its line counts, so that the response never shows an ended batch with waiting
+        // lines.
         BatchReports.Progress progress = reports.progress(found.id());
         Batch batch = progress.batch();
         return BatchResponse.of(

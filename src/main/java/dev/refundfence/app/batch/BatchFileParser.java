@@ -83,7 +83,8 @@ final class BatchFileParser implements Iterator<BatchLine> {
                     BatchProblem.HEADER_INVALID,
                     1,
                     Truncate.text(errors.isEmpty() ? "the header is too long" : String.join("; ", errors), 500)
-                            + ". The columns are " + expectedColumns(amount) + "; name a column of your own metadata.NAME");
+                            + ". The columns are " + expectedColumns(amount)
+                            + "; name a column of your own metadata.NAME");
         }
     }
 
@@ -121,7 +122,8 @@ final class BatchFileParser implements Iterator<BatchLine> {
         }
         List<String> cells = undamagedCells(row);
         nextRow = csv.next();
-        // A last line without a line break may be cut off: 105.00 may have become 10. Such a line is accepted only if its last cell is a
+        // A last line without a line break may be cut off: 105.00 may have become 10. Such a line is accepted only if
+        // its last cell is a
         // complete three-letter currency.
         String unfinished = nextRow == null ? csv.unfinishedColumn(row) : "";
         if (!unfinished.isEmpty()
@@ -180,11 +182,13 @@ final class BatchFileParser implements Iterator<BatchLine> {
         }
         String key = row.text("operation_key");
         if (!OperationKey.isValid(key)) {
-            throw new InvalidValueException(LineError.KEY_INVALID, "operation_key must be " + OperationKey.FORMAT_DESCRIPTION);
+            throw new InvalidValueException(
+                    LineError.KEY_INVALID, "operation_key must be " + OperationKey.FORMAT_DESCRIPTION);
         }
         String paymentId = row.text(row.optional("payment_id") == null ? "provider_payment_id" : "payment_id");
         if (!OperationKey.isValid(paymentId)) {
-            throw new InvalidValueException(LineError.PAYMENT_INVALID, "payment_id must be " + OperationKey.FORMAT_DESCRIPTION);
+            throw new InvalidValueException(
+                    LineError.PAYMENT_INVALID, "payment_id must be " + OperationKey.FORMAT_DESCRIPTION);
         }
         String reason = row.optional("reason");
         if (reason != null && reason.length() > RefundRequestValidator.MAX_REASON_LENGTH) {
@@ -200,7 +204,9 @@ final class BatchFileParser implements Iterator<BatchLine> {
         return new BatchLine.Request(
                 new OperationKey(key),
                 paymentId,
-                isAll ? null : Long.valueOf(parseMoney(row, amountColumn("amount")).minor()),
+                isAll
+                        ? null
+                        : Long.valueOf(parseMoney(row, amountColumn("amount")).minor()),
                 isAll && row.optional("currency") == null ? null : parseCurrency(row),
                 parsePayment(row, paymentId),
                 reason,
@@ -209,7 +215,8 @@ final class BatchFileParser implements Iterator<BatchLine> {
 
     /** The payment that the line asks to register; null if its provider and captured columns are all empty. */
     private @Nullable ValidPaymentRequest parsePayment(CsvRow row, String paymentId) throws InvalidValueException {
-        Money captured = row.optional(amountColumn("captured")) == null ? null : parseMoney(row, amountColumn("captured"));
+        Money captured =
+                row.optional(amountColumn("captured")) == null ? null : parseMoney(row, amountColumn("captured"));
         String account = row.optional("provider_account");
         if (captured == null
                 && account == null

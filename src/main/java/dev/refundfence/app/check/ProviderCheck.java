@@ -129,7 +129,8 @@ public final class ProviderCheck {
             throw new IllegalArgumentException("--currency must name the payment's currency, such as EUR, because "
                     + testPayment.provider() + " is not asked for it");
         }
-        // Some providers refuse a payment's second refund of the same amount, so the amount grows with the number of earlier refunds.
+        // Some providers refuse a payment's second refund of the same amount, so the amount grows with the number of
+        // earlier refunds.
         return new Money(smallestAmountMinor(contract, currency) * (earlierRefunds + 1), currency);
     }
 
@@ -363,7 +364,8 @@ public final class ProviderCheck {
             addFinding(
                     Promise.AMOUNTS, NOT_CHECKABLE, "The refund has " + reported.text() + ". " + ADVICE_OTHER_PAYMENT);
         }
-        // At a provider that cannot be searched without its own refund id, only our idempotency key in the webhook identifies a refund
+        // At a provider that cannot be searched without its own refund id, only our idempotency key in the webhook
+        // identifies a refund
         // whose reply was lost.
         if (!contract.lookup().findsWithoutId()
                 && !send.providerKey().value().equals(event.refundRef().providerKey())) {

@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  */
 public final class RefundedTotalCheck {
 
-    // The pause between reads of the payment. Providers without keys refuse all calls for a time if an account calls too often.
+    // The pause between reads of the payment. Providers without keys refuse all calls for a time if an account calls
+    // too often.
     private static final Duration READ_INTERVAL = Duration.ofSeconds(5);
 
     private final ProviderGateway gateway;
@@ -78,7 +79,13 @@ public final class RefundedTotalCheck {
     private PaymentRead readPayment() {
         progress.accept("reading the payment");
         return gateway.readPayment(new PaymentQuery(
-                        testPayment.provider(), gateway.account(), testPayment.payment(), captured, null, null, captured))
+                        testPayment.provider(),
+                        gateway.account(),
+                        testPayment.payment(),
+                        captured,
+                        null,
+                        null,
+                        captured))
                 .read();
     }
 

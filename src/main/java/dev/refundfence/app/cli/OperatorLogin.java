@@ -12,7 +12,8 @@ import org.springframework.http.HttpHeaders;
  */
 record OperatorLogin(String url, String name, String authorization) {
 
-    private static final Pattern LOOPBACK_URL = Pattern.compile("http://(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?(/.*)?");
+    private static final Pattern LOOPBACK_URL =
+            Pattern.compile("http://(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?(/.*)?");
 
     /** Throws an {@link IllegalArgumentException} that names any missing variable. */
     static OperatorLogin find(Map<String, String> environment, Path stackFolder) {

@@ -1,9 +1,9 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.check.RefundedTotalCheck;
 import dev.refundfence.app.check.Finding;
 import dev.refundfence.app.check.ProviderCheck;
 import dev.refundfence.app.check.ProviderCheck.PaymentUnderTest;
+import dev.refundfence.app.check.RefundedTotalCheck;
 import dev.refundfence.app.check.WebhookListener;
 import dev.refundfence.app.settings.ProviderProperties;
 import dev.refundfence.app.settings.SettingsCheck;
@@ -91,8 +91,8 @@ final class ProviderCheckCommand extends PrintingCommand {
         ProviderType type = provider.installedType();
         ProviderSettings settings = provider.settings();
         if (!type.isTest(settings)) {
-            throw new IllegalArgumentException(
-                    "the check makes refunds, and the settings of " + providerName + " are not those of a test account");
+            throw new IllegalArgumentException("the check makes refunds, and the settings of " + providerName
+                    + " are not those of a test account");
         }
         if (waitSeconds < 1) {
             throw new IllegalArgumentException("--wait must be at least 1");
@@ -155,7 +155,9 @@ final class ProviderCheckCommand extends PrintingCommand {
         if (webhookPort == null) {
             return null;
         }
-        if (webhookPort < 1 || webhookPort > MAX_PORT || settings.webhookSecrets().isEmpty()) {
+        if (webhookPort < 1
+                || webhookPort > MAX_PORT
+                || settings.webhookSecrets().isEmpty()) {
             throw new IllegalArgumentException(
                     "--listen needs a port from 1 to 65535, and the setting webhook-secrets");
         }

@@ -109,7 +109,8 @@ final class SettlementCommand extends PrintingCommand {
         String path = "/settlements/" + encode(provider) + "?force=" + force + "&name=" + encode(input.name())
                 + (expectedRefundCount == null ? "" : "&refunds=" + expectedRefundCount);
         Reply reply = api.upload(path, input, sent -> {});
-        // A refused file gets exit status 2 through IllegalArgumentException, because 1 means that the file and our records have an
+        // A refused file gets exit status 2 through IllegalArgumentException, because 1 means that the file and our
+        // records have an
         // unexplained difference.
         if (reply.code().equals(OperatorProblem.FILE_DOUBTFUL.word())) {
             throw new IllegalArgumentException(reply.detail() + ". If the file is right, add --force");

@@ -234,7 +234,8 @@ final class Submit implements Callable<Integer> {
         return batch.at("/preview/verdicts/looks_repeated").asLong() > 0;
     }
 
-    // --yes alone does not confirm lines whose payments already have a refund of that amount. Nobody reads a script's preview, and the same
+    // --yes alone does not confirm lines whose payments already have a refund of that amount. Nobody reads a script's
+    // preview, and the same
     // refunds, exported again under new idempotency keys, would be paid twice.
     private boolean isConfirmed(JsonNode batch) throws IOException {
         if (yes || !Ansi.AUTO.enabled() || file.equals("-")) {
@@ -283,7 +284,8 @@ final class Submit implements Callable<Integer> {
         if (!batch.hasNonNull("ended_at")) {
             return ExitStatus.NEEDS_OPERATOR;
         }
-        // A line is skipped if an earlier refund has its idempotency key. Only the result file, and not the batch's outcome counts, shows
+        // A line is skipped if an earlier refund has its idempotency key. Only the result file, and not the batch's
+        // outcome counts, shows
         // whether that refund has succeeded, so paid lines are counted in the file.
         long unpaid = batch.path("lines").asLong() - countSucceededLines(saved);
         print(unpaid == 0 ? "every line is paid" : unpaid + " lines are not paid; the result says why");

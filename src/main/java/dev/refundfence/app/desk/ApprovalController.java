@@ -52,7 +52,11 @@ class ApprovalController {
     private final Resolutions resolutions;
 
     ApprovalController(
-            ReviewService reviewService, WorkList workList, RefundQueries refunds, Payments payments, Resolutions resolutions) {
+            ReviewService reviewService,
+            WorkList workList,
+            RefundQueries refunds,
+            Payments payments,
+            Resolutions resolutions) {
         this.reviewService = reviewService;
         this.workList = workList;
         this.refunds = refunds;
@@ -100,7 +104,8 @@ class ApprovalController {
         List<OpenReview> found = workList.awaitingDecision(Reviews.HELD_APPROVAL, null, query.after(), PAGE_SIZE + 1);
         List<HeldRefund> waiting = found.stream()
                 .limit(PAGE_SIZE)
-                .flatMap(item -> Stream.ofNullable(findHeldRefund(RefundViews.parseKey(item.caller(), Labels.itemName(item)))))
+                .flatMap(item ->
+                        Stream.ofNullable(findHeldRefund(RefundViews.parseKey(item.caller(), Labels.itemName(item)))))
                 .toList();
         List<HeldRefund> ofOthers =
                 waiting.stream().filter(refund -> !isRequestedBy(refund, user)).toList();
@@ -156,7 +161,8 @@ class ApprovalController {
 
     /** Null unless the refund is held for an approval. */
     private @Nullable HeldRefund findHeldRefund(RefundKey key) {
-        // Read before the details. If the refund changes in between, the form identifies its older state and is refused, so nobody approves
+        // Read before the details. If the refund changes in between, the form identifies its older state and is
+        // refused, so nobody approves
         // facts that the page did not show.
         ReviewState reviewState = resolutions.reviewState(new Subject.OfRefund(key));
         RefundDetails details = refunds.details(key);
@@ -182,13 +188,18 @@ class ApprovalController {
 
     @PostMapping(LIST_PATH + "/approve")
     String approve(HttpServletRequest form, CurrentUser user, RedirectAttributes redirect) {
-        return decideSelected(form, true, user, redirect, seen -> reviewService.approve(seen.proposal(), seen.effect(), user.name()));
+        return decideSelected(
+                form, true, user, redirect, seen -> reviewService.approve(seen.proposal(), seen.effect(), user.name()));
     }
 
     @PostMapping(LIST_PATH + "/reject")
     String reject(@RequestParam String reason, HttpServletRequest form, CurrentUser user, RedirectAttributes redirect) {
         return decideSelected(
-                form, false, user, redirect, seen -> reviewService.reject(seen.proposal(), reason.strip(), user.name()));
+                form,
+                false,
+                user,
+                redirect,
+                seen -> reviewService.reject(seen.proposal(), reason.strip(), user.name()));
     }
 
     /** Approves or rejects the selected refunds. Each is decided by itself, so one refusal does not stop the others. */

@@ -46,7 +46,8 @@ record BatchChart(
         for (Outcome outcome : BAR_ORDER) {
             double width = 100.0 * lineCount(outcome) / progress.batch().lines();
             if (width > 0) {
-                parts.add(new BarPart("line_outcome." + outcome.word(), outcome.word(), lineCount(outcome), start, width));
+                parts.add(new BarPart(
+                        "line_outcome." + outcome.word(), outcome.word(), lineCount(outcome), start, width));
             }
             start += width;
         }

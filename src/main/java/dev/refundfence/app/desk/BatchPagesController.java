@@ -47,7 +47,8 @@ class BatchPagesController {
     private final ProviderService providers;
     private final ProviderControls providerControls;
 
-    BatchPagesController(Batches batches, BatchReports reports, ProviderService providers, ProviderControls providerControls) {
+    BatchPagesController(
+            Batches batches, BatchReports reports, ProviderService providers, ProviderControls providerControls) {
         this.providerControls = providerControls;
         this.batches = batches;
         this.reports = reports;
@@ -128,7 +129,8 @@ class BatchPagesController {
                         && providerControls.get(provider).sendsPaused())
                 .toList();
         Instant expectedEnd = pausedProviders.isEmpty() ? progress.expectedEnd() : null;
-        return page.addObject("chart", new BatchChart(progress, reports.chartPoints(batch.id(), PLOT_STEPS), expectedEnd))
+        return page.addObject(
+                        "chart", new BatchChart(progress, reports.chartPoints(batch.id(), PLOT_STEPS), expectedEnd))
                 .addObject("totals", totals)
                 .addObject("pausedProviders", pausedProviders)
                 .addObject(

@@ -2,9 +2,9 @@ package dev.refundfence.app.desk;
 
 import static dev.refundfence.app.desk.Messages.message;
 
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.provider.ReviewReason;
@@ -148,7 +148,8 @@ final class BulkForms {
     static boolean isAvailableTo(String cause, CurrentUser user) {
         return switch (cause) {
             case OpenReview.PROPOSED -> user.hasRole("approver");
-            case WaitingRefunds.RETURNED, UNMATCHED_REPORTS, UNDELIVERED_EVENTS -> user.hasRole("reviewer") || user.hasRole("approver");
+            case WaitingRefunds.RETURNED, UNMATCHED_REPORTS, UNDELIVERED_EVENTS ->
+                user.hasRole("reviewer") || user.hasRole("approver");
             default -> user.hasRole("reviewer") && isReviewReason(cause);
         };
     }
@@ -183,8 +184,10 @@ final class BulkForms {
                 .toList();
     }
 
-    // Only refunds in manual review are decided together. A question about a payment's money (a case) has facts of its own, so it is
-    // decided on the payment's page. transfer_unapproved is excluded, because it names both a review reason and a case reason.
+    // Only refunds in manual review are decided together. A question about a payment's money (a case) has facts of its
+    // own, so it is
+    // decided on the payment's page. transfer_unapproved is excluded, because it names both a review reason and a case
+    // reason.
     private static boolean isReviewReason(String cause) {
         return !cause.equals(CaseReason.TRANSFER_UNAPPROVED.word())
                 && Stream.of(ReviewReason.values())
@@ -228,8 +231,8 @@ final class BulkForms {
         inboxEntries(OpenReview.PROPOSED).forEach(item -> items.put(item.awaitingApproval(), item));
         List<Row> rows = new ArrayList<>();
         for (ProposalSummary proposal : reviews.proposals(List.copyOf(items.keySet()))) {
-            boolean needsOwnPage =
-                    !LowerCaseEnum.parse(Resolution.class, proposal.resolution()).isAllowedInBulk();
+            boolean needsOwnPage = !LowerCaseEnum.parse(Resolution.class, proposal.resolution())
+                    .isAllowedInBulk();
             String value = needsOwnPage || proposal.proposedBy().equalsIgnoreCase(user.name())
                     ? ""
                     : proposal.id() + "/" + proposal.effect();
@@ -247,7 +250,8 @@ final class BulkForms {
                     proposal.proposedBy(),
                     proposal.reason(),
                     proposal.evidence());
-            rows.add(row(value, item, detail, needsOwnPage ? message("many.open_to_approve") : approverWarning(item), user));
+            rows.add(row(
+                    value, item, detail, needsOwnPage ? message("many.open_to_approve") : approverWarning(item), user));
         }
         return rows;
     }
@@ -256,7 +260,8 @@ final class BulkForms {
         if (CAUSES_WITH_A_PROVIDER_REFUND.contains(item.reason())) {
             return message("many.provider_shows");
         }
-        // An entry about a whole payment always concerns money that has already left that payment, so it always gets the warning.
+        // An entry about a whole payment always concerns money that has already left that payment, so it always gets
+        // the warning.
         return item.subject() instanceof Subject.OfRefund(RefundKey key)
                 ? otherRefundsWarning(views.reviewState(key))
                 : message("many.other_refunds");
@@ -284,7 +289,8 @@ final class BulkForms {
         return workList.page(cause, WorkList.SortOrder.AGE, 0, MAX_ROWS);
     }
 
-    // The filter drops those of a batch's refunds for which a decision already awaits a second operator's approval. They are still in
+    // The filter drops those of a batch's refunds for which a decision already awaits a second operator's approval.
+    // They are still in
     // review, but the inbox lists them under the cause "proposed".
     private List<OpenReview> inboxEntries(String cause, @Nullable Long batch) {
         return batch == null

@@ -132,7 +132,8 @@ class DecideTogetherController {
             @RequestParam(defaultValue = "true") boolean all,
             @RequestParam(defaultValue = "") String only,
             CurrentUser user) {
-        return formPage(new Form(cause, batch, List.of(only), "", "", ""), user).addObject("all", all && only.isEmpty());
+        return formPage(new Form(cause, batch, List.of(only), "", "", ""), user)
+                .addObject("all", all && only.isEmpty());
     }
 
     @PostMapping("/desk/many/decide")
@@ -167,7 +168,8 @@ class DecideTogetherController {
         Form form = Form.of(OpenReview.PROPOSED, fields);
         return runOrShowFormAgain(form, user, () -> {
             Map<Long, String> effects = new HashMap<>();
-            form.parseSelected(PROPOSAL_ID_EFFECT).forEach(value -> effects.put(Long.valueOf(value.group(1)), value.group(2)));
+            form.parseSelected(PROPOSAL_ID_EFFECT)
+                    .forEach(value -> effects.put(Long.valueOf(value.group(1)), value.group(2)));
             return resultsWithSummary(reviews.proposals(List.copyOf(effects.keySet())).stream()
                     .map(proposal -> tryDecision(
                             proposal.caller(),

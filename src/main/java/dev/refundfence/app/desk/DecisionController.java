@@ -65,7 +65,9 @@ class DecisionController {
         }
         try {
             ReviewService.Outcome outcome = service.resolve(
-                    new Subject.OfRefund(RefundViews.parseKey(caller, key)), form.toResolutionBody(refund.currency()), user.name());
+                    new Subject.OfRefund(RefundViews.parseKey(caller, key)),
+                    form.toResolutionBody(refund.currency()),
+                    user.name());
             LOG.info("Resolution {} about {}/{}: {}", outcome.id(), caller, key, outcome.status());
             DecisionForm.flashSaved(redirect, outcome);
             return new ModelAndView("redirect:" + user.refundLink(caller, key));

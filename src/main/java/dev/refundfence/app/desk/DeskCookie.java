@@ -40,7 +40,8 @@ enum DeskCookie {
 
     /** An empty value deletes the cookie. Only the zone and the language are kept when the browser closes. */
     void write(HttpServletRequest request, HttpServletResponse response, String value) {
-        long maxAgeSeconds = this == ZONE || this == LANGUAGE ? Duration.ofDays(365).toSeconds() : -1;
+        long maxAgeSeconds =
+                this == ZONE || this == LANGUAGE ? Duration.ofDays(365).toSeconds() : -1;
         response.addHeader(
                 HttpHeaders.SET_COOKIE,
                 ResponseCookie.from(cookieName, value)

@@ -61,7 +61,8 @@ final class DeskLogins {
     private static final String LOGIN_ATTRIBUTE = "login";
     private static final String NEXT_PAGE = "next";
 
-    private final OAuth2AuthorizedClientRepository authorizedClients = new HttpSessionOAuth2AuthorizedClientRepository();
+    private final OAuth2AuthorizedClientRepository authorizedClients =
+            new HttpSessionOAuth2AuthorizedClientRepository();
     private final DeskSessions sessions;
     private final PasswordAuthenticator authenticator;
     private final SingleSignOn sso;
@@ -103,7 +104,8 @@ final class DeskLogins {
                         .successHandler(this::passwordAccepted)
                         .failureHandler(DeskLogins::passwordRefused))
                 .logout(logout -> logout.logoutUrl("/desk/logout")
-                        // A site on another port may have planted a second session cookie, so the sessions of all cookies are deleted.
+                        // A site on another port may have planted a second session cookie, so the sessions of all
+                        // cookies are deleted.
                         .addLogoutHandler((request, response, operator) ->
                                 sessions.resolveSessionIds(request).forEach(sessions::deleteById))
                         .logoutSuccessUrl(LOGIN_PAGE + "?why=out"));
@@ -128,15 +130,16 @@ final class DeskLogins {
             HttpServletRequest request, HttpServletResponse response, AuthenticationException refusal)
             throws IOException {
         String why = refusal instanceof PasswordAuthenticator.TooManyLoginsException ? "too_many" : "wrong";
-        response.sendRedirect(
-                request.getContextPath() + LOGIN_PAGE + "?why=" + why + "&next=" + CurrentUser.encode(pageAfterLogin(request)));
+        response.sendRedirect(request.getContextPath() + LOGIN_PAGE + "?why=" + why + "&next="
+                + CurrentUser.encode(pageAfterLogin(request)));
     }
 
     private static String pageAfterLogin(HttpServletRequest request) {
         return LoginController.safeRedirectTarget(String.valueOf(request.getParameter(NEXT_PAGE)));
     }
 
-    // Limits how often one IP address may begin a single sign-on. Anybody can begin one, and each stores a session and allows a request to
+    // Limits how often one IP address may begin a single sign-on. Anybody can begin one, and each stores a session and
+    // allows a request to
     // the identity provider.
     private void guardSingleSignOn(ServletRequest received, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
@@ -146,7 +149,8 @@ final class DeskLogins {
             if (!authenticator.tryBeginSignOn(RequestSecurityChecks.remoteIp(request))) {
                 throw DeskProblem.DESK_TOO_MANY.exception("login.too_many");
             }
-            // Contacts the identity provider now, so that its outage shows as our error page. Spring's filter would only answer 500.
+            // Contacts the identity provider now, so that its outage shows as our error page. Spring's filter would
+            // only answer 500.
             var unused = sso.registration();
             request.getSession().setAttribute(NEXT_PAGE, pageAfterLogin(request));
         }
@@ -160,7 +164,8 @@ final class DeskLogins {
 
     private void signOnAccepted(HttpServletRequest request, HttpServletResponse response, Authentication account)
             throws IOException {
-        OAuth2AuthorizedClient client = authorizedClients.loadAuthorizedClient(SingleSignOn.REGISTRATION_ID, account, request);
+        OAuth2AuthorizedClient client =
+                authorizedClients.loadAuthorizedClient(SingleSignOn.REGISTRATION_ID, account, request);
         String next = LoginController.safeRedirectTarget(
                 String.valueOf(request.getSession().getAttribute(NEXT_PAGE)));
         // The session holds the issuer's tokens. It ends before the checks below, so that a refused login stores none.
@@ -213,7 +218,8 @@ final class DeskLogins {
     @Nullable
     AuthenticatedOperator operator(HttpServletRequest request) {
         HttpSession session = request.getSession(false);
-        // The login and logout paths get no operator, because checking the roles would fail while the single sign-on's issuer is down.
+        // The login and logout paths get no operator, because checking the roles would fail while the single sign-on's
+        // issuer is down.
         if (session == null
                 || request.getServletPath().startsWith("/desk/log")
                 || !(session.getAttribute(LOGIN_ATTRIBUTE) instanceof StoredLogin stored)
@@ -243,11 +249,13 @@ final class DeskLogins {
 
     private @Nullable AuthenticatedOperator singleSignOnLogin(
             StoredLogin stored, HttpSession session, HttpServletRequest request) {
-        // Applies the operator's limit of concurrent requests before the roles are refreshed, which already takes a database connection.
+        // Applies the operator's limit of concurrent requests before the roles are refreshed, which already takes a
+        // database connection.
         bulkhead.acquireForRequest(Bulkhead.Principal.operator(stored.name()), request);
         try {
-            StoredLogin fresh =
-                    sso.needsRefresh(grant(stored)) ? sessions.updateAttributeUnderLock(session.getId(), LOGIN_ATTRIBUTE, this::refreshIfDue) : stored;
+            StoredLogin fresh = sso.needsRefresh(grant(stored))
+                    ? sessions.updateAttributeUnderLock(session.getId(), LOGIN_ATTRIBUTE, this::refreshIfDue)
+                    : stored;
             return fresh == null ? null : sso.toOperator(grant(fresh).claims());
         } catch (ProblemException refused) {
             if (refused.problem().status() != OperatorProblem.CREDENTIALS_INVALID.status()) {
@@ -260,7 +268,8 @@ final class DeskLogins {
         }
     }
 
-    // Checks needsRefresh again, because another request may have refreshed the login while this one waited for the session's lock.
+    // Checks needsRefresh again, because another request may have refreshed the login while this one waited for the
+    // session's lock.
     private StoredLogin refreshIfDue(StoredLogin locked) {
         return sso.needsRefresh(grant(locked))
                 ? new StoredLogin(locked.fingerprint(), locked.name(), sso.refresh(grant(locked)))

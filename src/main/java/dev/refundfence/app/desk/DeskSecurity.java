@@ -135,7 +135,8 @@ class DeskSecurity {
         sessionFilter.setHttpSessionIdResolver(sessions);
         logins.configure(http);
         return http.securityMatcher("/desk/**")
-                // Neither is needed: DeskLogins starts a new session at each login, and the login's URL carries the page to return to.
+                // Neither is needed: DeskLogins starts a new session at each login, and the login's URL carries the
+                // page to return to.
                 .sessionManagement(AbstractHttpConfigurer::disable)
                 .requestCache(AbstractHttpConfigurer::disable)
                 .headers(headers -> headers.contentSecurityPolicy(
@@ -172,7 +173,8 @@ class DeskSecurity {
         HttpServletResponse response = (HttpServletResponse) sent;
         request.setAttribute(CurrentUser.ATTRIBUTE, new CurrentUser("", List.of(), zone(request), Instant.now()));
         request.setAttribute(
-                "ownAddress", request.getMethod().equals("GET") ? request.getServletPath() + querySuffix(request) : "/desk");
+                "ownAddress",
+                request.getMethod().equals("GET") ? request.getServletPath() + querySuffix(request) : "/desk");
         // Error pages that filters write need the locale too. Spring resets it when the request ends.
         LocaleContextHolder.setLocale(Language.of(request).locale());
         ErrorPages.Failure failure = isStaticFile(request) ? null : securityRefusal(request);
@@ -202,15 +204,19 @@ class DeskSecurity {
         if (!allowPlainHttp && RequestSecurityChecks.checkTls(request) != null) {
             return ErrorPages.NOT_ENCRYPTED;
         }
-        // Only ordinary pages may be opened from another site, such as by a link in a ticket. Another site may not submit a form, because a
-        // site on another port could set the CSRF cookie. Nor may it start a download, which is costly and is logged under the user's name.
+        // Only ordinary pages may be opened from another site, such as by a link in a ticket. Another site may not
+        // submit a form, because a
+        // site on another port could set the CSRF cookie. Nor may it start a download, which is costly and is logged
+        // under the user's name.
         boolean isPage =
                 request.getMethod().equals("GET") && !request.getServletPath().matches("(?s).*\\.(csv|txt)\\b.*");
         if (!isPage && RequestSecurityChecks.checkSameOrigin(request) != null) {
             return ErrorPages.CROSS_SITE_REQUEST;
         }
         boolean hasTwoSessions = DeskCookie.SESSION.readAll(request).size() > 1;
-        return hasTwoSessions && !request.getServletPath().equals("/desk/logout") ? ErrorPages.TWO_SESSION_COOKIES : null;
+        return hasTwoSessions && !request.getServletPath().equals("/desk/logout")
+                ? ErrorPages.TWO_SESSION_COOKIES
+                : null;
     }
 
     private void authenticate(ServletRequest received, ServletResponse response, FilterChain chain)
@@ -294,6 +300,9 @@ class DeskSecurity {
 
     private void deny(HttpServletRequest request, HttpServletResponse response, AccessDeniedException refused)
             throws ServletException {
-        errors.write(request, response, refused instanceof CsrfException ? ErrorPages.INVALID_CSRF_TOKEN : ErrorPages.MISSING_ROLE);
+        errors.write(
+                request,
+                response,
+                refused instanceof CsrfException ? ErrorPages.INVALID_CSRF_TOKEN : ErrorPages.MISSING_ROLE);
     }
 }

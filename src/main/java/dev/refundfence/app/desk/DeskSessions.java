@@ -163,7 +163,8 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
 
     @Override
     public @Nullable Session findById(String id) {
-        // Spring Session reads the session again after the response. The snapshot is returned then, because a second query could fail, and
+        // Spring Session reads the session again after the response. The snapshot is returned then, because a second
+        // query could fail, and
         // its exception would hide the request's own error.
         if (currentRequest().getAttribute(Snapshot.ATTRIBUTE) instanceof Snapshot known
                 && known.session().getId().equals(id)) {

@@ -97,7 +97,8 @@ class NewRefundController {
         } catch (ProblemException wrong) {
             return showForm(form, Message.of(wrong.problem()), model);
         }
-        // One form must never make two refunds. Keys are unique only within one calling service, so this key would be accepted again if the
+        // One form must never make two refunds. Keys are unique only within one calling service, so this key would be
+        // accepted again if the
         // form was changed to another service's payment.
         RefundDetails.Refund existingRefund = existingRefund(form);
         if (existingRefund != null
@@ -133,7 +134,10 @@ class NewRefundController {
                 .addAttribute(
                         "earlier",
                         refunds.paidOrOpen(
-                                stored.payment().caller(), request.paymentId(), request.amountMinor(), MAX_OTHER_REFUNDS));
+                                stored.payment().caller(),
+                                request.paymentId(),
+                                request.amountMinor(),
+                                MAX_OTHER_REFUNDS));
         return "new-refund-preview";
     }
 
@@ -170,7 +174,8 @@ class NewRefundController {
                 .filter(stored -> form.caller().isEmpty()
                         || stored.payment().caller().value().equals(form.caller()))
                 .toList();
-        // The typed id may be the caller's id of one payment and the provider's id of another. With a caller chosen, the caller's id wins,
+        // The typed id may be the caller's id of one payment and the provider's id of another. With a caller chosen,
+        // the caller's id wins,
         // because that is what the preview's form sends back.
         List<StoredPayment> own = found.stream()
                 .filter(stored -> stored.payment().paymentId().equals(form.payment()))
@@ -197,7 +202,8 @@ class NewRefundController {
                 payment.caller().value(), form.key(), payment.paymentId(), minor, currency, form.reason());
     }
 
-    // 60 random bits, short enough to read out. After a collision nothing would be paid twice: the form would say "already sent".
+    // 60 random bits, short enough to read out. After a collision nothing would be paid twice: the form would say
+    // "already sent".
     private static String newKey() {
         return "desk-" + UUID.randomUUID().toString().replace("-", "").substring(0, 16);
     }

@@ -189,7 +189,8 @@ class PaymentController {
                         .filter(entry -> entry.outflow().lowersBalance())
                         .collect(Collectors.toMap(
                                 entry -> entry.outflow().kind().word(), OutflowEntry::countedMinor, Long::sum));
-        // A refund that another system made is included in refundedMinor if the caller reported it with an operation key. The bar shows it
+        // A refund that another system made is included in refundedMinor if the caller reported it with an operation
+        // key. The bar shows it
         // under "by others", not among our refunds.
         long declared = reviewState.outflows().stream()
                 .filter(entry -> entry.operationKey() != null)
@@ -201,7 +202,8 @@ class PaymentController {
         List<BarPart> parts = new ArrayList<>();
         addBarPart(parts, "common.given_back", "ours", stored.refundedMinor() - declared, minorPerPercent);
         addBarPart(parts, "payment.on_its_way", "open", stored.reservedMinor(), minorPerPercent);
-        addBarPart(parts, "payment.by_others", "others", outside.getOrDefault("refund", 0L) + declared, minorPerPercent);
+        addBarPart(
+                parts, "payment.by_others", "others", outside.getOrDefault("refund", 0L) + declared, minorPerPercent);
         if (outside.containsKey("transfer")) {
             addBarPart(parts, "payment.transferred", "transfer", outside.get("transfer"), minorPerPercent);
         }
@@ -215,7 +217,8 @@ class PaymentController {
         return parts;
     }
 
-    private static void addBarPart(List<BarPart> parts, String label, String style, long minor, double minorPerPercent) {
+    private static void addBarPart(
+            List<BarPart> parts, String label, String style, long minor, double minorPerPercent) {
         parts.add(new BarPart(
                 label, style, minor, parts.stream().mapToDouble(BarPart::width).sum(), minor / minorPerPercent));
     }

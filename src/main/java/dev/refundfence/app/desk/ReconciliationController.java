@@ -198,7 +198,8 @@ class ReconciliationController {
                     .limit(isSingleKind ? SINGLE_KIND_PAGE_SIZE : OVERVIEW_ROWS_PER_KIND)
                     .toList();
             boolean hasMore = (long) skip + rows.size() < count.count() - count.notListed();
-            StatementParams next = new StatementParams(view.id(), view.since(), count.name(), isSingleKind ? skip + rows.size() : null);
+            StatementParams next = new StatementParams(
+                    view.id(), view.since(), count.name(), isSingleKind ? skip + rows.size() : null);
             sections.add(new DifferencesOfKind(count, rows, hasMore ? next.link() : null));
         }
         return sections;

@@ -47,7 +47,8 @@ class RefundPageController {
                 .addAttribute("changes", seen == null ? List.of() : view.eventsAfter(seen))
                 .addAttribute("dashboard", views.dashboardUrl(view))
                 // A refund on which no worker has begun (attempt 0) may have no Temporal workflow to link to.
-                .addAttribute("workflow", view.refund().attempt() > 0 ? workflowUrl(RefundViews.parseKey(caller, key)) : null)
+                .addAttribute(
+                        "workflow", view.refund().attempt() > 0 ? workflowUrl(RefundViews.parseKey(caller, key)) : null)
                 .addAttribute("poll", pollUrl(view));
         ResolutionRow proposal = view.proposal();
         if (proposal != null) {

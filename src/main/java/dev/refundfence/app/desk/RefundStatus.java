@@ -114,7 +114,8 @@ enum RefundStatus implements LowerCaseEnum {
         if (view.hasUnreversedOutflow(Outflow.Kind.TRANSFER) || view.isInReviewFor(ReviewReason.TRANSFER_UNAPPROVED)) {
             return TRANSFER_UNCONFIRMED;
         }
-        // Our balance at the provider is too low, so it has refused the refund for now or has queued it. Either way it is unpaid.
+        // Our balance at the provider is too low, so it has refused the refund for now or has queued it. Either way it
+        // is unpaid.
         if (view.waitsForTopUp() && !view.mayHaveLostSend()) {
             return unlessPaidOtherwise(view, AWAITING_FUNDS);
         }
@@ -149,7 +150,8 @@ enum RefundStatus implements LowerCaseEnum {
         String stop = view.details().stopReason();
         return switch (stop == null ? null : StopReason.of(stop)) {
             case null -> SCHEDULED;
-            // These reasons for not calling the provider are not shown as a delay: the pause has ended, or the wait is normal.
+            // These reasons for not calling the provider are not shown as a delay: the pause has ended, or the wait is
+            // normal.
             case PAUSED, DAILY_BATCH, PAYMENT_UNREAD -> SCHEDULED;
             case NOT_APPROVED -> AWAITING_APPROVAL;
             case DISPUTED -> DISPUTED;

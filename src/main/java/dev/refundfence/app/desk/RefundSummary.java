@@ -30,7 +30,8 @@ record RefundSummary(RefundStatus status, String where, String when, String next
                         .replace(' ', '\u00a0'),
                 Labels.failureReason(refund.failureCode()));
         String cause = view.cause();
-        // The general advice for a refund whose money came back is to pay it again. That is wrong if the customer was paid in another way,
+        // The general advice for a refund whose money came back is to pay it again. That is wrong if the customer was
+        // paid in another way,
         // so for such a refund the status decides the next step.
         boolean hasAdvice = cause != null && !cause.equals(WaitingRefunds.RETURNED);
         return new RefundSummary(
@@ -57,7 +58,8 @@ record RefundSummary(RefundStatus status, String where, String when, String next
                         "summary.deadline",
                         Objects.requireNonNull(view.bankDetailsWait()).until(),
                         user);
-            // For a refund that another system made, our timestamps may only say when the shop told us of it. The record of the payout (the
+            // For a refund that another system made, our timestamps may only say when the shop told us of it. The
+            // record of the payout (the
             // outflow) has the day on which it was made.
             case REFUNDED_EARLIER ->
                 view.standing().outflows().stream()

@@ -1,9 +1,9 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.app.desk.Timeline.Event;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
@@ -58,7 +58,8 @@ record RefundView(
         List<Event> otherRefunds,
         List<Event> events) {
 
-    // Caps the lists of the payment's other outflows and refunds, to keep the page small. The payment's page lists more.
+    // Caps the lists of the payment's other outflows and refunds, to keep the page small. The payment's page lists
+    // more.
     private static final int MAX_LISTED = 20;
 
     /**
@@ -139,7 +140,8 @@ record RefundView(
         }
         if (isUnpaid()
                 && !isPaidByProvider()
-                && standing.outflows().stream().anyMatch(own -> own.outflow().lowersBalance() && !isTransferAwaitingApproval(own))) {
+                && standing.outflows().stream()
+                        .anyMatch(own -> own.outflow().lowersBalance() && !isTransferAwaitingApproval(own))) {
             return "paid_otherwise.reported";
         }
         if (isInReviewFor(ReviewReason.REFUSAL_UNCLEAR)) {
@@ -257,7 +259,8 @@ record RefundView(
 
     /** Whether the provider has accepted this refund and not finished it. */
     boolean isPending() {
-        // A provider without idempotency keys reports "pending" for the whole payment, even if somebody else made the pending refund. So
+        // A provider without idempotency keys reports "pending" for the whole payment, even if somebody else made the
+        // pending refund. So
         // that reply applies only if the provider gave this refund an id or answered our send with "pending".
         boolean isOurs =
                 refund().providerRefundId() != null || sends().anyMatch(send -> "pending".equals(send.outcome()));
@@ -353,7 +356,8 @@ record RefundView(
     /** The newest line of a settlement file that has another amount than our records; null if there is none. */
     public @Nullable Observation differingLine() {
         Money recorded = recordedAmount();
-        // A line in another currency may just be a converted payout, so it is shown only if it was stored as a mismatch.
+        // A line in another currency may just be a converted payout, so it is shown only if it was stored as a
+        // mismatch.
         return details.evidence().reversed().stream()
                 .filter(RefundView::hasAmount)
                 .filter(seen -> seen.kind().equals("settlement")

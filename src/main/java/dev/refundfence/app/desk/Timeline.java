@@ -61,7 +61,11 @@ final class Timeline {
 
     /** A refund's timeline, oldest first and never empty. */
     static List<Event> of(
-            RefundDetails details, ReviewState reviewState, Background background, List<Event> others, CurrentUser user) {
+            RefundDetails details,
+            ReviewState reviewState,
+            Background background,
+            List<Event> others,
+            CurrentUser user) {
         Timeline timeline = new Timeline(details, user);
         Refund refund = details.refund();
         boolean isDeclared = details.transitions().stream()
@@ -164,7 +168,8 @@ final class Timeline {
                 ? user.money(seen.amountMinor(), seen.currency())
                 : null;
 
-        // If this call read the payment's refunded total, the title shows that amount, and the refund id may be made up. So show neither.
+        // If this call read the payment's refunded total, the title shows that amount, and the refund id may be made
+        // up. So show neither.
         String detail = total == null ? join(" · ", amount, seen.providerRefundId()) : "";
         String payload = withPayload ? StringUtils.truncate(seen.payload(), MAX_PAYLOAD_LENGTH) : null;
         String explanation = Objects.requireNonNullElse(seen.reason(), "");
@@ -189,7 +194,8 @@ final class Timeline {
 
     private void addOtherPayout(Outflow outflow) {
         Instant since = outflow.countedAt();
-        // Refunds that another system made and the shop only reported are left out: their time is that of the report, not of the payout.
+        // Refunds that another system made and the shop only reported are left out: their time is that of the report,
+        // not of the payout.
         if (!outflow.isHistory()
                 && since != null
                 && since.isAfter(details.refund().createdAt())) {
@@ -202,7 +208,8 @@ final class Timeline {
         List<Event> events = new ArrayList<>();
         for (ResolutionRow decided :
                 resolutions.subList(Math.max(0, resolutions.size() - MAX_DECISIONS), resolutions.size())) {
-            // A new refund that needs approval is stored as a proposal to send it. Only its approval gets an event here: the proposal
+            // A new refund that needs approval is stored as a proposal to send it. Only its approval gets an event
+            // here: the proposal
             // already appears as the refund's request, and a rejection as its cancellation.
             if (decided.resolution().equals(Resolution.SEND_WORD)) {
                 if (decided.approvedAt() != null) {
@@ -253,7 +260,8 @@ final class Timeline {
             }
             case "taken_over", "reopened", "send_again" -> add(change.at(), "", message(title), null);
             default -> {
-                // Other changes get no event, because the events of the request, the provider calls and the decisions already show them.
+                // Other changes get no event, because the events of the request, the provider calls and the decisions
+                // already show them.
             }
         }
     }

@@ -25,7 +25,8 @@ class UploadConfiguration {
 
     private static final long MAX_FILE_BYTES = 200_000_000;
 
-    private static final Set<String> PATHS = Set.of(BatchFileController.UPLOAD_PATH, ReconciliationController.UPLOAD_PATH);
+    private static final Set<String> PATHS =
+            Set.of(BatchFileController.UPLOAD_PATH, ReconciliationController.UPLOAD_PATH);
 
     // The bytes allowed for the multipart headers and the form's other fields.
     private static final int MULTIPART_OVERHEAD_BYTES = 2_000;

@@ -32,8 +32,14 @@ final class BatchThreads implements SmartLifecycle {
     @Override
     public void start() {
         threads = List.of(
-                Thread.ofPlatform().daemon().name("batch-check").start(() -> repeatUntilStopped(runner::checkUploadedBatches)),
-                Thread.ofPlatform().daemon().name("batch-run").start(() -> repeatUntilStopped(runner::advanceStartedBatches)));
+                Thread.ofPlatform()
+                        .daemon()
+                        .name("batch-check")
+                        .start(() -> repeatUntilStopped(runner::checkUploadedBatches)),
+                Thread.ofPlatform()
+                        .daemon()
+                        .name("batch-run")
+                        .start(() -> repeatUntilStopped(runner::advanceStartedBatches)));
     }
 
     /** Waits briefly for the threads. Work on a batch that is cut off is repeated by the next instance that takes that batch. */

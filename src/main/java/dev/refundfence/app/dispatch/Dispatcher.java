@@ -47,7 +47,8 @@ public final class Dispatcher {
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("dispatch-", 0).factory());
 
-    public Dispatcher(Admissions admissions, PermitBalances permitBalances, OutflowCalls outflowCalls, WorkflowClient client) {
+    public Dispatcher(
+            Admissions admissions, PermitBalances permitBalances, OutflowCalls outflowCalls, WorkflowClient client) {
         this.admissions = admissions;
         this.permitBalances = permitBalances;
         this.outflowCalls = outflowCalls;

@@ -22,7 +22,8 @@ record BearerKeys(Map<String, String> callersByKeyHash) implements RequestAuthen
     @Override
     public @Nullable String callerOf(HttpServletRequest request) {
         String header = request.getHeader("Authorization");
-        // A signed request is authenticated by its signature alone, because its Authorization header may be meant for a proxy.
+        // A signed request is authenticated by its signature alone, because its Authorization header may be meant for a
+        // proxy.
         if (header == null || request.getHeader("Signature") != null) {
             return null;
         }

@@ -73,7 +73,8 @@ class CallersDocument {
                                 .scheme("bearer")
                                 .description("For a caller that has a bearer key; only over TLS or loopback"))
                 .addSecurityItem(new SecurityRequirement().addList("bearerKey"));
-        document.schema("RefundState", stringEnum(Stream.of(RefundState.values()).map(RefundState::word)));
+        document.schema(
+                "RefundState", stringEnum(Stream.of(RefundState.values()).map(RefundState::word)));
         Schema<?> refund =
                 Objects.requireNonNull(document.getComponents().getSchemas().get("RefundResponse"));
         refund.addProperty("state", schemaRef("RefundState"));
@@ -144,7 +145,8 @@ class CallersDocument {
                 .requestBody(new RequestBody()
                         .required(true)
                         .content(new Content()
-                                .addMediaType("application/json", new MediaType().schema(schemaRef(eventSubject + "Event")))))
+                                .addMediaType(
+                                        "application/json", new MediaType().schema(schemaRef(eventSubject + "Event")))))
                 .responses(new ApiResponses().addApiResponse("2XX", new ApiResponse().description("Received")));
         Stream.of("webhook-id", "webhook-timestamp", "webhook-signature")
                 .forEach(name -> post.addParametersItem(

@@ -88,7 +88,9 @@ class PaymentsController {
             }
             List<EarlierRefund> earlier = earlierRefunds == null
                     ? null
-                    : earlierRefunds.stream().map(EarlierRefundBody::toEarlierRefund).toList();
+                    : earlierRefunds.stream()
+                            .map(EarlierRefundBody::toEarlierRefund)
+                            .toList();
             return new PaymentRequest(
                     caller,
                     paymentId,
@@ -119,7 +121,10 @@ class PaymentsController {
 
         EarlierRefund toEarlierRefund() {
             return new EarlierRefund(
-                    amountMinor, refundedAt == null ? null : parseRefundedAt(refundedAt), providerRefundId, operationKey);
+                    amountMinor,
+                    refundedAt == null ? null : parseRefundedAt(refundedAt),
+                    providerRefundId,
+                    operationKey);
         }
 
         private static Instant parseRefundedAt(String text) {

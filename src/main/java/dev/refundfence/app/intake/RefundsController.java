@@ -123,7 +123,8 @@ class RefundsController {
         PaymentsController.PaymentBody payment = body.payment();
         String paymentId = body.paymentId() == null && payment != null ? payment.providerPaymentId() : body.paymentId();
         if (paymentId == null || (body.paymentId() == null && !OperationKey.isValid(paymentId))) {
-            throw StrictJson.invalid("payment_id is missing: give your id of the payment, " + OperationKey.FORMAT_DESCRIPTION);
+            throw StrictJson.invalid(
+                    "payment_id is missing: give your id of the payment, " + OperationKey.FORMAT_DESCRIPTION);
         }
         var request = new RefundRequest(
                 caller,
@@ -303,7 +304,8 @@ class RefundsController {
         RefundFilter toFilter(String caller) {
             RefundState only = parse(state, RefundState::of, "state must be one of " + stateNames());
             var ids = new RefundFilter.Ids(
-                    validated(paymentId, OperationKey::isValid, "payment_id must be " + OperationKey.FORMAT_DESCRIPTION),
+                    validated(
+                            paymentId, OperationKey::isValid, "payment_id must be " + OperationKey.FORMAT_DESCRIPTION),
                     validated(
                             providerRefundId,
                             id -> id.matches("\\p{Graph}{1,255}"),
@@ -322,7 +324,8 @@ class RefundsController {
 
         private static @Nullable Instant parseTime(@Nullable String text, String name) {
             String errorMessage = name + " must look like 2026-06-14 or 2026-06-14T09:30:00Z";
-            // Accept only the years 1000 to 2999, because Instant.parse also takes years that the database cannot compare.
+            // Accept only the years 1000 to 2999, because Instant.parse also takes years that the database cannot
+            // compare.
             String checked = validated(text, given -> given.matches("[12]\\d{3}-.*"), errorMessage);
             return parse(
                     checked, given -> Instant.parse(given.contains("T") ? given : given + "T00:00:00Z"), errorMessage);

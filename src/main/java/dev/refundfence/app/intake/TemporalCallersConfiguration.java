@@ -1,9 +1,9 @@
 package dev.refundfence.app.intake;
 
-import dev.refundfence.activity.SignedRequestHandler;
 import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.RefundServiceImpl;
 import dev.refundfence.activity.RequestVerifier;
+import dev.refundfence.activity.SignedRequestHandler;
 import dev.refundfence.activity.StatusActivityImpl;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.query.RefundQueries;

@@ -112,7 +112,8 @@ class BacklogGauges {
                 .collect(Collectors.toMap(count -> Tags.of(tag, count.getKey()), Map.Entry::getValue));
     }
 
-    // The sum of the refunds that wait for money in our balance at each provider. In major units, because alerts print it unconverted.
+    // The sum of the refunds that wait for money in our balance at each provider. In major units, because alerts print
+    // it unconverted.
     private static Map<Tags, BigDecimal> missingBalances(List<LowBalance> balances) {
         return balances.stream()
                 .collect(Collectors.toMap(
@@ -120,7 +121,8 @@ class BacklogGauges {
                         low -> BigDecimal.valueOf(low.missingMinor(), Money.decimals(low.currency()))));
     }
 
-    // Reports zero for each review reason that has no open review, so that alerts and dashboards see a value instead of a gap.
+    // Reports zero for each review reason that has no open review, so that alerts and dashboards see a value instead of
+    // a gap.
     private static Map<String, Long> withEveryReason(Map<String, Long> reviews) {
         Map<String, Long> every = new HashMap<>();
         Arrays.stream(ReviewReason.values()).forEach(reason -> every.put(reason.word(), 0L));

@@ -115,7 +115,8 @@ class RefundMetrics implements Consumer<MetricEvent> {
                     .register(registry)
                     .record(moved.sinceAccepted());
         } else if (ReviewReason.NO_RESEND_GUARANTEE.word().equals(moved.reviewReason())) {
-            // The provider may have forgotten our idempotency key, usually during an outage, so the refund went to manual review instead of
+            // The provider may have forgotten our idempotency key, usually during an outage, so the refund went to
+            // manual review instead of
             // being resent. No call was attempted, so countRefusedCall has not counted this expiry.
             increment("refund.key.expired");
         }

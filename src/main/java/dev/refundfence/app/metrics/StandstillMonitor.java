@@ -66,7 +66,8 @@ public final class StandstillMonitor {
         queueWaitGauge.register(lastReport.queueWaits().keySet().stream()
                 .<Row<?>>map(provider -> Row.of(
                         Tags.of("provider", provider),
-                        () -> lastReport.queueWaits()
+                        () -> lastReport
+                                .queueWaits()
                                 .getOrDefault(provider, Duration.ZERO)
                                 .toSeconds()))
                 .toList());

@@ -28,7 +28,8 @@ import org.springframework.web.servlet.HandlerMapping;
  */
 public final class CallerAccessInterceptor implements HandlerInterceptor {
 
-    // The path patterns that a limited operator may use, exactly as the controllers spell them. Add one only if rules 2 and 3 of the class
+    // The path patterns that a limited operator may use, exactly as the controllers spell them. Add one only if rules 2
+    // and 3 of the class
     // comment keep it away from other callers' data.
     private static final Set<String> ALLOWED_ROUTES = Set.of(
             "/desk",
@@ -85,7 +86,8 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
             "/operator/v1/batches/{id}/resume",
             "/operator/v1/batches/{id}/cancel");
 
-    // Values of the parameter "cause" of /desk/many whose lists mix the entries of all callers, so a limited operator may not open them.
+    // Values of the parameter "cause" of /desk/many whose lists mix the entries of all callers, so a limited operator
+    // may not open them.
     private static final Set<String> CROSS_CALLER_CAUSES = Set.of("orphans", "events");
 
     /** Whether this thread serves an operator who may not see all callers. */
@@ -114,9 +116,11 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
         if (callers == null) {
             return true;
         }
-        if (!ALLOWED_ROUTES.contains(String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE)))
+        if (!ALLOWED_ROUTES.contains(
+                        String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE)))
                 || pathAndParameterValues(request, "cause").anyMatch(CROSS_CALLER_CAUSES::contains)
-                || !pathAndParameterValues(request, "caller").allMatch(caller -> caller.isEmpty() || callers.contains(caller))) {
+                || !pathAndParameterValues(request, "caller")
+                        .allMatch(caller -> caller.isEmpty() || callers.contains(caller))) {
             throw accessDenied();
         }
         VisibleCallers.limitTo(callers);

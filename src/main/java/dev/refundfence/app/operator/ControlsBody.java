@@ -30,7 +30,8 @@ public record ControlsBody(
         @Nullable String changedAt,
         @Nullable String reason) {
 
-    // In requests per second. The minimum is the least that the database column (three decimals) holds. The maximum is far above any
+    // In requests per second. The minimum is the least that the database column (three decimals) holds. The maximum is
+    // far above any
     // provider's limit.
     private static final double MIN_RATE = 0.001;
     private static final double MAX_RATE = 100_000;

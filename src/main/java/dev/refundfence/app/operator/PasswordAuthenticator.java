@@ -93,8 +93,10 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
         this.operators = operators.stream()
                 .collect(Collectors.toUnmodifiableMap(
                         operator -> operator.name().toLowerCase(Locale.ROOT), operator -> operator));
-        this.highestBcryptCost =
-                operators.stream().mapToInt(PasswordAuthenticator::bcryptCost).max().orElse(0);
+        this.highestBcryptCost = operators.stream()
+                .mapToInt(PasswordAuthenticator::bcryptCost)
+                .max()
+                .orElse(0);
         this.bcrypt = bcrypt;
         this.clock = clock;
     }
@@ -109,7 +111,8 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
         String name = typedName.toLowerCase(Locale.ROOT);
         Operator operator = operators.get(name);
         String given = digest(PLAIN_TEXT_PREFIX + password);
-        // A {noop} password is a generated secret and cannot be guessed. So a correct one bypasses the failed-login limits, and an
+        // A {noop} password is a generated secret and cannot be guessed. So a correct one bypasses the failed-login
+        // limits, and an
         // attacker's wrong guesses cannot lock its owner out.
         if (given.equals(digest(operator == null ? "" : operator.password())) && operator != null) {
             return operator;
@@ -118,7 +121,8 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
         Bucket byAddress = failureBucket(subscriberNetwork(address), MAX_FAILURES_PER_ADDRESS);
         Bucket byName;
         synchronized (this) {
-            // Count this as a failure of the address until it succeeds, or guesses against the cached password would be unlimited.
+            // Count this as a failure of the address until it succeeds, or guesses against the cached password would be
+            // unlimited.
             consumeOrThrow(byAddress);
             if (given.equals(verifiedPasswordDigests.getIfPresent(login)) && operator != null) {
                 byAddress.addTokens(1);
@@ -156,7 +160,8 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
      * address has reached its limit.
      */
     public boolean tryBeginSignOn(String address) {
-        return failureBucket(subscriberNetwork(address), MAX_FAILURES_PER_ADDRESS).tryConsume(1);
+        return failureBucket(subscriberNetwork(address), MAX_FAILURES_PER_ADDRESS)
+                .tryConsume(1);
     }
 
     public void signOnSucceeded(String address) {

@@ -95,11 +95,13 @@ public final class ProviderService {
         LOG.warn("an operator has said that the database was not restored since {}", since);
     }
 
-    // Runs before a resume. As the body asks, accepts a database that may have lost commits, or confirms that it was not restored. If one
+    // Runs before a resume. As the body asks, accepts a database that may have lost commits, or confirms that it was
+    // not restored. If one
     // of these is needed and the body has neither, refuses the resume, because no send could begin anyway.
     private void applyDatabaseDecision(ProviderControl before, ControlsBody body, ProviderControl.AuditInfo by) {
         Instant notRestoredSince = body.parseNotRestoredSince();
-        // First check that the operator saw the current pause, because both decisions below lift pauses and cannot be undone.
+        // First check that the operator saw the current pause, because both decisions below lift pauses and cannot be
+        // undone.
         if ((body.acceptsNewDatabase() || notRestoredSince != null) && before.hasUnseenPause(body.parseChangedAt())) {
             throw pauseChangedProblem();
         }
@@ -155,7 +157,8 @@ public final class ProviderService {
                         + " are paused, and repeat their changed_at");
     }
 
-    // The provider's pause state and rate limit, or a 404. A provider that is no longer configured is found if it has stored controls, so
+    // The provider's pause state and rate limit, or a 404. A provider that is no longer configured is found if it has
+    // stored controls, so
     // that its pause can still be lifted.
     public ProviderControl controlsOrThrow(String provider) {
         ProviderControl now = controls.get(provider);

@@ -160,9 +160,10 @@ public final class SingleSignOn {
     public Grant toGrant(OidcUser user, OAuth2AuthorizedClient client) {
         OAuth2RefreshToken refresh = client.getRefreshToken();
         if (refresh == null) {
-            throw loggedCredentialsInvalid("the issuer gave no refresh token, so your roles could not be checked again; your"
-                    + " administrator must allow that grant for this client, and ask for it in refunds.sso.scopes"
-                    + " (offline_access) or refunds.sso.authorization-parameters");
+            throw loggedCredentialsInvalid(
+                    "the issuer gave no refresh token, so your roles could not be checked again; your"
+                            + " administrator must allow that grant for this client, and ask for it in refunds.sso.scopes"
+                            + " (offline_access) or refunds.sso.authorization-parameters");
         }
         // RFC 6749, section 5.1: an answer that names no scopes grants those that were asked for.
         Set<String> granted = client.getAccessToken().getScopes();
@@ -219,13 +220,14 @@ public final class SingleSignOn {
     /** Verifies an access token for the operator API: signature, issuer, audience and age. */
     public Jwt decodeAccessToken(String token) {
         if (settings.audience().isEmpty()) {
-            throw credentialsInvalid("no token is accepted, because refunds.sso.audience is not set; give a name and a password");
+            throw credentialsInvalid(
+                    "no token is accepted, because refunds.sso.audience is not set; give a name and a password");
         }
         Jwt verified = decode(issuer().accessTokenDecoder(), token);
         Instant issued = Objects.requireNonNull(verified.getIssuedAt());
         if (issued.plus(settings.maxAge()).isBefore(Instant.now())) {
-            throw credentialsInvalid("this token is older than " + settings.maxAge().toSeconds()
-                    + " seconds (refunds.sso.max-age); get a new one");
+            throw credentialsInvalid("this token is older than "
+                    + settings.maxAge().toSeconds() + " seconds (refunds.sso.max-age); get a new one");
         }
         return verified;
     }
@@ -255,12 +257,13 @@ public final class SingleSignOn {
         Object named = token.get(claim);
         String person = named instanceof String || named instanceof Number ? named.toString() : "";
         if (!person.matches(Operator.NAME_PATTERN)) {
-            throw loggedCredentialsInvalid("the token's claim " + claim + " names the person (refunds.sso.person-claim), and "
-                    + Operator.NAME_RULE);
+            throw loggedCredentialsInvalid("the token's claim " + claim
+                    + " names the person (refunds.sso.person-claim), and " + Operator.NAME_RULE);
         }
         if (claim.equals("email")
                 && !String.valueOf(token.get("email_verified")).equals("true")) {
-            throw loggedCredentialsInvalid("the token does not say that its e-mail address is verified (email_verified)");
+            throw loggedCredentialsInvalid(
+                    "the token does not say that its e-mail address is verified (email_verified)");
         }
         // A token that is dated in the future would count as the newest, so later tokens could not remove its roles.
         if (!(token.get("sub") instanceof String subject
@@ -276,7 +279,8 @@ public final class SingleSignOn {
                 issued);
     }
 
-    // An empty groups claim takes the account's roles away. A missing one says nothing about the roles, so the login is refused.
+    // An empty groups claim takes the account's roles away. A missing one says nothing about the roles, so the login is
+    // refused.
     private Collection<?> groups(Map<String, Object> token) {
         String claim = settings.groupsClaim();
         Object groups = token.get(claim);
@@ -297,7 +301,8 @@ public final class SingleSignOn {
         } catch (BadJwtException e) {
             throw credentialsInvalid("the token is refused: " + describe(e));
         } catch (JwtException e) {
-            // RateLimitReachedException means that the issuer's keys were loaded just now and lack the token's key. That is the token's
+            // RateLimitReachedException means that the issuer's keys were loaded just now and lack the token's key.
+            // That is the token's
             // fault, and no outage of the issuer.
             throw e.getCause() instanceof RateLimitReachedException
                     ? credentialsInvalid("the token's key is unknown")

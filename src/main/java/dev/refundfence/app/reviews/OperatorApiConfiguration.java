@@ -135,7 +135,8 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
     }
 
     /** Turns exceptions of the token check and the per-operator limit into problem responses. Spring's exception handlers skip filters. */
-    private static void writeProblemResponses(ServletRequest request, ServletResponse servletResponse, FilterChain chain)
+    private static void writeProblemResponses(
+            ServletRequest request, ServletResponse servletResponse, FilterChain chain)
             throws IOException, ServletException {
         HttpServletResponse response = (HttpServletResponse) servletResponse;
         try {

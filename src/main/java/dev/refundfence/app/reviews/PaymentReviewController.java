@@ -91,8 +91,10 @@ class PaymentReviewController {
     /** Shows a payment with its balance, and the operators' decisions about the payment itself. */
     @GetMapping
     PaymentResponse getPayment(@PathVariable String caller, @PathVariable String paymentId) {
-        // Read the version (which a decision must quote) before the details, so that it never covers a change the operator has not seen.
-        ReviewStateResponse standing = ReviewStateResponse.of(service.reviewStateOrThrow(parsePaymentKey(caller, paymentId)));
+        // Read the version (which a decision must quote) before the details, so that it never covers a change the
+        // operator has not seen.
+        ReviewStateResponse standing =
+                ReviewStateResponse.of(service.reviewStateOrThrow(parsePaymentKey(caller, paymentId)));
         PaymentQueries.Details details =
                 Objects.requireNonNull(payments.details(caller, paymentId), "payments are never deleted");
         return new PaymentResponse(Balance.of(details.stored()), details.resolutions(), standing);
@@ -132,7 +134,8 @@ class PaymentReviewController {
             Principal operator) {
         String reason = ResolutionBody.requireText("reason", body.reason());
         Subject.OfPayment payment = parsePaymentKey(caller, paymentId);
-        return switch (personalContent.erase(payment.caller().value(), payment.paymentId(), operator.getName(), reason)) {
+        return switch (personalContent.erase(
+                payment.caller().value(), payment.paymentId(), operator.getName(), reason)) {
             case Answer.Erased(int rows) -> new Erasure(rows);
             case Answer.UnknownPayment() ->
                 throw new ProblemException(RequestProblem.NOT_FOUND, "there is no payment of this name");

@@ -85,7 +85,8 @@ class ReviewController {
             @RequestParam @Nullable String cursor) {
         int pageSize = OperatorPage.parseLimit(limit);
         PageCursor after = OperatorPage.parseCursor(cursor);
-        // A decision must quote its item's version. Read the list again after the versions, so that no version covers an unseen change.
+        // A decision must quote its item's version. Read the list again after the versions, so that no version covers
+        // an unseen change.
         Map<Subject, String> versions = new HashMap<>();
         workList.awaitingDecision(reason, provider, after, pageSize)
                 .forEach(review -> versions.computeIfAbsent(review.subject(), this::currentVersion));
@@ -94,7 +95,8 @@ class ReviewController {
                 pageSize,
                 last -> new PageCursor(last.since(), last.id()).text());
         List<ListedReview> items = page.items().stream()
-                .map(review -> new ListedReview(review, versions.computeIfAbsent(review.subject(), this::currentVersion)))
+                .map(review ->
+                        new ListedReview(review, versions.computeIfAbsent(review.subject(), this::currentVersion)))
                 .toList();
         return new OperatorPage<>(items, page.nextCursor());
     }
@@ -107,7 +109,8 @@ class ReviewController {
     @GetMapping("/refunds/{caller}/{operationKey}")
     RefundResponse getRefund(@PathVariable String caller, @PathVariable String operationKey) {
         RefundKey key = parseRefundKey(caller, operationKey);
-        // Read the version (which a decision must quote) before the details, so that it never covers a change the operator has not seen.
+        // Read the version (which a decision must quote) before the details, so that it never covers a change the
+        // operator has not seen.
         ReviewStateResponse standing = ReviewStateResponse.of(service.reviewStateOrThrow(new Subject.OfRefund(key)));
         RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
         return new RefundResponse(details, standing);

@@ -57,8 +57,8 @@ public final class InstalledProviders {
         try {
             for (T found : ServiceLoader.load(service, PLUGIN_CLASS_LOADER)) {
                 if (byName.putIfAbsent(name.apply(found), found) != null) {
-                    LOAD_ERRORS.add("REFUNDS_PLUGINS has a second " + service.getSimpleName() + " named " + name.apply(found)
-                            + "; remove that jar");
+                    LOAD_ERRORS.add("REFUNDS_PLUGINS has a second " + service.getSimpleName() + " named "
+                            + name.apply(found) + "; remove that jar");
                 }
             }
         } catch (ServiceConfigurationError | LinkageError broken) {
@@ -83,8 +83,8 @@ public final class InstalledProviders {
     }
 
     private static ClassLoader newPluginClassLoader() {
-        File folder =
-                pluginFolder(System.getenv("REFUNDS_PLUGINS"), new ApplicationHome(InstalledProviders.class).getSource());
+        File folder = pluginFolder(
+                System.getenv("REFUNDS_PLUGINS"), new ApplicationHome(InstalledProviders.class).getSource());
         File[] jars = folder == null ? null : folder.listFiles((parent, name) -> name.endsWith(".jar"));
         URL[] addresses = Stream.ofNullable(jars)
                 .flatMap(Stream::of)

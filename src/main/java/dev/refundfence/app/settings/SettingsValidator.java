@@ -70,7 +70,8 @@ final class SettingsValidator {
                     "refunds.callers." + caller + ".bearer-key-hashes has a key that is already in use");
             RefundsProperties.EventReceiver hook = callerSettings.events();
             if (hook.isSet()) {
-                checkParses(errors, "refunds.callers." + caller + ".events.url", () -> Webhook.parseAddress(hook.url()));
+                checkParses(
+                        errors, "refunds.callers." + caller + ".events.url", () -> Webhook.parseAddress(hook.url()));
                 checkParses(
                         errors,
                         "refunds.callers." + caller + ".events.secret",

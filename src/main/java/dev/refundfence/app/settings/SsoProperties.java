@@ -50,7 +50,11 @@ public record SsoProperties(
         @DefaultValue({"openid", "email", "offline_access"}) List<String> scopes,
 
         @DefaultValue
-        List<@Pattern(regexp = EXTRA_PARAMETER_PATTERN, message = "must be name=value, and not one that the desk sets itself") String>
+        List<
+                        @Pattern(
+                                regexp = EXTRA_PARAMETER_PATTERN,
+                                message = "must be name=value, and not one that the desk sets itself")
+                        String>
                 authorizationParameters,
 
         @DefaultValue("") String personClaim,

@@ -52,7 +52,8 @@ public final class Settlements {
     // How long an upload waits for the result. A typical day's file is done by then, so the operator need not poll.
     private static final Duration UPLOAD_WAIT = Duration.ofSeconds(3);
 
-    // A file with no refund that we know seems to be another account's, but only from this size: a smaller one may hold just the refunds of
+    // A file with no refund that we know seems to be another account's, but only from this size: a smaller one may hold
+    // just the refunds of
     // other systems that share the account.
     private static final int MIN_LINES_FOR_ACCOUNT_WARNING = 20;
 
@@ -203,7 +204,12 @@ public final class Settlements {
         checkReason(reason);
         SettlementFile file = requireDone(id);
         if (!statements.explain(
-                file, accountOrThrow(file.content().provider()).delay(), providerRefundId, digest, operator, reason.strip())) {
+                file,
+                accountOrThrow(file.content().provider()).delay(),
+                providerRefundId,
+                digest,
+                operator,
+                reason.strip())) {
             throw new ProblemException(
                     OperatorProblem.DIFFERENCE_CHANGED,
                     "this refund has no such open difference now; look at the statement again");
@@ -248,7 +254,8 @@ public final class Settlements {
         return check.warning();
     }
 
-    private void storeAndCompare(SettlementFile file, UploadedFile upload, SettlementAccount account, Runnable releaseSlot) {
+    private void storeAndCompare(
+            SettlementFile file, UploadedFile upload, SettlementAccount account, Runnable releaseSlot) {
         filesInProgress.add(file.id());
         try (upload) {
             if (file.state().equals(SettlementFile.STORING)) {

@@ -44,8 +44,8 @@ public record StatementText(PrintWriter out, JsonNode statement) {
                 + text(content, "refund_lines") + " refund lines)");
         printLine("  SHA-256  " + text(content, "sha256"));
         printLine("  uploaded  " + formatTime(file, "uploaded_at") + " by " + text(file, "uploaded_by"));
-        printLine("  books    " + formatTime(statement, "since") + " to " + formatTime(statement, "until") + ", as they were at "
-                + formatTime(statement, "made_at"));
+        printLine("  books    " + formatTime(statement, "since") + " to " + formatTime(statement, "until")
+                + ", as they were at " + formatTime(statement, "made_at"));
         if (content.hasNonNull("ignored_warning")) {
             printLine("  forced   although " + text(content, "ignored_warning"));
         }
@@ -65,7 +65,10 @@ public record StatementText(PrintWriter out, JsonNode statement) {
         statement.path("counts").forEach(this::printDifferences);
         long open = statement.path("open").asLong();
         printLine("");
-        printLine(open == 0 ? "Nothing is open." : open + (open == 1 ? " difference is open." : " differences are open."));
+        printLine(
+                open == 0
+                        ? "Nothing is open."
+                        : open + (open == 1 ? " difference is open." : " differences are open."));
     }
 
     private void printTotals() {

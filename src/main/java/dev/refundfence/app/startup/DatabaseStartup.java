@@ -195,7 +195,8 @@ public final class DatabaseStartup {
         /** The numbers are those of MySQL's and MariaDB's error references. */
         private @Nullable String adviceFor(int error) {
             return switch (error) {
-                case 1045, 1698 -> "Check " + loginVariables + ", and that the user has an account for the host named here.";
+                case 1045, 1698 ->
+                    "Check " + loginVariables + ", and that the user has an account for the host named here.";
                 case 1044, 1142, 1143, 1227 -> missingRightsAdvice;
                 case 1133, 1410 ->
                     "REFUNDS_DB_USER has no account for the host that was tried. Create the user; if it has a fixed"

@@ -1,12 +1,12 @@
 package dev.refundfence.app.startup;
 
-import dev.refundfence.activity.SignedRequestHandler;
 import dev.refundfence.activity.OutflowCalls;
 import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.activity.RequestVerifier;
+import dev.refundfence.activity.SignedRequestHandler;
 import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.metrics.ProviderCallObserver;
 import dev.refundfence.app.settings.RefundsProperties;

@@ -157,7 +157,11 @@ class StoreConfiguration {
 
     @Bean
     FencedCalls fencedCalls(Transactions transactions, Providers providers) {
-        return new FencedCalls(transactions, contractByProvider(providers), accountByProvider(providers), CallLimits.MAX_DELAY_AFTER_CLAIM);
+        return new FencedCalls(
+                transactions,
+                contractByProvider(providers),
+                accountByProvider(providers),
+                CallLimits.MAX_DELAY_AFTER_CLAIM);
     }
 
     @Bean

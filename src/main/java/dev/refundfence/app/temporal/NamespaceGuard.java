@@ -27,7 +27,8 @@ final class NamespaceGuard implements AutoCloseable {
     /** A successful check lets this instance send refunds for this many check intervals, so three checks in a row may fail. */
     static final int CHECKS_PER_LEASE = 4;
 
-    private static final Set<Status.Code> ACCESS_DENIED_CODES = Set.of(Status.Code.PERMISSION_DENIED, Status.Code.UNAUTHENTICATED);
+    private static final Set<Status.Code> ACCESS_DENIED_CODES =
+            Set.of(Status.Code.PERMISSION_DENIED, Status.Code.UNAUTHENTICATED);
 
     private final FailoverMonitor failoverMonitor;
     private final String namespace;

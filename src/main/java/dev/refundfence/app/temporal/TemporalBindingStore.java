@@ -120,7 +120,8 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
                 .setWorkflowId(workflowId)
                 .setWorkflowType(WorkflowType.newBuilder().setName("DatabaseRecordDoNotDelete"))
                 .setTaskQueue(TaskQueue.newBuilder().setName(WORKFLOW_ID))
-                .setMemo(Memo.newBuilder().putFields(MEMO_KEY, JSON.toPayload(owner).orElseThrow()))
+                .setMemo(Memo.newBuilder()
+                        .putFields(MEMO_KEY, JSON.toPayload(owner).orElseThrow()))
                 .setRequestId(UUID.randomUUID().toString());
         try {
             var unused = service()

@@ -147,7 +147,8 @@ public class TemporalCheck {
         Map<String, IndexedValueType> missing = missingSearchAttributes();
         if (!missing.isEmpty()) {
             LOG.info("adding search attributes to namespace {}: {}", namespace, missing.keySet());
-            var unused = operatorService.blockingStub()
+            var unused = operatorService
+                    .blockingStub()
                     .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .addSearchAttributes(AddSearchAttributesRequest.newBuilder()
                             .setNamespace(namespace)
@@ -216,7 +217,8 @@ public class TemporalCheck {
     /** Returns the missing attributes. Throws {@link StartRefusedException} if one exists with another type. */
     Map<String, IndexedValueType> missingSearchAttributes() {
         Map<String, IndexedValueType> missing = requiredAttributes();
-        operatorService.blockingStub()
+        operatorService
+                .blockingStub()
                 .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .listSearchAttributes(ListSearchAttributesRequest.newBuilder()
                         .setNamespace(namespace)

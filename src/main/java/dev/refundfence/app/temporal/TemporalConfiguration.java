@@ -138,7 +138,8 @@ class TemporalConfiguration {
             throws InterruptedException {
         // Check Temporal first, because this check has the better message for an unreachable server.
         check.requireUsable();
-        var guard = new NamespaceGuard(failoverMonitor, client.getOptions().getNamespace(), Set.copyOf(providers.names()));
+        var guard =
+                new NamespaceGuard(failoverMonitor, client.getOptions().getNamespace(), Set.copyOf(providers.names()));
         guard.bindNamespaceOrRefuseStart(properties.db().checkEvery());
         return guard;
     }

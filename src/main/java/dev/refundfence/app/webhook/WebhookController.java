@@ -100,8 +100,8 @@ class WebhookController {
         }
         WebhookMessage message;
         try {
-            message =
-                    endpoint.reader().read(headers(request), RequestReader.readBytes(request, WebhookReader.MAX_BODY_BYTES));
+            message = endpoint.reader()
+                    .read(headers(request), RequestReader.readBytes(request, WebhookReader.MAX_BODY_BYTES));
             if (needsDatabase(message)) {
                 bulkhead.acquireForRequest(Bulkhead.Principal.provider(provider), request);
             }

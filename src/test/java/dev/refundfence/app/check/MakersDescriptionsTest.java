@@ -97,7 +97,8 @@ class MakersDescriptionsTest {
 
                 assertThat(account.readWebhook(adyen.signedWebhook(body).headers(), body))
                         .containsExactly(new Ignored());
-                assertThat(account.readWebhook(adyen.signedWebhook(body).headers(), body.replace("\"true\"", "\"false\"")))
+                assertThat(account.readWebhook(
+                                adyen.signedWebhook(body).headers(), body.replace("\"true\"", "\"false\"")))
                         .doesNotContain(new Ignored());
             }
             List<String> kept = new ArrayList<>();

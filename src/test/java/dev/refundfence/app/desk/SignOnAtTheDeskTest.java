@@ -234,7 +234,8 @@ class SignOnAtTheDeskTest {
 
         assertThat(await(page -> page.status() != 200).location()).contains("why=ended");
         assertThat(log).contains("did not send the claim groups");
-        assertThat(desk.context.getBean(SingleSignOn.class).authoritiesOf(person)).contains("reviewer", "approver");
+        assertThat(desk.context.getBean(SingleSignOn.class).authoritiesOf(person))
+                .contains("reviewer", "approver");
     }
 
     @Test

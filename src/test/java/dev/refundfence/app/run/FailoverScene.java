@@ -191,8 +191,9 @@ final class FailoverScene implements AutoCloseable {
 
     void assertPaid(List<String> names, int times) {
         assertThat(names)
-                .allSatisfy(
-                        name -> assertThat(stripe.paidOrPendingAmounts("pi_" + name)).as(name).hasSize(times));
+                .allSatisfy(name -> assertThat(stripe.paidOrPendingAmounts("pi_" + name))
+                        .as(name)
+                        .hasSize(times));
     }
 
     /** A service that is away counts as "not yet". */
@@ -237,7 +238,9 @@ final class FailoverScene implements AutoCloseable {
                 .setTarget(stack.applicationVariables().get("TEMPORAL_ADDRESS"))
                 .build());
         try {
-            for (String id : List.of(TemporalServer.DATABASE_BINDING_WORKFLOW_ID, TemporalServer.DATABASE_BINDING_WORKFLOW_ID + "-adoption")) {
+            for (String id : List.of(
+                    TemporalServer.DATABASE_BINDING_WORKFLOW_ID,
+                    TemporalServer.DATABASE_BINDING_WORKFLOW_ID + "-adoption")) {
                 await("the deletion of " + id, () -> isDeleted(stubs, id));
             }
         } finally {

@@ -29,7 +29,9 @@ class FakeRefundClientTest extends RefundClientSuite {
 
     @Override
     List<Long> paid() {
-        return fake.paidRefunds().stream().map(refund -> refund.amount().minor()).toList();
+        return fake.paidRefunds().stream()
+                .map(refund -> refund.amount().minor())
+                .toList();
     }
 
     @Override

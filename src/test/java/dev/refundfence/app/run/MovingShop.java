@@ -279,7 +279,8 @@ final class MovingShop implements AutoCloseable {
         try {
             for (String event : events.subList(deliveredEvents, events.size())) {
                 if (event.contains(idPrefix)) {
-                    assertThat(fake.signedWebhook(event).postTo(webhooks, address)).isBetween(200, 204);
+                    assertThat(fake.signedWebhook(event).postTo(webhooks, address))
+                            .isBetween(200, 204);
                 }
             }
         } catch (InterruptedException stopped) {

@@ -15,8 +15,9 @@ record MysqlGroup(List<MysqlNode> members) implements AutoCloseable {
     static MysqlGroup start() {
         MysqlNode first = MysqlNode.initialise(Progress.to(System.out)).orElseGet(() -> abort("there is no mysqld"));
         List<MysqlNode> members = List.of(first, first.copy(), first.copy());
-        List<String> addresses =
-                members.stream().map(member -> "127.0.0.1:" + Ports.reserveFree()).toList();
+        List<String> addresses = members.stream()
+                .map(member -> "127.0.0.1:" + Ports.reserveFree())
+                .toList();
         String group = UUID.randomUUID().toString();
         for (int i = 0; i < members.size(); i++) {
             members.get(i)

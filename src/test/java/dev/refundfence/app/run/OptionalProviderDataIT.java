@@ -177,7 +177,8 @@ class OptionalProviderDataIT {
     }
 
     private static int deliver(String event) throws InterruptedException {
-        return PAYPAL.signedWebhook(event).postTo(HTTP, URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/paypal"));
+        return PAYPAL.signedWebhook(event)
+                .postTo(HTTP, URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/paypal"));
     }
 
     private static String paymentAtTheOperatorApi(String sale) {

@@ -42,7 +42,8 @@ class OutsideRefundsIT {
 
         IntakeClient.Response same = caller.get("/v1/refunds/same");
         JsonNode outside = payment("dashboard").at("/outside/0");
-        System.out.println(same.text("pending_reason") + "; " + outside + "; moved " + STRIPE.paidOrPendingAmounts("pi_dashboard"));
+        System.out.println(same.text("pending_reason") + "; " + outside + "; moved "
+                + STRIPE.paidOrPendingAmounts("pi_dashboard"));
         assertThat(same.text("review_reason")).isEqualTo("refunded_outside");
         assertThat(same.text("pending_reason"))
                 .contains("30.00 EUR", outside.path("reference").asString());

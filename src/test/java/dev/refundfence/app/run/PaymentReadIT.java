@@ -115,7 +115,9 @@ class PaymentReadIT {
         STRIPE.setInitialStatus("pi_forty", "pending");
 
         keys.parallelStream().forEach(key -> refund(key, "forty", 250, "EUR"));
-        SHOP.awaitZero("unsent refunds", () -> 40 - STRIPE.paidOrPendingAmounts("pi_forty").size());
+        SHOP.awaitZero(
+                "unsent refunds",
+                () -> 40 - STRIPE.paidOrPendingAmounts("pi_forty").size());
         STRIPE.setStatus("pi_forty", "succeeded");
         // In place of a wait for the next poll.
         SHOP.updates

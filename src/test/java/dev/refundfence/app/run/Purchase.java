@@ -63,7 +63,9 @@ record Purchase(String provider, String id, String currency) {
 
     /** The sum of the refunds that the provider has paid or is paying, whoever asked for them. */
     long paid() {
-        return fake().paidOrPendingAmounts(id).stream().mapToLong(Long::longValue).sum();
+        return fake().paidOrPendingAmounts(id).stream()
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     void assertPaidOnce(long debt) {
@@ -88,7 +90,8 @@ record Purchase(String provider, String id, String currency) {
     }
 
     void deliver(String event) throws InterruptedException {
-        assertThat(fake().signedWebhook(event).postTo(HTTP, URI.create(STACK.applicationUrl() + "/webhooks/" + provider)))
+        assertThat(fake().signedWebhook(event)
+                        .postTo(HTTP, URI.create(STACK.applicationUrl() + "/webhooks/" + provider)))
                 .isBetween(200, 204);
     }
 

@@ -181,7 +181,8 @@ final class RefundProbe implements AutoCloseable {
             return stubs.blockingStub()
                     .describeWorkflowExecution(DescribeWorkflowExecutionRequest.newBuilder()
                             .setNamespace(workflows.getOptions().getNamespace())
-                            .setExecution(WorkflowExecution.newBuilder().setWorkflowId(TemporalServer.DATABASE_BINDING_WORKFLOW_ID))
+                            .setExecution(WorkflowExecution.newBuilder()
+                                    .setWorkflowId(TemporalServer.DATABASE_BINDING_WORKFLOW_ID))
                             .build())
                     .hasWorkflowExecutionInfo();
         } catch (StatusRuntimeException missingOrAway) {

@@ -73,7 +73,8 @@ record RefusalScene(Shop shop, String provider, String name, String id, long min
     }
 
     void deliver(String event) throws InterruptedException {
-        assertThat(fake().signedWebhook(event).postTo(HTTP, URI.create(STACK.applicationUrl() + "/webhooks/" + provider)))
+        assertThat(fake().signedWebhook(event)
+                        .postTo(HTTP, URI.create(STACK.applicationUrl() + "/webhooks/" + provider)))
                 .isBetween(200, 204);
     }
 

@@ -53,7 +53,8 @@ class RestoreIT {
     @BeforeAll
     static void start() throws IOException {
         Progress progress = Progress.to(System.out);
-        Path mysqldump = CondaForge.MYSQL_CLIENT.findOrInstall(progress).orElseGet(() -> abort("there is no mysqldump"));
+        Path mysqldump =
+                CondaForge.MYSQL_CLIENT.findOrInstall(progress).orElseGet(() -> abort("there is no mysqldump"));
         first = MysqlNode.initialise(progress).orElseGet(() -> abort("there is no mysqld"));
         spare = first.copy();
         first.start();

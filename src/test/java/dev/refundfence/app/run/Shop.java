@@ -61,7 +61,8 @@ final class Shop implements AutoCloseable {
         updates = JdbcClient.create(new DriverManagerDataSource(access.url(), access.user(), access.password()));
         ledger = RestClient.builder()
                 .baseUrl(stack.ledger().url())
-                .requestInterceptor(new SigningInterceptor(new Signer("refunds", SigningSecret.of(stack.ledgerSecret()))))
+                .requestInterceptor(
+                        new SigningInterceptor(new Signer("refunds", SigningSecret.of(stack.ledgerSecret()))))
                 .build();
         application = RestClient.create(stack.applicationUrl());
         stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()

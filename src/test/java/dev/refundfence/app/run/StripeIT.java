@@ -252,8 +252,8 @@ class StripeIT {
     }
 
     private static String standing(String key) {
-        String standing =
-                shop.stateAndReason(key) + ", moved " + stripe.paidOrPendingAmounts("pi_" + key) + ", booked " + shop.booked(key);
+        String standing = shop.stateAndReason(key) + ", moved " + stripe.paidOrPendingAmounts("pi_" + key) + ", booked "
+                + shop.booked(key);
         System.out.println(key + ": " + standing + " after " + shop.attempts(key) + ", told " + shop.evidence(key));
         return standing;
     }

@@ -147,7 +147,8 @@ class UploadedFilesIT {
         shop.awaitZero("open batches", () -> done(batches.status(id)).hasEnded() ? 0 : 1);
 
         Path result = folder.resolve("result.csv");
-        assertThat(done(batches.downloadResult(id, result, timeout)).linesByOutcome()).containsEntry("cancelled", 1L);
+        assertThat(done(batches.downloadResult(id, result, timeout)).linesByOutcome())
+                .containsEntry("cancelled", 1L);
         assertThat(Files.readString(result)).contains(";EUR;cancelled;");
         assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_by_client")).isEmpty();
     }

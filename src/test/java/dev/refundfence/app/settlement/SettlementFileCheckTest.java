@@ -202,7 +202,8 @@ class SettlementFileCheckTest {
     @ParameterizedTest
     @CsvSource({"STRIPE", "PLAIN"})
     void report_of_a_day_without_activity_is_taken(SampleFormat format) throws IOException {
-        SettlementFileCheck check = check(format, FILES.get(format).lines().findFirst().orElseThrow());
+        SettlementFileCheck check =
+                check(format, FILES.get(format).lines().findFirst().orElseThrow());
 
         assertThat(check.firstLines()).isEmpty();
         assertThat(check.warning()).isNull();

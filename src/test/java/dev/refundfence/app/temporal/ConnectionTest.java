@@ -19,8 +19,8 @@ class ConnectionTest {
 
     private static String sent(
             WorkflowServiceStubsOptions.Builder spring, WorkflowServiceStubsOptions.Builder environment) {
-        var options =
-                TemporalConfiguration.mergeConnectionOptions(spring, environment.build()).validateAndBuildWithDefaults();
+        var options = TemporalConfiguration.mergeConnectionOptions(spring, environment.build())
+                .validateAndBuildWithDefaults();
         return "TLS " + options.getEnableHttps() + " "
                 + options.getGrpcMetadataProviders().stream()
                         .map(provider -> provider.getMetadata())

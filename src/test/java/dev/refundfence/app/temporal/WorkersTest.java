@@ -2,13 +2,13 @@ package dev.refundfence.app.temporal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.activity.SignedRequestHandler;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.activity.Registrations;
 import dev.refundfence.activity.RequestVerifier;
+import dev.refundfence.activity.SignedRequestHandler;
 import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -60,7 +60,10 @@ class WorkersTest {
     // It needs no provider, because a claim whose task was lost is too old to begin its call.
     private final ProviderCall calls = new ProviderCall(
             new FencedCalls(
-                    transactions, provider -> LedgerContract.DEFAULT, provider -> "default", CallLimits.MAX_DELAY_AFTER_CLAIM),
+                    transactions,
+                    provider -> LedgerContract.DEFAULT,
+                    provider -> "default",
+                    CallLimits.MAX_DELAY_AFTER_CLAIM),
             new Providers(Map.of()),
             new ProviderControls(transactions),
             new EvidenceInbox(transactions),

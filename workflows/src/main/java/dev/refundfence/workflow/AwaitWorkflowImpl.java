@@ -22,7 +22,8 @@ public final class AwaitWorkflowImpl implements AwaitWorkflow {
         if (request == null) {
             return null;
         }
-        StatusActivity statusActivity = Workflow.newLocalActivityStub(StatusActivity.class, RefundSteps.localStepOptions("status"));
+        StatusActivity statusActivity =
+                Workflow.newLocalActivityStub(StatusActivity.class, RefundSteps.localStepOptions("status"));
         long start = Workflow.currentTimeMillis();
         while (true) {
             String summary = statusActivity.summary(request);

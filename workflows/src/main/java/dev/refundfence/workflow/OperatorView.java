@@ -60,7 +60,8 @@ final class OperatorView {
     /** Shows that a provider call begins, and returns its label for the UI: {@code send attempt 1 to ledger, 12.50 EUR}. */
     String showCall(RefundStatus claimed) {
         lastCall = claimed.nextAction().word() + " attempt " + claimed.attempt()
-                + (claimed.nextAction() == NextAction.SEND ? " to " : " with ") + claimed.provider() + ", " + claimed.amount()
+                + (claimed.nextAction() == NextAction.SEND ? " to " : " with ") + claimed.provider() + ", "
+                + claimed.amount()
                 + (claimed.state().isClosed()
                         ? ", evidence contradicts " + claimed.state().word()
                         : "");

@@ -43,7 +43,8 @@ final class RefundSteps {
 
     /** Like {@link #localStep}, with the long time-out. A dead worker is still noticed by the workflow task's time-out. */
     static RefundActivities acceptStep(String summary) {
-        return Workflow.newLocalActivityStub(RefundActivities.class, localOptions(summary, PAYMENT_READ_TIMEOUT, RETRY_FOREVER));
+        return Workflow.newLocalActivityStub(
+                RefundActivities.class, localOptions(summary, PAYMENT_READ_TIMEOUT, RETRY_FOREVER));
     }
 
     static LocalActivityOptions localStepOptions(String summary) {
@@ -52,7 +53,8 @@ final class RefundSteps {
 
     /** Like {@link #localStep}, but a regular activity, so that the current workflow task ends before it runs. */
     static RefundActivities regularStep(String summary) {
-        return Workflow.newActivityStub(RefundActivities.class, regularStepOptions(summary).build());
+        return Workflow.newActivityStub(
+                RefundActivities.class, regularStepOptions(summary).build());
     }
 
     /**

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * twice, or after a pause. Thread-safe.
  */
 record BatchAcceptance(Transactions transactions, RefundIntake intake) {
-    // A chunk locks all its payments. Other refunds of those payments wait for its commit, which takes about a tenth of a second.
+    // A chunk locks all its payments. Other refunds of those payments wait for its commit, which takes about a tenth of
+    // a second.
     private static final int LINES_PER_CHUNK = 200;
 
     /**
@@ -119,13 +120,16 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                 .filter(line -> line.verdict() == LineVerdict.KNOWN)
                 .flatMap(line -> Stream.ofNullable(line.key()))
                 .toList();
-        Stream<String> paymentsOfOperatorRefunds = transactions.read(sql -> Jobs.findAll(sql, caller, knownKeys)).values().stream()
-                .filter(RefundIntake::isUnpaidOperatorRequest)
-                .map(RefundJobsRecord::getPaymentId);
+        Stream<String> paymentsOfOperatorRefunds =
+                transactions.read(sql -> Jobs.findAll(sql, caller, knownKeys)).values().stream()
+                        .filter(RefundIntake::isUnpaidOperatorRequest)
+                        .map(RefundJobsRecord::getPaymentId);
         Stream<String> refused = lines.stream()
                 .filter(line -> line.verdict() == LineVerdict.REFUSED)
                 .flatMap(line -> Stream.ofNullable(line.checked().getPaymentId()));
-        Stream.concat(paymentsOfOperatorRefunds, refused).distinct().forEach(paymentId -> intake.noteRefusal(caller, paymentId));
+        Stream.concat(paymentsOfOperatorRefunds, refused)
+                .distinct()
+                .forEach(paymentId -> intake.noteRefusal(caller, paymentId));
     }
 
     private static RefundIntake.BatchTerms batchTerms(BatchesRecord row, boolean mayHaveRun) {

@@ -49,7 +49,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchCheck {
     private static final int LINES_PER_CHUNK = 500;
-    // Asking a provider about a payment is slow. A chunk ends after this time, so that progress shows and other batches are checked too.
+    // Asking a provider about a payment is slow. A chunk ends after this time, so that progress shows and other batches
+    // are checked too.
     private static final Duration MAX_CHUNK_TIME = Duration.ofSeconds(1);
 
     private final Transactions transactions;

@@ -4,9 +4,9 @@ import static dev.refundfence.schema.Tables.BATCHES;
 import static dev.refundfence.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.schema.tables.records.BatchVerdictsRecord;
@@ -102,7 +102,8 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return transactions.read(sql -> {
             BatchesRecord row = row(sql, id);
             Map<LineVerdict, Integer> lines = countByVerdict(sql, id);
-            return new Preview(Batch.of(row), BatchRows.totals(row), lines, minSendingTime(row), dailyLimitLeft(sql, row));
+            return new Preview(
+                    Batch.of(row), BatchRows.totals(row), lines, minSendingTime(row), dailyLimitLeft(sql, row));
         });
     }
 
@@ -268,8 +269,8 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                             .flatMap(line -> Stream.ofNullable(line.key()))
                             .toList());
             return lines.stream()
-                    .map(line ->
-                            toLineResult(batch, line, line.verdict() == LineVerdict.REFUSED ? null : refunds.get(line.key())))
+                    .map(line -> toLineResult(
+                            batch, line, line.verdict() == LineVerdict.REFUSED ? null : refunds.get(line.key())))
                     .toList();
         });
     }

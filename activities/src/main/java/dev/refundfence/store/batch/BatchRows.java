@@ -4,8 +4,8 @@ import static dev.refundfence.schema.Tables.BATCHES;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.refundfence.core.Truncate;
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.schema.tables.records.BatchesRecord;
 import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
 import dev.refundfence.store.database.DatabaseClock;

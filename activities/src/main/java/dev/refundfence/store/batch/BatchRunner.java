@@ -67,7 +67,8 @@ public final class BatchRunner {
      * cancels a chunk of its lines. Calls no provider. Returns whether any batch made progress.
      */
     public boolean advanceStartedBatches() {
-        return stepEachBatch(List.of(Batch.State.RUNNING, Batch.State.PAUSED, Batch.State.CANCELLED), this::advanceStartedBatch);
+        return stepEachBatch(
+                List.of(Batch.State.RUNNING, Batch.State.PAUSED, Batch.State.CANCELLED), this::advanceStartedBatch);
     }
 
     private boolean stepEachBatch(List<Batch.State> states, Predicate<BatchesRecord> step) {
@@ -76,7 +77,9 @@ public final class BatchRunner {
                         BATCHES.ENDED_AT.isNull(),
                         BATCHES.STATE.in(states.stream().map(Batch.State::word).toList()))
                 .and(DSL.or(
-                        BATCHES.RUNNER.isNull(), BATCHES.RUNNER.eq(runnerId), BATCHES.RUNNER_UNTIL.le(DatabaseClock.NOW)))
+                        BATCHES.RUNNER.isNull(),
+                        BATCHES.RUNNER.eq(runnerId),
+                        BATCHES.RUNNER_UNTIL.le(DatabaseClock.NOW)))
                 .fetch());
         boolean moved = false;
         for (BatchesRecord batch : open) {
@@ -117,7 +120,8 @@ public final class BatchRunner {
         if (batch.getCancelledLines().equals(batch.getLineCount())) {
             return false;
         }
-        // The remaining lines may have been paid already, in commits that a failover has lost. So they become refunds despite the cancel.
+        // The remaining lines may have been paid already, in commits that a failover has lost. So they become refunds
+        // despite the cancel.
         // Those refunds are never sent, but the provider is asked about each before it is closed as cancelled.
         return (mayHaveLostLines && acceptance.acceptChunk(batch, true)) || cancelChunk(batch);
     }

@@ -65,7 +65,8 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         if (!BatchRows.maySend(row)) {
             return false;
         }
-        // Only sends refused for a low balance since the batch's last state change matter. Older ones would pause a resumed batch at once.
+        // Only sends refused for a low balance since the batch's last state change matter. Older ones would pause a
+        // resumed batch at once.
         String providerLackingBalance = LowBalances.providerLackingBalance(sql, row.getId(), row.getChangedAt());
         return providerLackingBalance == null
                 ? row.getTrialUntil() != null && evaluateTrial()
@@ -103,7 +104,8 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         return mostFailedForOneCause ? pause(Batch.PauseReason.EARLY_FAILURES, commonest.getKey()) : row.update() == 1;
     }
 
-    // Whether the trial must wait for this refund. Until the trial ends, the dispatcher starts no refund that became due after
+    // Whether the trial must wait for this refund. Until the trial ends, the dispatcher starts no refund that became
+    // due after
     // trialUntil, so waiting for such a refund would never end.
     private static boolean awaitsFirstResult(RefundJobsRecord refund, Instant trialUntil) {
         return switch (RefundState.of(refund.getState())) {

@@ -134,7 +134,8 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                 return refuse(
                         RefusalReason.APPROVAL_REQUIRED, "an operator with the role approver must approve this batch");
             }
-            if (row.getUploadedBy() != null && !permissions.hasRole(row.getUploadedBy(), OperatorPermissions.Role.REVIEWER)) {
+            if (row.getUploadedBy() != null
+                    && !permissions.hasRole(row.getUploadedBy(), OperatorPermissions.Role.REVIEWER)) {
                 return refuse(
                         RefusalReason.AUTHOR_REMOVED,
                         row.getUploadedBy()
@@ -216,8 +217,10 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         Answer apply(DSLContext sql, BatchesRecord row);
     }
 
-    // Runs a command under the row's lock. A repeated command commits too, although it changes nothing. The first try's COMMIT may have
-    // gone unconfirmed, and only after a confirmed commit can this instance notice that a failover has lost the command.
+    // Runs a command under the row's lock. A repeated command commits too, although it changes nothing. The first try's
+    // COMMIT may have
+    // gone unconfirmed, and only after a confirmed commit can this instance notice that a failover has lost the
+    // command.
     private Answer runCommand(long id, Actor actor, Command command) {
         if (actor.operator() != null && !permissions.mayReject(actor.operator())) {
             return refuse(RefusalReason.NOT_ALLOWED, "changing a batch needs the role reviewer or approver");

@@ -154,7 +154,8 @@ final class CheckedPayments implements KnownPayments {
                     .where(isPayableLineOfThisBatch(), BATCH_VERDICTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds))
                     .fetch(BATCH_VERDICTS.PAYMENT_ID));
             ids.removeAll(loadedIds);
-            // Read other batches' lines before the payments' refunds. A line that becomes a refund between the two queries is then seen by
+            // Read other batches' lines before the payments' refunds. A line that becomes a refund between the two
+            // queries is then seen by
             // at least one of them.
             linesOfOtherBatches.addAll(readPendingLinesOfOtherBatches(sql, ids));
             return readWithEarlierLines(sql, ids);

@@ -1,7 +1,7 @@
 package dev.refundfence.store.batch;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.Money;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.rules.HoldReason;

@@ -88,7 +88,8 @@ public final class DatabaseChecks {
                 return false;
             } catch (DataAccessException e) {
                 return switch (TransactionRunner.errorCode(e)) {
-                    case ER_TABLEACCESS_DENIED, ER_COLUMNACCESS_DENIED, ER_READ_ONLY_SERVER, ER_READ_ONLY_SESSION -> true;
+                    case ER_TABLEACCESS_DENIED, ER_COLUMNACCESS_DENIED, ER_READ_ONLY_SERVER, ER_READ_ONLY_SESSION ->
+                        true;
                     case ER_NO_SUCH_TABLE -> false;
                     default -> throw e;
                 };

@@ -43,7 +43,8 @@ public final class Databases {
             // PlainSql expects DATETIME as LocalDateTime, and TINYINT(1) as Boolean.
             entry("treatMysqlDatetimeAsTimestamp", "false"),
             entry("tinyInt1isBit", "true"),
-            // Count matched rows, so that a repeated UPDATE that changes nothing still shows that its WHERE clause matched.
+            // Count matched rows, so that a repeated UPDATE that changes nothing still shows that its WHERE clause
+            // matched.
             entry("useAffectedRows", "false"),
             // Rewritten batches lose the counts of single statements.
             entry("rewriteBatchedStatements", "false"),
@@ -71,7 +72,8 @@ public final class Databases {
     /** Evicts connections to a read-only server. After a switchover, only a new connection reaches the new primary. */
     private static final class ReadOnlyConnectionEvictor implements SQLExceptionOverride {
 
-        // MySQL's error codes for a write that is refused by --read-only, in a read-only transaction, and in read-only mode.
+        // MySQL's error codes for a write that is refused by --read-only, in a read-only transaction, and in read-only
+        // mode.
         private static final Set<Integer> READ_ONLY_ERRORS = Set.of(1290, 1792, 1836);
 
         private static final Duration MIN_EVICTION_INTERVAL = Duration.ofSeconds(1);
@@ -137,7 +139,8 @@ public final class Databases {
         return open(config);
     }
 
-    // Half of the time-out is for waiting for a lock, three eighths for getting a connection, and the rest for the work.
+    // Half of the time-out is for waiting for a lock, three eighths for getting a connection, and the rest for the
+    // work.
     private static HikariConfig withRequestTimeouts(HikariConfig config, Duration timeout) {
         long lockWait = timeout.toSeconds() / 2;
         // lock_wait_timeout covers a backup's global read lock and table locks; its default is a year.

@@ -2,10 +2,10 @@ package dev.refundfence.store.database;
 
 import static dev.refundfence.schema.Tables.OPERATOR_ACTIONS;
 
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Truncate;
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import org.jooq.DSLContext;
 import org.jooq.Field;

@@ -18,8 +18,8 @@ public record ReplicationGroup(
     private static final int COMMAND_DENIED = 1142;
     private static final String MEMBER_STATS_TABLE = "performance_schema.replication_group_member_stats";
     // The part of view_id before the colon is generated when the group is bootstrapped.
-    private static final String SELECT_BOOTSTRAP_ID = "SELECT SUBSTRING_INDEX(MAX(view_id), ':', 1) FROM " + MEMBER_STATS_TABLE
-            + " WHERE member_id = @@server_uuid AND view_id <> ''";
+    private static final String SELECT_BOOTSTRAP_ID = "SELECT SUBSTRING_INDEX(MAX(view_id), ':', 1) FROM "
+            + MEMBER_STATS_TABLE + " WHERE member_id = @@server_uuid AND view_id <> ''";
     private static final ReplicationGroup NONE = new ReplicationGroup(null, null);
 
     /** Reads the server's group settings in the transaction of {@code sql}. */

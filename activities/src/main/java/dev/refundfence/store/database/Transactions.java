@@ -26,7 +26,8 @@ public final class Transactions extends TransactionRunner {
     /** How often a transaction is tried when locks are busy. A row that stays locked for longer indicates a bug. */
     static final int MAX_TRIES = 4;
 
-    // Locking rows in a fixed order prevents deadlocks between transactions on one payment. InnoDB's checks of unique keys can still cause
+    // Locking rows in a fixed order prevents deadlocks between transactions on one payment. InnoDB's checks of unique
+    // keys can still cause
     // one between payments.
     private static final int MAX_DEADLOCK_TRIES = 4;
 
@@ -164,7 +165,8 @@ public final class Transactions extends TransactionRunner {
                 while (!beforeCommit.isEmpty()) {
                     beforeCommit.remove().run();
                 }
-                // The counter that detects lost commits is raised last. All threads share its row, so whoever has locked that row must not
+                // The counter that detects lost commits is raised last. All threads share its row, so whoever has
+                // locked that row must not
                 // wait for another lock.
                 if (sql.data(Witnesses.class) == null) {
                     witnesses.raiseHeartbeat(sql);

@@ -30,7 +30,8 @@ public final class Witnesses {
     private static final int REMEMBERED_SENDS = 4;
 
     /** The name of the server in SQL. MariaDB has no UUID and skips the versioned comment. */
-    public static final String SERVER_NAME_SQL = "COALESCE(/*!80000 @@server_uuid, */ CONCAT('server_id ', @@server_id))";
+    public static final String SERVER_NAME_SQL =
+            "COALESCE(/*!80000 @@server_uuid, */ CONCAT('server_id ', @@server_id))";
 
     /** When the server started, in seconds since 1970. Both engines build this number from it, and reading it needs no grant. */
     public static final String SERVER_START_SQL = "((UUID_SHORT() >> 24) & 0xFFFFFFFF)";
@@ -103,7 +104,8 @@ public final class Witnesses {
         advanceEpoch(inEpoch);
         if (inEpoch == epoch) {
             sendClaimIds.addFirst(claimId.toString());
-            sendClaimIds.subList(Math.min(REMEMBERED_SENDS, sendClaimIds.size()), sendClaimIds.size())
+            sendClaimIds
+                    .subList(Math.min(REMEMBERED_SENDS, sendClaimIds.size()), sendClaimIds.size())
                     .clear();
         }
     }

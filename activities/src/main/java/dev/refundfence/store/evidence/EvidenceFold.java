@@ -98,12 +98,14 @@ public final class EvidenceFold {
 
     private Optional<ProviderOutcome> success() {
         SortedSet<String> succeeded = provenRefundIds(Succeeded.class);
-        boolean cameBack =
-                failureIsFinal && succeeded.size() == 1 && provenRefundIds(Failed.class).containsAll(succeeded);
+        boolean cameBack = failureIsFinal
+                && succeeded.size() == 1
+                && provenRefundIds(Failed.class).containsAll(succeeded);
         if (succeeded.isEmpty() || cameBack) {
             return Optional.empty();
         }
-        boolean contradicted = succeeded.size() > 1 || provenRefundIds(Failed.class).contains(succeeded.first());
+        boolean contradicted =
+                succeeded.size() > 1 || provenRefundIds(Failed.class).contains(succeeded.first());
         return Optional.of(contradicted ? new Ambiguous(List.copyOf(succeeded)) : new Succeeded(succeeded.first()));
     }
 
@@ -114,7 +116,8 @@ public final class EvidenceFold {
         if (open.size() > 1) {
             return Optional.of(new Ambiguous(List.copyOf(open)));
         }
-        // A pending status without a refund id refers to our idempotency key. If a refund with that key has failed, the status is outdated.
+        // A pending status without a refund id refers to our idempotency key. If a refund with that key has failed, the
+        // status is outdated.
         boolean pendingIsOutdated = open.isEmpty() && !failed.isEmpty();
         return proofs.stream()
                 .filter(proof -> proof instanceof Pending && !pendingIsOutdated)
@@ -129,7 +132,8 @@ public final class EvidenceFold {
     }
 
     private ProviderOutcome declinedOrCurrent() {
-        // An operator may have asked for another send after a temporary decline. If that send never reached the provider, ignore the old
+        // An operator may have asked for another send after a temporary decline. If that send never reached the
+        // provider, ignore the old
         // decline, so that the send is tried again.
         ProviderOutcome outcome = findProof(Declined.class)
                 .filter(refusal ->

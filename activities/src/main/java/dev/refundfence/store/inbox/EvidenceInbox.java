@@ -339,12 +339,14 @@ public final class EvidenceInbox {
     static long appendUnmatched(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
         ReportedRefund reported = event.refund();
         ProviderOutcome outcome = reported == null ? ProviderEvent.CHANGED : reported.outcome();
-        return appendObservation(sql, origin, dedupKey, event, null, event.refundRef().providerKey(), outcome);
+        return appendObservation(
+                sql, origin, dedupKey, event, null, event.refundRef().providerKey(), outcome);
     }
 
     static InboxAnswer.Matched storeMatched(LockedRefund refund, Origin origin, String dedupKey, ProviderEvent event) {
         ProviderOutcome outcome = event.outcomeFor().apply(refund.sendRequest());
-        long id = appendObservation(refund.sql, origin, dedupKey, event, refund.row.getId(), refund.row.getProviderKey(), outcome);
+        long id = appendObservation(
+                refund.sql, origin, dedupKey, event, refund.row.getId(), refund.row.getProviderKey(), outcome);
         if (!refund.state().isClosed()) {
             EvidenceApplier.onNewObservation(
                     refund,

@@ -113,8 +113,8 @@ public final class OrphanMatcher {
         RefundJobsRecord job = refund.row;
         OutflowsRecord outflow = Outflows.findRefund(refund.sql, job.getProvider(), job.getProviderAccount(), id);
         if (outflow == null || !job.getId().equals(outflow.getJobId())) {
-            Origin origin =
-                    refund.payment.origin(LowerCaseEnum.parse(Outflow.Source.class, orphan.kind()), Origin.Grade.HINT, true);
+            Origin origin = refund.payment.origin(
+                    LowerCaseEnum.parse(Outflow.Source.class, orphan.kind()), Origin.Grade.HINT, true);
             var changed = new ReportedRefund(id, List.of(), null, ReportedRefund.Status.UNKNOWN);
             EvidenceApplier.applyReport(refund.sql, refund, changed, origin, changed.outcome());
         }

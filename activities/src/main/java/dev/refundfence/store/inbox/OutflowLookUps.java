@@ -198,7 +198,8 @@ public final class OutflowLookUps {
                                 : other.kind() == Outflow.Kind.REFUND && other.isConfirmed());
         if (mayReplaceAnother
                 || (total != null
-                        && (total.minor() < books.confirmedRefundedMinor() || books.unexplainedMinor(total.minor()) > 0))) {
+                        && (total.minor() < books.confirmedRefundedMinor()
+                                || books.unexplainedMinor(total.minor()) > 0))) {
             PaymentReads.request(payment);
         }
     }
@@ -287,7 +288,8 @@ public final class OutflowLookUps {
 
     /** Ends a look-up that has shown an entry which is probably no refund, such as the released rest of a partial capture at Stripe. */
     public void storeNotARefund(Claim claim, boolean ofAnotherPayment) {
-        storeIfNewestClaim(claim, null, locked -> locked.outflow().status().afterNotARefund(ofAnotherPayment, locked.now()));
+        storeIfNewestClaim(
+                claim, null, locked -> locked.outflow().status().afterNotARefund(ofAnotherPayment, locked.now()));
     }
 
     /** Ends a look-up that has not shown the outflow. Only {@code NotFound} is evidence that the outflow does not exist. */

@@ -66,7 +66,8 @@ public final class RefundedTotals {
     // A refund that was dismissed or has come back would ignore the same report under its old id, and not lower the
     // balance. So the rise of the total is then stored under a new id.
     private static boolean isReversed(PaymentBooks books, String id) {
-        return books.outflows().stream().anyMatch(outflow -> outflow.reference().equals(id) && !outflow.lowersBalance());
+        return books.outflows().stream()
+                .anyMatch(outflow -> outflow.reference().equals(id) && !outflow.lowersBalance());
     }
 
     private static void addOutsideRefund(

@@ -32,7 +32,8 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
 
     /** Adds the refund to today's total, whose row must be the transaction's last lock. Returns null if it fits; if not, roll back. */
     public AcceptAnswer.@Nullable Refused tryAddToDailyTotal(DSLContext sql, ValidRefundRequest request, Instant now) {
-        return refusal(request, () -> addToTodaysTotal(sql, request.key().caller().value(), request.amount(), now));
+        return refusal(
+                request, () -> addToTodaysTotal(sql, request.key().caller().value(), request.amount(), now));
     }
 
     /**
@@ -49,17 +50,21 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
             this.sql = sql;
             this.now = DatabaseClock.read(sql);
             Transactions.beforeCommit(
-                    sql, () -> taken.forEach((currency, minor) -> addToTodaysTotal(sql, caller, new Money(minor, currency), now)));
+                    sql,
+                    () -> taken.forEach(
+                            (currency, minor) -> addToTodaysTotal(sql, caller, new Money(minor, currency), now)));
         }
 
         /** Counts the refund and returns null if it fits. A refused refund is not counted, so the transaction may continue. */
         AcceptAnswer.@Nullable Refused tryAdd(ValidRefundRequest request) {
             String caller = request.key().caller().value();
             String currency = request.amount().currency();
-            long addedWithThisRefund = taken.getOrDefault(currency, 0L) + request.amount().minor();
+            long addedWithThisRefund =
+                    taken.getOrDefault(currency, 0L) + request.amount().minor();
             AcceptAnswer.Refused refusal = refusal(
                     request,
-                    () -> before.computeIfAbsent(currency, any -> addToTodaysTotal(sql, caller, new Money(0, currency), now))
+                    () -> before.computeIfAbsent(
+                                    currency, any -> addToTodaysTotal(sql, caller, new Money(0, currency), now))
                             + addedWithThisRefund);
             if (refusal == null && before.containsKey(currency)) {
                 taken.put(currency, addedWithThisRefund);

@@ -81,7 +81,8 @@ final class EarlierRefundImporter {
         this.hasNoRefundRequest = payment.allBooks().hasOnlyDeclaredRefunds();
         history.listed().stream()
                 .filter(entry -> entry.refund() != null)
-                .forEach(entry -> addRefundListedByProvider(Objects.requireNonNull(entry.refund()), ownOperationKey(entry)));
+                .forEach(entry ->
+                        addRefundListedByProvider(Objects.requireNonNull(entry.refund()), ownOperationKey(entry)));
         if (total != null) {
             total.listed().forEach((id, minor) -> addRefundListedByProvider(succeededReport(id, minor, null), null));
         }
@@ -173,7 +174,8 @@ final class EarlierRefundImporter {
                 HistoryMatching.match(history.declared(), payment.row.getCurrency(), known.values());
         boolean changed = false;
         for (int i = 0; i < history.declared().size(); i++) {
-            changed |= importDeclared("earlier_refunds[" + i + "]", history.declared().get(i), matches.get(i));
+            changed |= importDeclared(
+                    "earlier_refunds[" + i + "]", history.declared().get(i), matches.get(i));
         }
         long after = DifferenceRules.expectedTotal(payment.allBooks());
         if (after > before && after > payment.row.getCapturedMinor()) {
@@ -328,7 +330,11 @@ final class EarlierRefundImporter {
 
     private ReportedRefund succeededReport(String id, long minor, @Nullable Instant createdNoLaterThan) {
         return new ReportedRefund(
-                id, List.of(payment.row.getProviderPaymentId()), money(minor), ReportedRefund.Status.SUCCEEDED, createdNoLaterThan);
+                id,
+                List.of(payment.row.getProviderPaymentId()),
+                money(minor),
+                ReportedRefund.Status.SUCCEEDED,
+                createdNoLaterThan);
     }
 
     private RefundKey refundKey(String key) {

@@ -82,7 +82,8 @@ public final class PaymentIntake {
                 if (payments.find(payment.providerRef()).isEmpty()) {
                     throw taken;
                 }
-                return writeOrRefuse(sql -> new RegisterAnswer.AlreadyRegistered(update(lock(sql, payment), payment, history)));
+                return writeOrRefuse(
+                        sql -> new RegisterAnswer.AlreadyRegistered(update(lock(sql, payment), payment, history)));
             }
         });
     }
@@ -137,7 +138,8 @@ public final class PaymentIntake {
             return transactions.write(work);
         } catch (DuplicateKeyException taken) {
             // A concurrent request has stored one of the earlier refunds, or its key, for another payment.
-            if (taken.violatesKey("uk_refund_jobs_provider_refund_id") || taken.violatesKey("uk_refund_jobs_caller_operation_key")) {
+            if (taken.violatesKey("uk_refund_jobs_provider_refund_id")
+                    || taken.violatesKey("uk_refund_jobs_caller_operation_key")) {
                 throw new RefusedException(
                         RefusalCode.HISTORY_INVALID,
                         "earlier_refunds: an operation_key or a provider_refund_id belongs to another refund; check both");
@@ -166,7 +168,8 @@ public final class PaymentIntake {
 
     /** Whether the stored payment has all of these refunds already, so that its provider need not be asked about them again. */
     public boolean hasEarlierRefunds(Payment stored, List<EarlierRefund> refunds) {
-        return refunds.isEmpty() || transactions.read(sql -> EarlierRefundImporter.areImported(lock(sql, stored), refunds));
+        return refunds.isEmpty()
+                || transactions.read(sql -> EarlierRefundImporter.areImported(lock(sql, stored), refunds));
     }
 
     /** Throws a {@link RefusedException} if one of the payment's two ids is registered for another payment. */
@@ -286,7 +289,8 @@ public final class PaymentIntake {
      * <p>It also refuses another provider, account or currency while a refund is open, because the refund's row stores those.
      */
     private static void requireCorrectionLosesNoRecord(PaymentBooks books, Payment wrong, Payment right) {
-        Set<Outflow.Source> onlyInOurRecords = Set.of(Outflow.Source.HISTORY, Outflow.Source.CALLER, Outflow.Source.OPERATOR);
+        Set<Outflow.Source> onlyInOurRecords =
+                Set.of(Outflow.Source.HISTORY, Outflow.Source.CALLER, Outflow.Source.OPERATOR);
         if (!wrong.providerRef().equals(right.providerRef())
                 && books.outflows().stream()
                         .filter(Outflow::lowersBalance)

@@ -122,7 +122,8 @@ public final class RefundIntake {
         return transactions.read(sql -> Jobs.find(sql, key) != null);
     }
 
-    private AcceptAnswer logAndRecordAnswer(ValidRefundRequest request, @Nullable String operator, AcceptAnswer answer) {
+    private AcceptAnswer logAndRecordAnswer(
+            ValidRefundRequest request, @Nullable String operator, AcceptAnswer answer) {
         if (answer instanceof Conflict conflict) {
             // The caller has reused a key, and may ignore our answer. The log lets operators find that bug.
             LOG.warn(
@@ -298,7 +299,9 @@ public final class RefundIntake {
                 payment,
                 earlierMinor + request.amount().minor(),
                 () -> transactions.read(sql -> undecidedMinor(sql, payment, PaymentTables.readBooks(sql, payment))));
-        return refusal == null ? limits.refuseIfAloneOverLimit(request) : batchLineRefusal(refusal, payment, earlierMinor);
+        return refusal == null
+                ? limits.refuseIfAloneOverLimit(request)
+                : batchLineRefusal(refusal, payment, earlierMinor);
     }
 
     /** Whether a caller's further refunds of this sum would need an approval. The payment need not be registered yet. */
@@ -378,7 +381,8 @@ public final class RefundIntake {
      * Why the payment cannot take the amount; null if it can. A refusal is final only if the amount would not fit even without the money
      * that awaits an approval or is reported but not confirmed.
      */
-    private static @Nullable RefusalCode balanceOrDisputeRefusal(PaymentsRecord row, long amountMinor, LongSupplier undecided) {
+    private static @Nullable RefusalCode balanceOrDisputeRefusal(
+            PaymentsRecord row, long amountMinor, LongSupplier undecided) {
         if (Disputes.isDisputed(row)) {
             return RefusalCode.PAYMENT_DISPUTED;
         }
@@ -429,8 +433,8 @@ public final class RefundIntake {
                     "payment_id: its registration was corrected after the batch's check; upload the line again";
             return refuseWithoutStoring(sql, request, new Refused(RefusalCode.PAYMENT_CONFLICT, message));
         }
-        RefusalCode refusal =
-                balanceOrDisputeRefusal(payment.row, request.amount().minor(), () -> undecidedMinor(sql, payment.row, payment.books()));
+        RefusalCode refusal = balanceOrDisputeRefusal(
+                payment.row, request.amount().minor(), () -> undecidedMinor(sql, payment.row, payment.books()));
         boolean mayBeLost =
                 refusal != null && mayBeLostRequest(payment, request.amount().minor(), operator, batch);
         if (mayBeLost) {

@@ -58,13 +58,15 @@ public final class Admissions {
     // If Temporal stalls and then resumes, all admitted refunds are sent at once. To keep that burst small, admissions
     // that no worker has claimed may hold only this many seconds of the rate limit: 15 permits at 25 requests a second.
     private static final double MAX_UNCLAIMED_RATE_LIMIT_SECONDS = 0.6;
-    // Two unclaimed admissions are allowed whatever the rate limit is, so that one stuck workflow does not stop a provider with a low
+    // Two unclaimed admissions are allowed whatever the rate limit is, so that one stuck workflow does not stop a
+    // provider with a low
     // limit.
     private static final int ALWAYS_ALLOWED_UNCLAIMED = 2;
     private static final int MAX_UNCLAIMED = 64;
     private static final int MAX_LOOK_UPS_IN_FLIGHT = 16;
 
-    // While no work is queued, each instance keeps this many seconds' worth of permits in memory, so that tryAdmitNewRefund needs no SQL.
+    // While no work is queued, each instance keeps this many seconds' worth of permits in memory, so that
+    // tryAdmitNewRefund needs no SQL.
     private static final double LOCAL_RESERVE_SECONDS = 0.2;
 
     private static final Field<Boolean> PAYMENT_HAS_REFUNDED_MONEY = DSL.field(DSL.exists(DSL.selectOne()
@@ -193,7 +195,8 @@ public final class Admissions {
             try {
                 admitted.addAll(round.run());
             } catch (DatabaseFailedException | CommitUnknownException e) {
-                // Do not throw: the work that was admitted for other providers is committed, and must still be returned.
+                // Do not throw: the work that was admitted for other providers is committed, and must still be
+                // returned.
                 LOG.warn("nothing was admitted for {}, the next round will retry: {}", round.name, e.getMessage());
             }
         }
@@ -294,8 +297,10 @@ public final class Admissions {
                             && heldPermits <= 2 * reserve
                             && (heldPermits >= reserve * 3 / 4 || !shared.allowsAnotherCall())
                     : heldPermits == 0;
-            // TokenBucket reads an overdrawn rate limit as at most about ten seconds of waiting. Store that capped value: a stored wait of
-            // an hour would otherwise be read as ten seconds again and again, and block the provider for the whole hour.
+            // TokenBucket reads an overdrawn rate limit as at most about ten seconds of waiting. Store that capped
+            // value: a stored wait of
+            // an hour would otherwise be read as ten seconds again and again, and block the provider for the whole
+            // hour.
             if (!needsNoRebalancing || !selection.queuesWithRoom().isEmpty() || shared.isAtDebtCap()) {
                 selection = transactions.run(sql -> admit(sql, shared, heldPermits, reserve));
             }

@@ -89,7 +89,8 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         if (result.reply() != null) {
             storeAndApplyReply(refund, result, result.reply(), late);
         }
-        // This send has paid nothing, so a refund at the provider that we took for its result may be somebody else's. Recompute the
+        // This send has paid nothing, so a refund at the provider that we took for its result may be somebody else's.
+        // Recompute the
         // payment's balance.
         if ((notSent != null || outcome instanceof ProviderOutcome.Declined)
                 && (late || !refund.outflows().isEmpty())) {
@@ -199,14 +200,17 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 refund.sql, new MetricEvent.EvidenceStored(origin.source().word(), true));
         if (late) {
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateReply());
-            // Only a reply that arrives after its claim has ended is flagged for the next claim to evaluate. A timely one is evaluated by
+            // Only a reply that arrives after its claim has ended is flagged for the next claim to evaluate. A timely
+            // one is evaluated by
             // FencedWrites at the end of its own claim, before any other send.
             EvidenceApplier.onNewObservation(refund, refund.history().observation(id));
         }
         PaymentHint hint = reply.hint();
         boolean succeeded = result.outcome() instanceof ProviderOutcome.Succeeded;
-        // FencedWrites records the money of a timely success later; until then the refund's amount stays reserved. But a reply with a
-        // PaymentHint makes us fetch the payment from the provider, perhaps before that write, so its money is recorded now.
+        // FencedWrites records the money of a timely success later; until then the refund's amount stays reserved. But
+        // a reply with a
+        // PaymentHint makes us fetch the payment from the provider, perhaps before that write, so its money is recorded
+        // now.
         if (late || !succeeded || hint != null) {
             EvidenceApplier.applyReport(refund, result.outcome(), reply, origin);
         }

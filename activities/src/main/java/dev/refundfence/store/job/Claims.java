@@ -84,7 +84,8 @@ public final class Claims {
 
     private TransactionResult<ClaimAnswer> claim(LockedRefund refund, UUID claimId, boolean hasAdmission) {
         if (isForAnotherAccount(refund)) {
-            // This process is not configured for the refund's merchant account. When the admission expires, the dispatcher restarts the
+            // This process is not configured for the refund's merchant account. When the admission expires, the
+            // dispatcher restarts the
             // workflow, which may then reach a worker that is.
             RefundStatus paused = refund.status().withReason("paused: " + StopReason.WRONG_ACCOUNT.word());
             return TransactionResult.rollBack(new ClaimAnswer(Result.PAUSED, paused, null, null));
@@ -97,7 +98,8 @@ public final class Claims {
             return TransactionResult.commit(grant(refund, claimId));
         }
         if (wasAdmitted && refusal.result() == Result.QUEUED) {
-            // The admission has expired, or this instance is stopping. Without a delay, the dispatcher would keep handing the refund to
+            // The admission has expired, or this instance is stopping. Without a delay, the dispatcher would keep
+            // handing the refund to
             // this same worker again.
             refund.row.setWakeAt(refund.now().plus(DELAY_AFTER_UNUSED_ADMISSION));
         }
@@ -150,7 +152,8 @@ public final class Claims {
                         && refund.now().isBefore(due.plus(MAX_WAIT_FOR_ACCOUNT)));
     }
 
-    // A claim that takes over an expired one first asks the provider what happened: the previous worker may have sent the refund.
+    // A claim that takes over an expired one first asks the provider what happened: the previous worker may have sent
+    // the refund.
     private static NextAction nextAction(LockedRefund refund) {
         return refund.state() == RefundState.READY ? NextAction.of(refund.row.getNextAction()) : NextAction.RECONCILE;
     }

@@ -166,13 +166,15 @@ public final class EvidenceApplier {
                 applyReport(refund.sql, null, possibleRefund, origin.with(Origin.Grade.HINT), outcome);
             }
         } else if (id != null && (outcome instanceof ProviderOutcome.Mismatch || outcome instanceof Unknown)) {
-            // Neither Mismatch nor Unknown says whether the money moved, so record the refund as unconfirmed, which causes a look-up.
+            // Neither Mismatch nor Unknown says whether the money moved, so record the refund as unconfirmed, which
+            // causes a look-up.
             var unclear = new ReportedRefund(
                     id,
                     List.of(),
                     reply.amount(),
                     outcome instanceof Unknown ? ReportedRefund.Status.UNKNOWN : ReportedRefund.Status.PENDING);
-            // failureIsFinal is true, so that this unclear reply cannot make a refund that is proven failed lower the balance again.
+            // failureIsFinal is true, so that this unclear reply cannot make a refund that is proven failed lower the
+            // balance again.
             Origin hint = refund.payment.origin(origin.source(), Origin.Grade.HINT, true);
             applyReport(refund.sql, refund, unclear, hint, outcome);
         }
@@ -192,7 +194,10 @@ public final class EvidenceApplier {
         Long paidRefundId = outflow.outflow().paysRefundId();
         if (paidRefundId != null && outflow.isNewlyReversed()) {
             markReturnedIfUnpaid(
-                    locked != null && paidRefundId.equals(locked.row.getId()) ? locked : LockedRefund.lock(sql, paidRefundId), code);
+                    locked != null && paidRefundId.equals(locked.row.getId())
+                            ? locked
+                            : LockedRefund.lock(sql, paidRefundId),
+                    code);
         }
         // Refunds that wait for this dispute to end are re-evaluated, so that they fail if it is lost.
         LockedPayment disputed = changed && outflow.outflow().kind() == Outflow.Kind.DISPUTE ? outflow.payment() : null;
@@ -277,7 +282,8 @@ public final class EvidenceApplier {
             row.setNextRunAt(due);
         }
         row.setNextAction(NextAction.RECONCILE.word());
-        // A hold, such as a missing approval, blocks only sends, so lift it for the look-up. The claim after the look-up sets it again.
+        // A hold, such as a missing approval, blocks only sends, so lift it for the look-up. The claim after the
+        // look-up sets it again.
         if (Waits.holdReason(row) != null) {
             Waits.waitForProviderOnly(row);
         }
@@ -286,7 +292,8 @@ public final class EvidenceApplier {
     /** Whether the observation can affect the outcome of an open refund. */
     private static boolean canAffectOutcome(LockedRefund refund, Observation observation) {
         ProviderOutcome outcome = observation.outcome();
-        // The refund is already in manual review for a wrong amount, so a further mismatch would only send it there again.
+        // The refund is already in manual review for a wrong amount, so a further mismatch would only send it there
+        // again.
         if (outcome instanceof ProviderOutcome.Mismatch
                 && ReviewReason.AMOUNT_MISMATCH.word().equals(refund.row.getReviewReason())) {
             return false;

@@ -99,7 +99,8 @@ public final class FencedCalls {
             if (claim.calledAt() != null) {
                 return TransactionResult.rollBack(new BeginAnswer.AlreadyBegun());
             }
-            SendFacts facts = SendFactsReader.read(refund, contract(refund.row), maxClaimToCallDelay, read, readVersion);
+            SendFacts facts =
+                    SendFactsReader.read(refund, contract(refund.row), maxClaimToCallDelay, read, readVersion);
             Refused refusal = SendRules.findStop(facts);
             if (refusal != null && refusal.reason() == StopReason.PAYMENT_UNREAD && read.equals(PaymentRead.NOT_READ)) {
                 return TransactionResult.rollBack(new BeginAnswer.ReadFirst(
@@ -118,7 +119,8 @@ public final class FencedCalls {
             refund.claim.setRetryAfterMs(Backoff.retryAfter(unanswered).toMillis());
             refund.update();
             if (refusal == null && kind == NextAction.SEND) {
-                Witnesses.rememberSendOnCommit(sql, refund.history().lostCommits().epoch(), fence.claimId());
+                Witnesses.rememberSendOnCommit(
+                        sql, refund.history().lostCommits().epoch(), fence.claimId());
             } else {
                 Transactions.skipHeartbeat(sql);
             }
@@ -211,7 +213,8 @@ public final class FencedCalls {
         try {
             return transactions.write(sql -> {
                 StoreOutcome stored = new CallResults(contracts).store(sql, result);
-                // This commit need not be tracked for loss in a failover: nobody learns of the result before FencedWrites commits, and the
+                // This commit need not be tracked for loss in a failover: nobody learns of the result before
+                // FencedWrites commits, and the
                 // loss of that later commit is detected.
                 if (stored == StoreOutcome.IN_TIME) {
                     Transactions.skipHeartbeat(sql);

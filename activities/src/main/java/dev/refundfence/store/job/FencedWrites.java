@@ -158,8 +158,10 @@ public final class FencedWrites {
                     .toList();
         }
         ProviderOutcome current = history.lastOutcome();
-        // No send of this refund ever began, for example because a worker stalled, and the fence keeps that worker from sending later. So
-        // an unclear look-up counts as "not found", unless a report names a refund under our idempotency key. If the look-up saw a refund
+        // No send of this refund ever began, for example because a worker stalled, and the fence keeps that worker from
+        // sending later. So
+        // an unclear look-up counts as "not found", unless a report names a refund under our idempotency key. If the
+        // look-up saw a refund
         // of the same amount from the provider's dashboard, the checks before the next send deal with it.
         if ((current instanceof Unknown || current instanceof Ambiguous)
                 && history.facts().isLookUpOfUnsentRefund()
@@ -245,7 +247,8 @@ public final class FencedWrites {
         if (contract.looksUpByDifference() && !refund.history().hasAcceptedSend()) {
             origin = refund.payment.origin(Outflow.Source.INFERRED, origin.grade(), true);
         }
-        // A provider without idempotency keys sends no webhooks either. So the outflow is polled after its success: only a later query
+        // A provider without idempotency keys sends no webhooks either. So the outflow is polled after its success:
+        // only a later query
         // shows a refund that the provider did not list yet, or has cancelled.
         boolean needsPolling = contract.looksUpByDifference();
         boolean mayBeReplayed = refund.facts().maySuccessBeReplayed();
@@ -258,10 +261,13 @@ public final class FencedWrites {
         }
         LockedOutflow outflow = LockedOutflow.lockOrAdd(refund.sql, origin, Outflow.Kind.REFUND, providerRefundId);
         var paid = new ReportedRefund(providerRefundId, List.of(), Jobs.amount(row), ReportedRefund.Status.SUCCEEDED);
-        // The provider has also reported this refund as pending, and that report may be newer than the success, so a look-up follows.
+        // The provider has also reported this refund as pending, and that report may be newer than the success, so a
+        // look-up follows.
         boolean successMayBeOutdated = outflow.outflow().status().proven() == ReportedRefund.Status.PENDING;
         if (!outflow.applyReport(
-                paid, successMayBeOutdated ? origin(refund, Origin.Grade.PROOF, contract.isFailureFinal()) : origin, row)) {
+                paid,
+                successMayBeOutdated ? origin(refund, Origin.Grade.PROOF, contract.isFailureFinal()) : origin,
+                row)) {
             throw new OutflowOfAnotherRefundException();
         }
         if (mayBeReplayed) {
@@ -275,7 +281,8 @@ public final class FencedWrites {
 
         Transitions.apply(refund, TransitionCause.COMPLETED, worker, providerRefundId);
 
-        // The provider may have proven this refund's failure before its success reached us. The refund then goes straight on to the state
+        // The provider may have proven this refund's failure before its success reached us. The refund then goes
+        // straight on to the state
         // RETURNED.
         EvidenceApplier.markReturnedIfUnpaid(refund, "failed");
     }
@@ -289,7 +296,8 @@ public final class FencedWrites {
             if (reply.attempt() != null
                     && reply.outcome() instanceof ProviderOutcome.Succeeded(String id)
                     && !decision.equals(new Decision.Complete(id))) {
-                // A success from an earlier claim was applied before. Pass failureIsFinal for it, or every write would cast doubt again on
+                // A success from an earlier claim was applied before. Pass failureIsFinal for it, or every write would
+                // cast doubt again on
                 // a failure that the provider has proven since.
                 boolean earlier = reply.attempt() < refund.row.getAttempt();
                 applyToOutflow(
@@ -298,7 +306,8 @@ public final class FencedWrites {
                         origin(refund, Origin.Grade.PROOF, earlier || contract.isFailureFinal()));
             }
         }
-        // The policy fails a refund only when no send can still be executed, so no newer report can contradict this failure.
+        // The policy fails a refund only when no send can still be executed, so no newer report can contradict this
+        // failure.
         if (decision instanceof Decision.Fail
                 && combinedOutcome(refund, contract) instanceof ProviderOutcome.Failed failed) {
             applyToOutflow(refund, failed, origin(refund, Origin.Grade.LATEST_PROOF, contract.isFailureFinal()));
@@ -320,7 +329,8 @@ public final class FencedWrites {
      */
     static String toStoredFailureCode(String code) {
         return Truncate.text(
-                code.equals(TransitionCause.PAID_ANOTHER_WAY.word()) ? "provider_" + code : code, MAX_FAILURE_CODE_LENGTH);
+                code.equals(TransitionCause.PAID_ANOTHER_WAY.word()) ? "provider_" + code : code,
+                MAX_FAILURE_CODE_LENGTH);
     }
 
     private static void setPendingReason(RefundJobsRecord row, Decision.Explanation why) {

@@ -1,7 +1,7 @@
 package dev.refundfence.store.job;
 
-import dev.refundfence.core.NextAction;
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 
 /**

@@ -3,8 +3,8 @@ package dev.refundfence.store.job;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.Fence;
@@ -202,7 +202,8 @@ public final class LockedRefund {
     void acknowledgeWakeUp() {
         isLockedByItsWorkflow = true;
         row.setPermits(isAdmitted() ? row.getPermits() : 0);
-        // A current claim may belong to an older workflow run that this run has replaced. Nothing tells this run if the old one closes the
+        // A current claim may belong to an older workflow run that this run has replaced. Nothing tells this run if the
+        // old one closes the
         // refund, so it is woken when the claim's lease ends.
         row.setWakeAt(row.getLeaseUntil());
         row.setLane(Lane.forNextStep(this).word());
@@ -223,7 +224,8 @@ public final class LockedRefund {
                                 row.getId());
     }
 
-    // Puts the refund into the queue for its next step, from which the dispatcher wakes its workflow. For example, a cancel over HTTP
+    // Puts the refund into the queue for its next step, from which the dispatcher wakes its workflow. For example, a
+    // cancel over HTTP
     // leaves no provider call due, so wake_at is set, and the waiting workflow wakes, reads the row and ends.
     private void requeue() {
         if (isAdmitted()) {

@@ -41,10 +41,11 @@ public record LostCommits(
         @Nullable Instant paymentIdCorrectedAt) {
 
     /** The columns that {@link #fromRow} reads. Their SQL parameters are {@link Witnesses#noCommitLostParameters}. */
-    static final String COLUMNS = "(i.unadopted OR i.server <> " + Witnesses.SERVER_NAME_SQL + " OR NOT " + Witnesses.NO_COMMIT_LOST_SQL
-            + ") AS database_changed, " + Witnesses.SERVER_START_SQL
-            + " AS server_start, i.unadopted, i.epoch, g.closed_epoch,"
-            + " i.lost_from, i.lost_until, i.cancels_lost_until, i.doubt_until, p.id_corrected_at,\n";
+    static final String COLUMNS =
+            "(i.unadopted OR i.server <> " + Witnesses.SERVER_NAME_SQL + " OR NOT " + Witnesses.NO_COMMIT_LOST_SQL
+                    + ") AS database_changed, " + Witnesses.SERVER_START_SQL
+                    + " AS server_start, i.unadopted, i.epoch, g.closed_epoch,"
+                    + " i.lost_from, i.lost_until, i.cancels_lost_until, i.doubt_until, p.id_corrected_at,\n";
 
     /** Selects the refunds whose send may be among the commits that were lost in the last failover or restore. */
     static final Condition MAY_HAVE_LOST_SEND = DSL.exists(DSL.selectOne()
@@ -90,7 +91,8 @@ public record LostCommits(
                 RefundHistory.timeOrNull(row, "id_corrected_at"));
     }
 
-    // This instance may send only for a short lease after each check of the database. The lease is tested after the query has read the
+    // This instance may send only for a short lease after each check of the database. The lease is tested after the
+    // query has read the
     // database's time, so if the test passes, the time that is recorded for the send lies within the lease.
     private static LossCheck readLossCheck(ResultSet row, Witnesses witnesses) throws SQLException {
         if (row.getBoolean("database_changed")) {
@@ -112,7 +114,8 @@ public record LostCommits(
         DatabaseTrust.LostKeys keys = null;
         Instant firstSentAt = job.getFirstSentAt();
         if (firstSentAt != null && (doubt != null || job.getDoubtClearedEpoch() > 0)) {
-            // An earlier failover may have lost sends from before lostFrom, so assume that the key is as old as the refund's first send.
+            // An earlier failover may have lost sends from before lostFrom, so assume that the key is as old as the
+            // refund's first send.
             boolean hasEarlierLoss = epoch > 1 || awaitsAdoption;
             keys = new DatabaseTrust.LostKeys(
                     lostFrom, lostUntil, firstSentAt, hasEarlierLoss ? firstSentAt : keySentAt.get());
@@ -144,7 +147,8 @@ public record LostCommits(
                 (wasAcceptedBeforeLoss(job) || mayLostSendHaveUsedOldPaymentId()) && !job.getCancelRequested());
     }
 
-    // Example: a send whose record is lost has refunded payment pi_12, and the caller then corrects the payment's id to pi_21. Asking the
+    // Example: a send whose record is lost has refunded payment pi_12, and the caller then corrects the payment's id to
+    // pi_21. Asking the
     // provider about pi_21 does not find that refund.
     private boolean mayLostSendHaveUsedOldPaymentId() {
         return paymentIdCorrectedAt != null && (lostFrom == null || paymentIdCorrectedAt.isAfter(lostFrom));

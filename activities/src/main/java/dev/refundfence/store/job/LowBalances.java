@@ -36,7 +36,8 @@ public final class LowBalances {
     private static final List<String> LOW_BALANCE_WAITS =
             List.of(WaitingRefunds.TOP_UP, Waits.waitsForValue(ReviewReason.INSUFFICIENT_BALANCE));
 
-    // A refund stays in review while an operator's decision on it awaits approval, because that may end it or pay it in another way.
+    // A refund stays in review while an operator's decision on it awaits approval, because that may end it or pay it in
+    // another way.
     private static final Condition IS_REFUSED_AND_UNDECIDED = REFUND_JOBS
             .STATE
             .eq(RefundState.MANUAL_REVIEW.word())

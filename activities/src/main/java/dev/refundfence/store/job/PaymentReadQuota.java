@@ -34,7 +34,8 @@ public record PaymentReadQuota(Transactions transactions) {
                     name);
             var row = sql.fetchSingle(PROVIDER_RATE_LIMITS, PROVIDER_RATE_LIMITS.PROVIDER.eq(name));
             Instant now = DatabaseClock.read(sql);
-            TokenBucket bucket = TokenBucket.restore(SHARE_OF_RATE_LIMIT * requestsPerSecond, row.getPermitsUsedUntil(), now);
+            TokenBucket bucket =
+                    TokenBucket.restore(SHARE_OF_RATE_LIMIT * requestsPerSecond, row.getPermitsUsedUntil(), now);
             Duration wait = DatabaseClock.timeLeft(now, bucket.permitsUsedUntil(now));
             boolean fits = wait.compareTo(longestWait) <= 0;
             row.setPermitsUsedUntil(bucket.minus(fits ? requests : 0).permitsUsedUntil(now));

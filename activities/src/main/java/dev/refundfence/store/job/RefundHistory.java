@@ -1,7 +1,7 @@
 package dev.refundfence.store.job;
 
-import dev.refundfence.core.NextAction;
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -233,7 +233,8 @@ public record RefundHistory(
         if (batchGate == BatchGate.PAUSED && !mayCurrentKeyHavePaid()) {
             return "batch " + row.getBatchId() + " is paused";
         }
-        // An unsent refund of a cancelled batch waits here until its next claim closes it. If a failover may have lost its send, it is not
+        // An unsent refund of a cancelled batch waits here until its next claim closes it. If a failover may have lost
+        // its send, it is not
         // paused, because the provider must first be asked whether it has paid.
         return isCancelRequested()
                         && row.getFirstSentAt() == null
@@ -395,7 +396,8 @@ public record RefundHistory(
                 claim.detail(), call.isUnsent() ? "no call was begun" : "no answer is stored");
         if (call.isUnsent()) {
             StopReason reason = Objects.requireNonNullElse(call.stopReason(), StopReason.STALLED);
-            // After this stop reason the provider must be asked what happened. As Unknown, EvidenceFold ranks it like an unanswered call.
+            // After this stop reason the provider must be asked what happened. As Unknown, EvidenceFold ranks it like
+            // an unanswered call.
             return SendRules.consequence(reason).effect() == SendRules.Effect.LOOK_UP
                     ? new ProviderOutcome.Unknown(why)
                     : new ProviderOutcome.NotSent(reason, why, claim.retryAfter());

@@ -33,16 +33,19 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
      * Whether this send could duplicate such a refund, and must wait for it. Normally only refunds of the same or an unknown amount are
      * considered. All are if somebody had a reason to refund by hand, for example after a failed refund or a manual review.
      */
-    static SendFacts.RefundWithoutPayment checkBeforeSend(LockedRefund refund, ProviderContract contract, Instant askedAt) {
+    static SendFacts.RefundWithoutPayment checkBeforeSend(
+            LockedRefund refund, ProviderContract contract, Instant askedAt) {
         boolean mayBePaidByHand =
                 refund.books().hasUnpaidOrOutsideMoney() || refund.history().wasInReview();
         if (!mayBePaidByHand && !refund.history().hasSimilarRefundWithoutPayment()) {
             return SendFacts.RefundWithoutPayment.NONE;
         }
         RefundsWithoutPayment all = ofAnyAmount(refund.sql, refund.row);
-        Condition hasSameOrUnknownAmount = OUTFLOWS.AMOUNT_MINOR.eq(refund.row.getAmountMinor()).or(OUTFLOWS.AMOUNT_MINOR.isNull());
-        RefundsWithoutPayment candidates =
-                mayBePaidByHand ? all : new RefundsWithoutPayment(refund.sql, all.condition.and(hasSameOrUnknownAmount));
+        Condition hasSameOrUnknownAmount =
+                OUTFLOWS.AMOUNT_MINOR.eq(refund.row.getAmountMinor()).or(OUTFLOWS.AMOUNT_MINOR.isNull());
+        RefundsWithoutPayment candidates = mayBePaidByHand
+                ? all
+                : new RefundsWithoutPayment(refund.sql, all.condition.and(hasSameOrUnknownAmount));
         if (!refund.sql.fetchExists(OUTFLOWS, candidates.condition)) {
             return SendFacts.RefundWithoutPayment.NONE;
         }

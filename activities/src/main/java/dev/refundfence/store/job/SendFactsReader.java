@@ -103,8 +103,9 @@ final class SendFactsReader {
      * same amount has failed meanwhile.
      */
     static PaymentQuery paymentQuery(LockedRefund refund, SendFacts.RefundWithoutPayment withoutPayment) {
-        Long known =
-                withoutPayment == SendFacts.RefundWithoutPayment.NONE ? refund.books().confirmedRefundedMinor() : null;
+        Long known = withoutPayment == SendFacts.RefundWithoutPayment.NONE
+                ? refund.books().confirmedRefundedMinor()
+                : null;
         return PaymentTables.toPayment(refund.payment.row)
                 .query(refund.row.getAmountMinor(), refund.sendRequest().providerKey(), known);
     }

@@ -36,8 +36,10 @@ public final class Transitions {
     private static final int MAX_REASON_LENGTH = 500;
     private static final int MAX_ACTOR_LENGTH = 128;
 
-    // Witnesses detects commits that a database failover has lost. For these frequent causes it looks for the transition's own row later,
-    // which costs no extra write. Any other transition, such as a cancel, may forbid a send, so its commit raises a counter that is checked
+    // Witnesses detects commits that a database failover has lost. For these frequent causes it looks for the
+    // transition's own row later,
+    // which costs no extra write. Any other transition, such as a cancel, may forbid a send, so its commit raises a
+    // counter that is checked
     // before every send.
     private static final Set<TransitionCause> CAUSES_WITHOUT_HEARTBEAT = Set.of(
             TransitionCause.ACCEPTED, TransitionCause.CLAIMED, TransitionCause.RESCHEDULED, TransitionCause.COMPLETED);
@@ -60,7 +62,8 @@ public final class Transitions {
         appendHistoryAndEvent(sql, row, transition, actor, row.getFailureCode());
         if (!transition.to().isClosed()) {
             payment.reserve(row.getAmountMinor());
-            // An operator's refund may duplicate one that the calling service asked for, so recheck all of the payment's refunds.
+            // An operator's refund may duplicate one that the calling service asked for, so recheck all of the
+            // payment's refunds.
             if (row.getRequestedBy() != null) {
                 payment.markForRecount();
             }
@@ -82,7 +85,8 @@ public final class Transitions {
             refund.row.setEndedUnpaid(true);
             refund.row.setRefused(false);
         }
-        // The provider's reports count as evaluated once a worker has written its result or the refund closes. Reports that are still
+        // The provider's reports count as evaluated once a worker has written its result or the refund closes. Reports
+        // that are still
         // unconfirmed are then followed up only by the provider queries that are scheduled in the table outflows.
         if (to.isClosed() || (transition.from() == RefundState.RUNNING && to != RefundState.RUNNING)) {
             EvidenceApplier.clearUnreadEvidence(refund);
@@ -107,7 +111,8 @@ public final class Transitions {
                 && !from.isClosed()
                 && (transition.to().isClosed() || !history.maySendHavePaid())) {
             Holds.setOrLift(refund.payment);
-            // While this refund was open, a rise of the refunded total that the provider shows could have been its send, and was not
+            // While this refund was open, a rise of the refunded total that the provider shows could have been its
+            // send, and was not
             // recorded as somebody else's refund. That send may also still be executed. So fetch the payment again.
             if (transition.to() != RefundState.SUCCEEDED && history.maySendHavePaid()) {
                 PaymentReads.request(refund.payment);
@@ -116,7 +121,8 @@ public final class Transitions {
     }
 
     private static void setStateColumns(RefundJobsRecord row, RefundState state, Instant now) {
-        // A returned refund keeps the time of its success, and a refund that another system has paid keeps the time that the calling
+        // A returned refund keeps the time of its success, and a refund that another system has paid keeps the time
+        // that the calling
         // service gave for it.
         boolean keepsTime = state == RefundState.RETURNED || state.word().equals(row.getState());
         row.setState(state.word());

@@ -121,7 +121,9 @@ public final class WaitingRefunds {
 
         private static RollingScan newScan(Group group) {
             return new RollingScan(
-                    JOBS_BY_WAIT_INDEX, group.indexRange(), List.of(REFUND_JOBS.WAITING_SINCE.asc(), REFUND_JOBS.ID.asc()));
+                    JOBS_BY_WAIT_INDEX,
+                    group.indexRange(),
+                    List.of(REFUND_JOBS.WAITING_SINCE.asc(), REFUND_JOBS.ID.asc()));
         }
     }
 }

@@ -117,7 +117,10 @@ public record WorkQueue(
             Lane laneWithMostCredit = lanes.stream()
                     .max(Comparator.comparing(lane -> credits.getOrDefault(lane, 0)))
                     .orElseThrow();
-            credits.merge(laneWithMostCredit, -lanes.stream().mapToInt(lane -> lane.weight).sum(), Integer::sum);
+            credits.merge(
+                    laneWithMostCredit,
+                    -lanes.stream().mapToInt(lane -> lane.weight).sum(),
+                    Integer::sum);
             return laneWithMostCredit;
         }
     }

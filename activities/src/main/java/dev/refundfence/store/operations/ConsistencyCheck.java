@@ -107,8 +107,10 @@ public record ConsistencyCheck(Transactions transactions) {
                         stored.get(sum).longValue()));
             }
         }
-        // The flag "plain" says that only the caller's own, trouble-free refunds took money, so that most need not be loaded before a send.
-        // Wrongly set, it hides refunds from the checks for double payments. Wrongly unset, it only slows a send, and is not reported.
+        // The flag "plain" says that only the caller's own, trouble-free refunds took money, so that most need not be
+        // loaded before a send.
+        // Wrongly set, it hides refunds from the checks for double payments. Wrongly unset, it only slows a send, and
+        // is not reported.
         if (stored.getPlain() && !recomputed.getPlain()) {
             found.add(new Inconsistency("plain", where, 0, 1));
         }

@@ -178,7 +178,8 @@ final class DatabaseIdentityRow {
         row.setUnadopted(true);
         clearHeartbeatGap();
         Instant now = DatabaseClock.read(sql);
-        // Keep the start of a recent earlier loss, so that refunds which may have been sent in that period are still treated as possibly
+        // Keep the start of a recent earlier loss, so that refunds which may have been sent in that period are still
+        // treated as possibly
         // sent.
         boolean continuesEarlierLoss = row.getLostUntil() != null
                 && (now.isBefore(row.getDoubtUntil())

@@ -168,8 +168,10 @@ public final class FailoverMonitor {
                 witnesses.renewLease(started, settings.lease());
             }
         } else {
-            // Each check copies its heartbeat to the binding, even on an idle instance, before it renews the lease. Otherwise a restore to
-            // any moment after the last copy would lose confirmed cancels unnoticed. Losing the race to another instance is fine, because
+            // Each check copies its heartbeat to the binding, even on an idle instance, before it renews the lease.
+            // Otherwise a restore to
+            // any moment after the last copy would lose confirmed cancels unnoticed. Losing the race to another
+            // instance is fine, because
             // that instance's heartbeat is as recent.
             replaceBinding(entry, ours);
             witnesses.renewLease(started, settings.lease());
@@ -230,8 +232,9 @@ public final class FailoverMonitor {
             witnesses.markRestartChecked(others.serverStart());
         }
         transfersSeen = found.ours().transfers();
-        challengesAnsweredElsewhere =
-                found.state() == State.UNADOPTED ? challengesAnsweredElsewhere + (compared.answeredElsewhere() ? 1 : 0) : 0;
+        challengesAnsweredElsewhere = found.state() == State.UNADOPTED
+                ? challengesAnsweredElsewhere + (compared.answeredElsewhere() ? 1 : 0)
+                : 0;
         return challengesAnsweredElsewhere < ANSWERS_PROVING_ORIGINAL_IN_USE
                 ? found
                 : new CheckResult(State.ORIGINAL_IN_USE, found.ours(), found.owner());
@@ -268,7 +271,10 @@ public final class FailoverMonitor {
         }
         if (!nothingHasChanged) {
             recordFindings(
-                    sql, identity, lossAtRestart == null ? identity.findLoss(witnesses, heartbeat, owner) : lossAtRestart, gapStart);
+                    sql,
+                    identity,
+                    lossAtRestart == null ? identity.findLoss(witnesses, heartbeat, owner) : lossAtRestart,
+                    gapStart);
             if (identity.state() == State.UNADOPTED && owner != null && !owner.challenged()) {
                 identity.recordOldLeaseEnd(settings.lease());
             }
@@ -281,8 +287,8 @@ public final class FailoverMonitor {
                 && !identity.hasHeartbeat(owner);
         identity.writeHeartbeat(heartbeat, entry != null && !lastWriteFailed);
         others.markSilentInstancesGone(sql);
-        var found =
-                new CheckResult(identity.state(), nothingHasChanged ? ours : identity.toBinding(heartbeat, transfersSeen), owner);
+        var found = new CheckResult(
+                identity.state(), nothingHasChanged ? ours : identity.toBinding(heartbeat, transfersSeen), owner);
         return TransactionResult.commit(new Comparison(found, others, answeredElsewhere));
     }
 
@@ -348,7 +354,8 @@ public final class FailoverMonitor {
         witnesses.renewLease(System.nanoTime(), Duration.ZERO);
         Heartbeat last = witnesses.nextHeartbeat();
         transactions.writeHousekeeping(sql -> {
-            // "Gone" tells other instances that this one found all its commits, so the mark is set only if none is missing.
+            // "Gone" tells other instances that this one found all its commits, so the mark is set only if none is
+            // missing.
             DatabaseIdentityRow identity = DatabaseIdentityRow.readIfUnchanged(sql);
             if (identity != null && identity.findLoss(witnesses, last, null) == null) {
                 identity.markGone(last.instance());
@@ -469,7 +476,8 @@ public final class FailoverMonitor {
         if (missing > 0) {
             throw new TransfersLostException(missing, lostFrom);
         }
-        // Even if the database has as many transfers as Temporal has counted, the operator must check the bank's statement: Temporal may
+        // Even if the database has as many transfers as Temporal has counted, the operator must check the bank's
+        // statement: Temporal may
         // have been restored too, or a new transfer may hide a lost one.
         if (!checked) {
             throw new TransfersLostException(null, lostFrom);
@@ -482,7 +490,8 @@ public final class FailoverMonitor {
             return TransactionResult.rollBack(false);
         }
         identity.adopt(next.epoch(), settings);
-        return auditAndResumeSends(sql, identity, new Action(by.operator(), Kind.ADOPT_DATABASE, null, null, by.reason()), by);
+        return auditAndResumeSends(
+                sql, identity, new Action(by.operator(), Kind.ADOPT_DATABASE, null, null, by.reason()), by);
     }
 
     private static TransactionResult<Boolean> auditAndResumeSends(

@@ -43,7 +43,8 @@ record InstanceHeartbeats(
 
     /** Reads the heartbeats. {@code last} is the result of this process's previous check, and null at its first. */
     static InstanceHeartbeats read(DSLContext sql, String self, Settings settings, @Nullable InstanceHeartbeats last) {
-        Record server = sql.fetchSingle("SELECT " + Witnesses.SERVER_START_SQL + ", @@innodb_flush_log_at_trx_commit = 1");
+        Record server =
+                sql.fetchSingle("SELECT " + Witnesses.SERVER_START_SQL + ", @@innodb_flush_log_at_trx_commit = 1");
         long serverStart = server.get(0, Long.class);
         var newest = sql.select(DSL.max(HEARTBEATS.AT), DSL.max(HEARTBEATS.CHECKED_AT))
                 .from(HEARTBEATS)
@@ -93,7 +94,9 @@ record InstanceHeartbeats(
      */
     @Nullable
     Loss possibleLossAtRestart(boolean temporalHasNoRecord) {
-        if (isRestartWaitOver() && !notCheckedSinceRestart().isEmpty() && (settings.diskMayLag() || !flushesEachCommit)) {
+        if (isRestartWaitOver()
+                && !notCheckedSinceRestart().isEmpty()
+                && (settings.diskMayLag() || !flushesEachCommit)) {
             return new Loss(
                     "a restart of this server can lose commits, and an instance has not come back to look for its own",
                     notCheckedSinceRestart().keySet());
@@ -118,7 +121,8 @@ record InstanceHeartbeats(
             return null;
         }
         Instant checked = Objects.requireNonNullElse(lastChecked, lastBeat);
-        // Temporal has lost its record of which database is in use. That record may have said that another server replaced this one, so the
+        // Temporal has lost its record of which database is in use. That record may have said that another server
+        // replaced this one, so the
         // time since the last check with Temporal is treated as a gap.
         if (temporalHasNoRecord && checked.plus(settings.maxHeartbeatGap()).isBefore(now)) {
             return checked;

@@ -65,7 +65,8 @@ public final class PersonalContent {
                     paymentMatches(REFUND.CALLER, REFUND.PAYMENT_ID),
                     REFUND.SUMMED.eq(false),
                     REFUND.WAITS_FOR.eq(WaitingRefunds.RETURNED)),
-            // An operator's proposed decision that awaits a second operator. One made before the refund's latest attempt is ignored,
+            // An operator's proposed decision that awaits a second operator. One made before the refund's latest
+            // attempt is ignored,
             // because it can never be approved.
             exists(
                     List.of(PROPOSAL.leftJoin(REFUND).on(REFUND.ID.eq(PROPOSAL.JOB_ID))),
@@ -145,7 +146,9 @@ public final class PersonalContent {
     /** {@code retention}: how long text is kept after it was stored, by the database's clock. */
     public PersonalContent(Transactions transactions, Duration retention) {
         this.transactions = transactions;
-        this.expiryScans = ERASABLE_TABLES.stream().map(erasable -> erasable.scanOlderThan(retention)).toList();
+        this.expiryScans = ERASABLE_TABLES.stream()
+                .map(erasable -> erasable.scanOlderThan(retention))
+                .toList();
     }
 
     /** The result of {@link #erase}. */
@@ -223,7 +226,8 @@ public final class PersonalContent {
         }
 
         RollingScan scanOlderThan(Duration retention) {
-            List<SortField<?>> order = new ArrayList<>(List.of(contentSinceColumn().asc()));
+            List<SortField<?>> order =
+                    new ArrayList<>(List.of(contentSinceColumn().asc()));
             primaryKeyColumns().forEach(column -> order.add(column.asc()));
             return new RollingScan(
                     table.forceIndex("ix_" + table.getName() + "_content"),
@@ -253,9 +257,10 @@ public final class PersonalContent {
         }
 
         int erase(DSLContext sql, List<Record> rows) {
-            String call = "CALL erase_" + table.getName() + "(" + PlainSql.placeholders(primaryKeyColumns().size()) + ")";
-            rows.forEach(row ->
-                    PlainSql.execute(sql, call, primaryKeyColumns().stream().map(row::get).toArray()));
+            String call = "CALL erase_" + table.getName() + "("
+                    + PlainSql.placeholders(primaryKeyColumns().size()) + ")";
+            rows.forEach(row -> PlainSql.execute(
+                    sql, call, primaryKeyColumns().stream().map(row::get).toArray()));
             return rows.size();
         }
     }

@@ -168,7 +168,8 @@ public record ProviderControls(Transactions transactions) {
     public void lockOut(String provider, Duration length) {
         transactions.write(sql -> {
             Instant until = DatabaseClock.read(sql).plus(length);
-            // A new row is dated 1970, because a recent changed_at would look like a resume, which restarts the time limits of waiting
+            // A new row is dated 1970, because a recent changed_at would look like a resume, which restarts the time
+            // limits of waiting
             // refunds.
             return PlainSql.execute(
                     sql,

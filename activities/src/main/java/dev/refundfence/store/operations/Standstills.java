@@ -5,9 +5,9 @@ import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.HoldReason;
@@ -222,8 +222,8 @@ public record Standstills(
         return sample.stream()
                 .filter(waiting -> waiting.row().getCreatedAt().isBefore(since) && waiting.isUnansweredTwice(kind))
                 .max(Comparator.comparing(begun))
-                .filter(waiting ->
-                        !hasProviderAnswered(sql, account, kind, Collections.min(List.of(begun.apply(waiting), since))));
+                .filter(waiting -> !hasProviderAnswered(
+                        sql, account, kind, Collections.min(List.of(begun.apply(waiting), since))));
     }
 
     private static boolean hadRefundSpecificStop(DSLContext sql, Account account, NextAction kind, Instant since) {
@@ -297,7 +297,8 @@ public record Standstills(
             return row.getNextAction().equals(kind.word());
         }
 
-        // If the refund has the provider's id, a look-up has found it, so its earlier unanswered sends are no sign of a standstill.
+        // If the refund has the provider's id, a look-up has found it, so its earlier unanswered sends are no sign of a
+        // standstill.
         boolean isUnansweredTwice(NextAction kind) {
             return (kind != NextAction.SEND || row.getProviderRefundId() == null)
                     && lastTwoCalls(kind).stream()

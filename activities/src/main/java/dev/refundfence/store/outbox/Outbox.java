@@ -149,7 +149,8 @@ public final class Outbox {
         Instant now = DatabaseClock.read(sql);
         Instant leaseEnd = now.plus(lease);
         Map<Long, Instant> blocked = blockedUntil(sql, due);
-        // Postpone each event that is behind another of its refund until that one's next try. It becomes due sooner if the earlier event is
+        // Postpone each event that is behind another of its refund until that one's next try. It becomes due sooner if
+        // the earlier event is
         // delivered or given up.
         blocked.forEach((id, until) -> sql.update(OUTBOX_EVENTS)
                 .set(OUTBOX_EVENTS.NEXT_TRY_AT, until.isAfter(leaseEnd) ? until : leaseEnd)
@@ -164,7 +165,8 @@ public final class Outbox {
                 .set(OUTBOX_EVENTS.NEXT_TRY_AT, leaseEnd)
                 .where(OUTBOX_EVENTS.ID.in(ids(taken)))
                 .execute();
-        return Optional.of(taken.stream().map(event -> toOutgoingEvent(event, now)).toList());
+        return Optional.of(
+                taken.stream().map(event -> toOutgoingEvent(event, now)).toList());
     }
 
     /**
@@ -177,7 +179,8 @@ public final class Outbox {
                 .from(OUTBOX_EVENTS)
                 .straightJoin(earlier.forceIndex("ix_outbox_events_job"))
                 .on(earlier.JOB_ID.eq(OUTBOX_EVENTS.JOB_ID), earlier.ID.lt(OUTBOX_EVENTS.ID))
-                // Events about money that left outside our refunds are ordered too. If that money is reassigned to another caller's
+                // Events about money that left outside our refunds are ordered too. If that money is reassigned to
+                // another caller's
                 // payment, the new caller's events must not wait for the former caller's.
                 .and(earlier.CALLER.eq(OUTBOX_EVENTS.CALLER))
                 .where(OUTBOX_EVENTS.ID.in(ids(due)), earlier.NEXT_TRY_AT.isNotNull())

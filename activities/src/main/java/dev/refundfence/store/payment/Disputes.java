@@ -182,7 +182,8 @@ public final class Disputes {
      * another payment, even if one id matches.
      */
     private static boolean nameDifferentPayments(List<String> providerIds, List<String> lineIds) {
-        return Collections.disjoint(providerIds, lineIds) || (providerIds.size() == 2 && !providerIds.containsAll(lineIds));
+        return Collections.disjoint(providerIds, lineIds)
+                || (providerIds.size() == 2 && !providerIds.containsAll(lineIds));
     }
 
     /**
@@ -336,7 +337,8 @@ public final class Disputes {
         Money amount = DisputeReports.amount(deciding);
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, reference);
         Outflow was = outflow.outflow();
-        Instant decidedAt = was.lowersBalance() ? was.confirmedAt() : outflow.row().getReversedAt();
+        Instant decidedAt =
+                was.lowersBalance() ? was.confirmedAt() : outflow.row().getReversedAt();
         boolean isLater = decidedAt != null && latestTime(deciding).isAfter(decidedAt);
         boolean isOtherAmount = amount != null && !amount.equals(was.amount());
         if (was.status().overruled()

@@ -418,7 +418,8 @@ public final class LockedOutflow {
         List<String> ids = Outflows.paymentIds(row);
         return row.getCaller() != null
                 || (row.getProven() == null
-                        && (ids.isEmpty() || Outflows.mayLackSecondPaymentId(outflow().source(), ids)));
+                        && (ids.isEmpty()
+                                || Outflows.mayLackSecondPaymentId(outflow().source(), ids)));
     }
 
     /**

@@ -91,9 +91,10 @@ public final class LockedPayment {
                 return held;
             }
         }
-        Supplier<List<Payment.ProviderRef>> lockOnRestart = () -> Stream.ofNullable(PaymentTables.find(sql, caller, paymentId))
-                .map(PaymentTables::providerRef)
-                .toList();
+        Supplier<List<Payment.ProviderRef>> lockOnRestart =
+                () -> Stream.ofNullable(PaymentTables.find(sql, caller, paymentId))
+                        .map(PaymentTables::providerRef)
+                        .toList();
         List<LockedPayment> found =
                 lock(sql, "payments WHERE caller = ? AND payment_id = ?", List.of(caller, paymentId), lockOnRestart);
         return found.isEmpty() ? null : found.getFirst();
@@ -159,7 +160,8 @@ public final class LockedPayment {
                 throw e;
             }
             // All payments of one transaction belong to the same provider account.
-            List<Payment.ProviderRef> all = Stream.concat(lockOnRestart.get().stream(), Locks.of(sql).held.keySet().stream())
+            List<Payment.ProviderRef> all = Stream.concat(
+                            lockOnRestart.get().stream(), Locks.of(sql).held.keySet().stream())
                     .toList();
             List<String> ids =
                     all.stream().map(Payment.ProviderRef::providerPaymentId).toList();

@@ -4,8 +4,8 @@ import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.Money;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;

@@ -154,7 +154,9 @@ public record RefundSearch(Transactions transactions) {
                     filter.ids().batchId() == null
                             ? DSL.noCondition()
                             : REFUND_JOBS.BATCH_ID.eq(filter.ids().batchId()),
-                    filter.paidOnly() ? REFUND_JOBS.MOVED_MINOR.isNotNull().andNot(IS_MADE_ELSEWHERE) : DSL.noCondition(),
+                    filter.paidOnly()
+                            ? REFUND_JOBS.MOVED_MINOR.isNotNull().andNot(IS_MADE_ELSEWHERE)
+                            : DSL.noCondition(),
                     within(
                             filter.paidOnly() ? REFUND_JOBS.CLOSED_AT : REFUND_JOBS.CREATED_AT,
                             filter.from(),

@@ -79,7 +79,8 @@ record SearchText(List<Range> ranges, Condition matches) {
     static Set<String> possibleIds(DSLContext sql, String text) {
         Set<String> ids = spellingsIn(sql, PAYMENTS.PROVIDER_PAYMENT_ID, text);
         for (String caller : callers(sql)) {
-            ids.addAll(CaseInsensitiveLookup.findIgnoringCase(sql, PAYMENTS.PAYMENT_ID, PAYMENTS.CALLER.eq(caller), text));
+            ids.addAll(
+                    CaseInsensitiveLookup.findIgnoringCase(sql, PAYMENTS.PAYMENT_ID, PAYMENTS.CALLER.eq(caller), text));
             ids.addAll(CaseInsensitiveLookup.findIgnoringCase(
                     sql, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.CALLER.eq(caller), text));
         }
@@ -137,8 +138,10 @@ record SearchText(List<Range> ranges, Condition matches) {
         // Banks print a reference with blanks between groups of digits, so it is also tried without them.
         Set<String> references = spellingsIn(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, text);
         references.addAll(spellingsIn(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, withoutBlanks(text)));
-        Select<Record1<Long>> named = selectRefundIds(REFUND_JOBS.CALLER.in(callers(sql)).and(REFUND_JOBS.OPERATION_KEY.in(keys)))
-                .union(selectRefundIds(REFUND_JOBS.PROVIDER_REFUND_ID.in(spellingsIn(sql, REFUND_JOBS.PROVIDER_REFUND_ID, text))))
+        Select<Record1<Long>> named = selectRefundIds(
+                        REFUND_JOBS.CALLER.in(callers(sql)).and(REFUND_JOBS.OPERATION_KEY.in(keys)))
+                .union(selectRefundIds(
+                        REFUND_JOBS.PROVIDER_REFUND_ID.in(spellingsIn(sql, REFUND_JOBS.PROVIDER_REFUND_ID, text))))
                 .union(selectRefundIds(REFUND_JOBS.PROVIDER_KEY.in(spellingsIn(sql, REFUND_JOBS.PROVIDER_KEY, text))))
                 .union(withBankReference(references.toArray(String[]::new)));
         return sql.fetch(named).map(Record1::value1);
@@ -193,10 +196,10 @@ record SearchText(List<Range> ranges, Condition matches) {
     private static List<BigDecimal> possibleNumbers(String digits) {
         int last = Math.max(digits.lastIndexOf('.'), digits.lastIndexOf(','));
         Stream<String> whole = WHOLE_NUMBER.matcher(digits).matches() ? Stream.of(digitsOnly(digits)) : Stream.empty();
-        Stream<String> withDecimals =
-                last > 0 && WHOLE_NUMBER.matcher(digits.substring(0, last)).matches()
-                        ? Stream.of(digitsOnly(digits.substring(0, last)) + "." + digitsOnly(digits.substring(last + 1)))
-                        : Stream.empty();
+        Stream<String> withDecimals = last > 0
+                        && WHOLE_NUMBER.matcher(digits.substring(0, last)).matches()
+                ? Stream.of(digitsOnly(digits.substring(0, last)) + "." + digitsOnly(digits.substring(last + 1)))
+                : Stream.empty();
         return Stream.concat(whole, withDecimals).map(BigDecimal::new).toList();
     }
 

@@ -38,8 +38,7 @@ record BookingRules(DecisionFacts facts) {
                 // Operators once decided on this outflow or relied on it, and that decision no longer stands.
                 || (row.getWatched() && !row.getOverruled())
                 || !moved.equals(Outflows.toOutflow(row).amount())
-                || facts.books().outflowsOf(facts.refund()).stream()
-                        .anyMatch(other -> other.id() != row.getId())
+                || facts.books().outflowsOf(facts.refund()).stream().anyMatch(other -> other.id() != row.getId())
                 || facts.refund().refused()
                 || Outflows.toOutflow(row).status().proven() == ReportedRefund.Status.PENDING
                 || Holds.lacksApproval(facts.sql(), facts.refundRow(), facts.payment())
@@ -97,8 +96,7 @@ record BookingRules(DecisionFacts facts) {
         boolean ofPayment =
                 row.getCaller() == null ? Outflows.paymentIds(row).isEmpty() : facts.outflow(row.getId()) != null;
         if (!ofPayment
-                || (outflow.paysRefundId() != null
-                        && !facts.refundRow().getId().equals(outflow.paysRefundId()))) {
+                || (outflow.paysRefundId() != null && !facts.refundRow().getId().equals(outflow.paysRefundId()))) {
             return refundIdTakenRefusal();
         }
         if (!outflow.lowersBalance() && outflow.status().proven() != null) {

@@ -6,9 +6,9 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.schema.Tables.SETTLEMENT_LINES;
 
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.rules.CaseReason;
 import dev.refundfence.rules.HoldReason;
 import dev.refundfence.rules.Outflow;

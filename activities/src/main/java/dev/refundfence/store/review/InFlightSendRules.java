@@ -115,7 +115,8 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
     // The time after which a send that began at "sent" can no longer arrive. If a failover may have lost a send, this
     // includes the time until a refund shows in the provider's look-ups, because only those can reveal that send.
     private Instant latestArrival(Instant sent) {
-        return sent.plus(facts().failoverDoubt() == null ? contract.timeLimits().maxInFlight() : contract.sendVisibleWithin());
+        return sent.plus(
+                facts().failoverDoubt() == null ? contract.timeLimits().maxInFlight() : contract.sendVisibleWithin());
     }
 
     private boolean isInReview() {

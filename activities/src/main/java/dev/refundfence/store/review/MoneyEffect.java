@@ -1,7 +1,7 @@
 package dev.refundfence.store.review;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.Money;
 
 /** What an operator's decision does to an amount of money: the verb in the text that the approving operator confirms. */
 public enum MoneyEffect implements LowerCaseEnum {

@@ -36,8 +36,7 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
      */
     @Nullable
     PaymentQuery query(Resolution resolution, boolean isApproval) {
-        long amountMinor =
-                facts.job() == null ? 0 : facts.requestedAmount().minor();
+        long amountMinor = facts.job() == null ? 0 : facts.requestedAmount().minor();
         return needsRead(resolution, isApproval) && contract.showsOutflows()
                 ? PaymentTables.toPayment(facts.payment()).query(amountMinor, null, null)
                 : null;
@@ -63,12 +62,9 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
 
     // Whether the provider's refunded total has grown since our last call: its only sign of a send executed late.
     private boolean hasTotalChangedSinceLastCall(RefundedTotal total) {
-        return facts
-                .sql()
+        return facts.sql()
                 .selectFrom(REFUND_ATTEMPTS)
-                .where(
-                        REFUND_ATTEMPTS.JOB_ID.eq(facts.refundRow().getId()),
-                        REFUND_ATTEMPTS.REFUNDED_MINOR.isNotNull())
+                .where(REFUND_ATTEMPTS.JOB_ID.eq(facts.refundRow().getId()), REFUND_ATTEMPTS.REFUNDED_MINOR.isNotNull())
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT.desc())
                 .limit(1)
                 .fetchOptional()
@@ -98,8 +94,7 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
         }
         Instant askedAt = read == null ? facts.history().now() : read.askedAt();
         // Such a refund may be this payment's. We hold the payment's lock, so none can be attached to it unnoticed.
-        if (RefundsWithoutPayment.ofAnyAmount(facts.sql(), facts.refundRow())
-                .mustBeAwaited(contract, askedAt)) {
+        if (RefundsWithoutPayment.ofAnyAmount(facts.sql(), facts.refundRow()).mustBeAwaited(contract, askedAt)) {
             return new Refused(
                     Obstacle.MAY_BE_PAID,
                     "a refund was reported whose payment is not known yet: try again when it has been looked up");
@@ -171,7 +166,8 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
                 new Refused(
                         Obstacle.PAYMENT_UNREAD,
                         "the provider shows only " + shown.captured()
-                                + " as captured under this payment's id: have the caller correct the amount" + adviceIfPaidAnyway);
+                                + " as captured under this payment's id: have the caller correct the amount"
+                                + adviceIfPaidAnyway);
             case PaymentRead.Described shown when shown.disputeOpen() -> ResolutionRules.DISPUTED;
             case PaymentRead.Described shown ->
                 shown.coverage() == PaymentRead.RefundCoverage.EXPLAINED

@@ -4,8 +4,8 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.Caller;
-import dev.refundfence.core.Money;
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.Money;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;

@@ -3,9 +3,9 @@ package dev.refundfence.store.review;
 import static dev.refundfence.schema.Tables.CASES;
 import static dev.refundfence.schema.Tables.SUSPECT_ANSWERS;
 
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
@@ -62,8 +62,10 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         proposed.markApplied(approver, DatabaseClock.read(sql()));
         ReviewResolutionsRecord row = proposed.row();
         switch (proposed.resolution()) {
-            case CONFIRM_OUTFLOW -> setStateByOperators(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.CONFIRMED);
-            case DISMISS_OUTFLOW -> setStateByOperators(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.REVERSED);
+            case CONFIRM_OUTFLOW ->
+                setStateByOperators(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.CONFIRMED);
+            case DISMISS_OUTFLOW ->
+                setStateByOperators(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.REVERSED);
             case RECORD_TRANSFER -> setStateByOperators(lockOrAddTransfer(), Outflow.State.CONFIRMED);
             case ACCEPT_DIFFERENCE -> acceptCase(row.getCaseId());
             case CLOSE_DISPUTE -> closeDispute(row.getDisputeId(), row.getMovedMinor());
@@ -266,8 +268,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         transfer.setAmount(
                 job == null
                         ? new Money(
-                                proposed.row().getMovedMinor(),
-                                facts.payment().getCurrency())
+                                proposed.row().getMovedMinor(), facts.payment().getCurrency())
                         : Jobs.amount(job.row()));
         return transfer;
     }

@@ -2,8 +2,8 @@ package dev.refundfence.store.review;
 
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
@@ -282,8 +282,7 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
         // review a reason that hides it.
         return Stream.concat(
                         Stream.ofNullable(facts.refundRow().getReviewReason()),
-                        Stream.ofNullable(facts.history().lastRefusalReason())
-                                .map(ReviewReason::word))
+                        Stream.ofNullable(facts.history().lastRefusalReason()).map(ReviewReason::word))
                 .filter(POSSIBLY_NOT_OWED_REASONS::contains)
                 .findFirst()
                 .map(reason -> new Refused(
@@ -318,7 +317,8 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
                 reported.describe() + " was reported for this payment; wait until it is confirmed or refuted");
     }
 
-    private static @Nullable Refused refusalIfPossibleDuplicates(List<Outflow> outflows, List<PaymentBooks.Refund> later) {
+    private static @Nullable Refused refusalIfPossibleDuplicates(
+            List<Outflow> outflows, List<PaymentBooks.Refund> later) {
         return Stream.concat(
                         outflows.stream().map(Outflow::describe),
                         later.stream().map(refund -> "the refund " + refund.operationKey()))
@@ -356,9 +356,7 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
     Outflow stuckPendingOutflow() {
         List<Outflow> own = facts.books().outflowsOf(facts.refund());
         boolean isStuckWithoutLookUp = contract.lookup().ways().isEmpty()
-                && ReviewReason.PENDING_TOO_LONG
-                        .word()
-                        .equals(facts.refundRow().getReviewReason());
+                && ReviewReason.PENDING_TOO_LONG.word().equals(facts.refundRow().getReviewReason());
         return isStuckWithoutLookUp && own.size() == 1 && own.getFirst().isPending() ? own.getFirst() : null;
     }
 
@@ -417,7 +415,8 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
             case MANUAL_REVIEW -> true;
             case FAILED, RETURNED ->
                 !facts.refund().refused()
-                        && (!facts.refund().paidAnotherWay() || closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL);
+                        && (!facts.refund().paidAnotherWay()
+                                || closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL);
             case READY, RUNNING, SUCCEEDED, CANCELLED -> false;
         };
     }

@@ -119,15 +119,17 @@ public final class Resolutions {
             }
             DecisionFacts facts = locked.facts();
             String hash = Sha256.hex(proposal.toString());
-            ReviewResolutionsRecord same =
-                    sql.fetchOne(REVIEW_RESOLUTIONS, facts.isAboutSameSubject(), REVIEW_RESOLUTIONS.REQUEST_HASH.eq(hash));
+            ReviewResolutionsRecord same = sql.fetchOne(
+                    REVIEW_RESOLUTIONS, facts.isAboutSameSubject(), REVIEW_RESOLUTIONS.REQUEST_HASH.eq(hash));
             if (same != null) {
                 return TransactionResult.rollBack(answerForRepeatedRequest(same));
             }
             DecisionStep refused = facts.version().equals(proposal.seenVersion())
                     ? refusal(facts, proposal.resolution(), proposal.details(), mode, locked.read(), false)
                     : FACTS_CHANGED;
-            return refused == null ? TransactionResult.commit(storeOrApply(locked, proposal, hash, mode)) : refuse(refused);
+            return refused == null
+                    ? TransactionResult.commit(storeOrApply(locked, proposal, hash, mode))
+                    : refuse(refused);
         });
         // The operator may pay by bank transfer as soon as this returns. So first copy the number of recorded transfers
         // to Temporal, which reveals a database failover that loses this one.
@@ -143,8 +145,7 @@ public final class Resolutions {
         Resolution resolution = proposal.resolution();
         boolean needsTwo = rules.needsSecondOperator(resolution, proposal.details())
                 || (mode == DecisionMode.BULK && resolution != Resolution.LOOK_UP_AGAIN);
-        facts
-                .sql()
+        facts.sql()
                 .update(REVIEW_RESOLUTIONS)
                 .set(REVIEW_RESOLUTIONS.STATUS, OUTDATED)
                 .where(facts.isAboutSameSubject(), REVIEW_RESOLUTIONS.STATUS.eq(WAITING))
@@ -375,7 +376,9 @@ public final class Resolutions {
             return payment == null ? null : new LockedSubject(null, DecisionFacts.of(payment, null), read);
         }
         LockedRefund refund = LockedRefund.lock(sql, ((Subject.OfRefund) subject).key());
-        return refund == null ? null : new LockedSubject(refund, DecisionFacts.of(refund.payment, refund.history()), read);
+        return refund == null
+                ? null
+                : new LockedSubject(refund, DecisionFacts.of(refund.payment, refund.history()), read);
     }
 
     private static @Nullable DecisionFacts readWithoutLock(DSLContext sql, Subject subject) {

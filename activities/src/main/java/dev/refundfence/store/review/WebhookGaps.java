@@ -115,7 +115,8 @@ public final class WebhookGaps {
     }
 
     /** Proposes to close the provider's gap for all its payments. If such a proposal already waits for approval, returns its id instead. */
-    public ResolutionAnswer propose(String provider, long version, Proposal.Justification justification, String operator) {
+    public ResolutionAnswer propose(
+            String provider, long version, Proposal.Justification justification, String operator) {
         if (!permissions.hasRole(operator, OperatorPermissions.Role.REVIEWER)) {
             return new Refused(Obstacle.ROLE_MISSING, "deciding needs the role reviewer");
         }
@@ -156,7 +157,11 @@ public final class WebhookGaps {
 
     /** Closes the gap, unless it is closed already or another failover has widened it since the proposal. */
     static ResolutionAnswer approve(
-            DSLContext sql, ProposedResolution proposal, String effect, String approver, OperatorPermissions permissions) {
+            DSLContext sql,
+            ProposedResolution proposal,
+            String effect,
+            String approver,
+            OperatorPermissions permissions) {
         ReviewResolutionsRecord row = proposal.row();
         ClosedWebhookGapsRecord closed = lock(sql, row.getProvider());
         row.refresh();
@@ -192,7 +197,8 @@ public final class WebhookGaps {
         return row.getStatus().equals(Resolutions.REJECTED) ? new ResolutionAnswer.Rejected(row.getId()) : GAP_CHANGED;
     }
 
-    private static void writeAuditLog(DSLContext sql, ReviewResolutionsRecord row, Kind kind, String operator, String reason) {
+    private static void writeAuditLog(
+            DSLContext sql, ReviewResolutionsRecord row, Kind kind, String operator, String reason) {
         OperatorActions.record(sql, new Action(operator, kind, null, row.getEffect(), reason, row.getEvidence()));
     }
 

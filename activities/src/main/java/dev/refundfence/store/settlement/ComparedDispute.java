@@ -55,7 +55,8 @@ record ComparedDispute(
             return outflow.lowersBalance() || isChargedBackAgain() ? DifferenceKind.CHARGEBACK : null;
         }
         if (outflow.isConfirmed()) {
-            boolean isTakenTwice = countDistinctBookings(Status.CHARGEBACK) - countDistinctBookings(Status.CHARGEBACK_REVERSED) > 1;
+            boolean isTakenTwice =
+                    countDistinctBookings(Status.CHARGEBACK) - countDistinctBookings(Status.CHARGEBACK_REVERSED) > 1;
             return isTakenTwice || linesInFile.stream().anyMatch(line -> line.differsFrom(inBooks.amount()))
                     ? DifferenceKind.OTHER_AMOUNT
                     : null;
@@ -119,7 +120,8 @@ record ComparedDispute(
                 .distinct()
                 .count();
         return (payments > 1
-                        || chargebackVariants(linesInAllFiles).distinct().count() > countDistinctBookings(Status.CHARGEBACK))
+                        || chargebackVariants(linesInAllFiles).distinct().count()
+                                > countDistinctBookings(Status.CHARGEBACK))
                 && (outflow == null || outflow.status().proven() == null);
     }
 

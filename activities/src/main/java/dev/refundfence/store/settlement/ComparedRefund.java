@@ -29,7 +29,8 @@ record ComparedRefund(
         }
         if (recorded == null) {
             // A line says that the refund came back, but no file shows it paid. We know of neither, so report it.
-            boolean isOnlyReturn = hasLineWithStatus(linesInAllFiles, Status.RETURNED) && !hasLineWithStatus(linesInAllFiles, Status.SUCCEEDED);
+            boolean isOnlyReturn = hasLineWithStatus(linesInAllFiles, Status.RETURNED)
+                    && !hasLineWithStatus(linesInAllFiles, Status.SUCCEEDED);
             return isOnlyReturn ? DifferenceKind.NOT_IN_BOOKS : differenceWithoutBooking();
         }
         if (recorded.bookedAt() != null && !isBookedUnderSameId()) {
@@ -42,7 +43,8 @@ record ComparedRefund(
             return movedNothing() ? null : DifferenceKind.TWICE;
         }
         return switch (recorded.inBooks().state()) {
-            case "succeeded" -> showsFailureOrReturn(linesInAllFiles) ? DifferenceKind.CAME_BACK : amountDifferenceOr(null);
+            case "succeeded" ->
+                showsFailureOrReturn(linesInAllFiles) ? DifferenceKind.CAME_BACK : amountDifferenceOr(null);
             case "returned" -> amountDifferenceOr(showsFailureOrReturn(linesInFile) ? DifferenceKind.CAME_BACK : null);
             case "failed", "cancelled" -> differenceWithoutBooking();
             default -> DifferenceKind.NOT_BOOKED_YET;
@@ -75,8 +77,9 @@ record ComparedRefund(
                     unreversedOutflow != null && unreversedOutflow.status().proven() == null;
             // Also store it if only our records show a return. The file may predate that, or the provider paid after
             // all.
-            boolean lacksReturn =
-                    recorded != null && recorded.inBooks().state().equals("returned") && !showsFailureOrReturn(linesInAllFiles);
+            boolean lacksReturn = recorded != null
+                    && recorded.inBooks().state().equals("returned")
+                    && !showsFailureOrReturn(linesInAllFiles);
             return linesInFile.stream()
                     .filter(line -> (isUnproven || lacksReturn) && line.status() == Status.SUCCEEDED)
                     .toList();

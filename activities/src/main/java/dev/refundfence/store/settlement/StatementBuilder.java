@@ -1,7 +1,7 @@
 package dev.refundfence.store.settlement;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.Money;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.SettlementLine.Status;
 import dev.refundfence.store.settlement.Statement.Count;
@@ -78,7 +78,8 @@ final class StatementBuilder {
     }
 
     void add(Difference difference) {
-        DifferenceTally kind = kinds.computeIfAbsent(LowerCaseEnum.parse(DifferenceKind.class, difference.name()), first -> new DifferenceTally());
+        DifferenceTally kind = kinds.computeIfAbsent(
+                LowerCaseEnum.parse(DifferenceKind.class, difference.name()), first -> new DifferenceTally());
         kind.count++;
         kind.openCount += difference.open() ? 1 : 0;
         List<Difference> listed = difference.open() ? kind.open : kind.closed;

@@ -91,7 +91,9 @@ public final class Statements {
         add.accept(absent.absentReturns(from, until));
         if (file.content().periodUntil() != null) {
             absent.forEachChunk(
-                    until.plus(1, ChronoUnit.MICROS), until.plus(delay), later -> builder.countBookedAfterLastRow(later.size()));
+                    until.plus(1, ChronoUnit.MICROS),
+                    until.plus(delay),
+                    later -> builder.countBookedAfterLastRow(later.size()));
         }
         return builder.build(file, now, from, until);
     }
@@ -215,7 +217,8 @@ public final class Statements {
         InBooks inBooks = books == null ? null : books.inBooks();
         return kind == null
                 ? Stream.empty()
-                : Stream.of(toDifference(kind, refund.needsAttention(), refund.lineToShow(), refund.linesInAllFiles(), inBooks));
+                : Stream.of(toDifference(
+                        kind, refund.needsAttention(), refund.lineToShow(), refund.linesInAllFiles(), inBooks));
     }
 
     private static Stream<Difference> toDifference(ComparedDispute dispute) {

@@ -91,7 +91,8 @@ class SchemaTest {
     void url_names_its_schema() {
         assertThat(Schema.schemaNameIn("jdbc:mysql://h:3306/refunds?a=b/c")).isEqualTo("refunds");
         assertThat(Schema.schemaNameIn("jdbc:mysql://h/refunds")).isEqualTo("refunds");
-        assertThatThrownBy(() -> Schema.schemaNameIn("jdbc:mysql://h:3306/?a=b")).hasMessageContaining("must name a schema");
+        assertThatThrownBy(() -> Schema.schemaNameIn("jdbc:mysql://h:3306/?a=b"))
+                .hasMessageContaining("must name a schema");
     }
 
     @ParameterizedTest

@@ -179,7 +179,9 @@ class AdmissionsTest {
         store.asOwner("ALTER TABLE provider_rate_limits ADD CONSTRAINT ck_broken"
                 + " CHECK (provider <> 'broken' OR permits_used_until < '2000-01-01')");
         try {
-            assertThat(both.admitDueWork()).singleElement().matches(work -> ((Admissions.AdmittedRefund) work).jobId() == job);
+            assertThat(both.admitDueWork())
+                    .singleElement()
+                    .matches(work -> ((Admissions.AdmittedRefund) work).jobId() == job);
             assertThat(balances.balanceOf("broken"))
                     .as("the reserve that its round has failed to draw")
                     .isZero();

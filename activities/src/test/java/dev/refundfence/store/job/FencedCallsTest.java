@@ -202,8 +202,8 @@ class FencedCallsTest {
         ProviderContract reading = StoreFixture.CONTRACT
                 .with(new ProviderContract.Capabilities(false, true, Map.of(), true))
                 .with(new ProviderContract.HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(4), 1));
-        FencedCalls calls =
-                new FencedCalls(store.transactions, any -> reading, StoreFixture::account, CallLimits.MAX_DELAY_AFTER_CLAIM);
+        FencedCalls calls = new FencedCalls(
+                store.transactions, any -> reading, StoreFixture::account, CallLimits.MAX_DELAY_AFTER_CLAIM);
         Fence fence = store.held();
         store.rows.goesBy(fence.jobId(), before + " SECOND");
 

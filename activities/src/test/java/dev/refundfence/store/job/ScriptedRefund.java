@@ -8,8 +8,8 @@ import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
-import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.model.CallOutcome;
 import dev.refundfence.model.ClaimKind;
 import dev.refundfence.model.Due;

@@ -3,11 +3,11 @@ package dev.refundfence.store.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;

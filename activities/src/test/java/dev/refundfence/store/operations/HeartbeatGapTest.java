@@ -127,7 +127,12 @@ class HeartbeatGapTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"works, INTACT", "is away, RESTORE_SUSPECTED", "takes no writes, RESTORE_SUSPECTED", "has recovered, INTACT"})
+    @CsvSource({
+        "works, INTACT",
+        "is away, RESTORE_SUSPECTED",
+        "takes no writes, RESTORE_SUSPECTED",
+        "has recovered, INTACT"
+    })
     void short_stop_of_all_instances_raises_the_question_only_during_an_outage_of_temporal(
             String temporalAtTheStop, FailoverMonitor.State found) {
         temporal.isAway = temporalAtTheStop.equals("is away");

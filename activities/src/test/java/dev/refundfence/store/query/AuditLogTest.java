@@ -55,7 +55,8 @@ class AuditLogTest {
         dismissOrphans();
         redriveTwice(review.jobId());
         new WorkList(store.transactions)
-                .markReturnsHandled(List.of(store.returned(store.closedAsSucceeded().jobId())), "cy", "told her");
+                .markReturnsHandled(
+                        List.of(store.returned(store.closedAsSucceeded().jobId())), "cy", "told her");
         new OperatorActions(store.transactions)
                 .record(new OperatorActions.Action("bob", OperatorActions.Kind.LOG_IN, null, null, null));
         var watch = store.watch();

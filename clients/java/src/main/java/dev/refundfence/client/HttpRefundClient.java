@@ -90,7 +90,9 @@ public final class HttpRefundClient implements RefundClient {
         }
         body.put(
                 "earlier_refunds",
-                payment.earlierRefunds().stream().map(HttpRefundClient::earlierRefundBody).toList());
+                payment.earlierRefunds().stream()
+                        .map(HttpRefundClient::earlierRefundBody)
+                        .toList());
         return body;
     }
 
@@ -291,7 +293,9 @@ public final class HttpRefundClient implements RefundClient {
         NoAnswerException toNoAnswerException() {
             return new NoAnswerException(
                     "HTTP " + status
-                            + (errorCode().isEmpty() ? ", not from the refund service" : " " + errorCode() + ": " + detail()),
+                            + (errorCode().isEmpty()
+                                    ? ", not from the refund service"
+                                    : " " + errorCode() + ": " + detail()),
                     null);
         }
 

@@ -48,7 +48,8 @@ final class OpenTransactions implements TransactionExecutionListener {
     /** Whether this thread's connection is in a read-write transaction that has not yet committed or rolled back. */
     boolean isOpenOnThisThread() {
         ConnectionHolder connection = boundConnection();
-        return connection != null && (connectionsInTransaction.contains(connection) || isInUnobservedTransaction(connection));
+        return connection != null
+                && (connectionsInTransaction.contains(connection) || isInUnobservedTransaction(connection));
     }
 
     /**

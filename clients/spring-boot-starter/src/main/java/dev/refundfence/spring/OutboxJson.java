@@ -91,7 +91,9 @@ final class OutboxJson {
         body.put("provider_payment_id", payment.providerPaymentId());
         body.put(
                 "earlier_refunds",
-                payment.earlierRefunds().stream().map(OutboxJson::earlierRefundFields).toList());
+                payment.earlierRefunds().stream()
+                        .map(OutboxJson::earlierRefundFields)
+                        .toList());
         return body;
     }
 

@@ -86,8 +86,8 @@ public final class Refunds {
      * @throws KeyReusedException if the key was used for another payment or amount
      */
     public void request(NewRefund refund) {
-        NewRefund stored =
-                OutboxJson.parseRefund(addRowAndWakeRelay(Outbox.KIND_REFUND, refund.key(), refund.paymentId(), OutboxJson.toJson(refund)));
+        NewRefund stored = OutboxJson.parseRefund(
+                addRowAndWakeRelay(Outbox.KIND_REFUND, refund.key(), refund.paymentId(), OutboxJson.toJson(refund)));
         if (!stored.hasSamePaymentAndAmount(refund)) {
             throw new KeyReusedException(
                     "this is " + refund + ", but its key already names " + stored + ", which may be paid");

@@ -184,7 +184,8 @@ class SendsOrThrowsTest {
 
         shop.bean(OutboxRelay.class).drain();
 
-        boolean paid = service.paidRefunds().stream().anyMatch(refund -> refund.key().equals(key));
+        boolean paid =
+                service.paidRefunds().stream().anyMatch(refund -> refund.key().equals(key));
         if (result.get().equals("returned")) {
             return paid ? "sent" : "not sent";
         }

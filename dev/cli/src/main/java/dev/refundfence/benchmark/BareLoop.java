@@ -52,7 +52,9 @@ final class BareLoop implements BaselineMain.Intake {
         threads.execute(() -> {
             try {
                 steps.executeAndCommit(CLAIM, refund.key());
-                String receipt = steps.executeAndCommit(MARK_CALL_BEGUN, refund.key()) ? steps.send(refund) : steps.lookUp(refund);
+                String receipt = steps.executeAndCommit(MARK_CALL_BEGUN, refund.key())
+                        ? steps.send(refund)
+                        : steps.lookUp(refund);
                 steps.executeAndCommit(RECORD_REPLY, receipt, refund.key());
                 steps.complete(refund, receipt);
             } catch (SQLException | IOException | InterruptedException e) {

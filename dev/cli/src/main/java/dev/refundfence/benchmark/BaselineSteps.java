@@ -20,7 +20,9 @@ final class BaselineSteps implements NaiveWorkflow.Steps {
 
     final HikariDataSource pool = new HikariDataSource();
     private final BenchHttp http = new BenchHttp(
-            BenchHttp.CALLER, BaselineMain.environmentVariable("REFUNDS_CALLERS_SHOP_SECRETS_0"), FakeLedger.READ_TIMEOUT);
+            BenchHttp.CALLER,
+            BaselineMain.environmentVariable("REFUNDS_CALLERS_SHOP_SECRETS_0"),
+            FakeLedger.READ_TIMEOUT);
     private final String providerUrl = BaselineMain.environmentVariable(
             BaselineMain.usesStripe() ? CountingStripe.BASE_URL_VARIABLE : "REFUNDS_PROVIDERS_LEDGER_BASE_URL");
 
@@ -103,9 +105,11 @@ final class BaselineSteps implements NaiveWorkflow.Steps {
 
     @Override
     public void complete(Refund refund, String receipt) throws SQLException {
-        String close = "UPDATE refund_jobs SET state = 'succeeded', receipt = ?" + WHERE_KEY + " AND state <> 'succeeded'";
-        String moveToRefunded = "UPDATE payments SET reserved_minor = reserved_minor - ?, refunded_minor = refunded_minor + ?"
-                + " WHERE payment_id = ?";
+        String close =
+                "UPDATE refund_jobs SET state = 'succeeded', receipt = ?" + WHERE_KEY + " AND state <> 'succeeded'";
+        String moveToRefunded =
+                "UPDATE payments SET reserved_minor = reserved_minor - ?, refunded_minor = refunded_minor + ?"
+                        + " WHERE payment_id = ?";
         try (Connection connection = pool.getConnection()) {
             if (update(connection, close, receipt, refund.key())) {
                 update(connection, moveToRefunded, refund.amountMinor(), refund.amountMinor(), refund.payment());

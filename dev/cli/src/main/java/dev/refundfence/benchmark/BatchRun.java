@@ -59,11 +59,13 @@ final class BatchRun {
         servers = new SharedServers(options.bench);
         progress = servers.progress;
         Map<String, String> settings = stripe.settings(options.rateLimit);
-        // By default Refund Fence takes 200 requests a second from one client, which would slow the single requests down.
+        // By default Refund Fence takes 200 requests a second from one client, which would slow the single requests
+        // down.
         settings.put("REFUNDS_CALLERS_SHOP_REQUESTS_PER_SECOND", "10000");
         refundFence = new Contender(Design.PRODUCT, servers, settings);
         refundFence.worker.awaitReady();
-        batches = new HttpRefundClient(URI.create(refundFence.worker.url()), BenchHttp.CALLER, servers.secret).batches();
+        batches =
+                new HttpRefundClient(URI.create(refundFence.worker.url()), BenchHttp.CALLER, servers.secret).batches();
     }
 
     /** Prints the table. Returns whether every line was accepted, and no refund was paid twice or needed an operator's decision. */
@@ -200,7 +202,10 @@ final class BatchRun {
     private void awaitAllLines(String counterColumn) throws Exception {
         while (servers.database.linesLeft(batchId, counterColumn) > 0) {
             long left = servers.database.linesLeft(batchId, counterColumn);
-            Wait.until(counterColumn + " moves", 100, () -> servers.database.linesLeft(batchId, counterColumn) < Math.max(1, left));
+            Wait.until(
+                    counterColumn + " moves",
+                    100,
+                    () -> servers.database.linesLeft(batchId, counterColumn) < Math.max(1, left));
         }
     }
 

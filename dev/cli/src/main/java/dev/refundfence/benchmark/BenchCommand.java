@@ -113,7 +113,9 @@ public final class BenchCommand implements Callable<Integer> {
     String describeOptions() {
         return (defaultCompilers ? "The JVM's default compilers.\n" : "")
                 + (productionServer ? "Temporal's production server on MySQL.\n" : "")
-                + (databaseDelayMillis > 0 ? databaseDelayMillis + " ms more for each round trip to the database.\n" : "")
+                + (databaseDelayMillis > 0
+                        ? databaseDelayMillis + " ms more for each round trip to the database.\n"
+                        : "")
                 + describeList("JVM options of the product", productJvmOptions);
     }
 

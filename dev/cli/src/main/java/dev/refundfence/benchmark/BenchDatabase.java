@@ -43,8 +43,8 @@ final class BenchDatabase {
     synchronized void keepAsTemplate(String key) {
         // At READ COMMITTED, CREATE TABLE ... SELECT does not lock the row that it reads.
         jdbc.execute("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
-        jdbc.execute(
-                "CREATE TEMPORARY TABLE product.template AS SELECT * FROM product.refund_jobs WHERE " + keyCondition(key));
+        jdbc.execute("CREATE TEMPORARY TABLE product.template AS SELECT * FROM product.refund_jobs WHERE "
+                + keyCondition(key));
         if (queryNumber("SELECT COUNT(*) FROM product.template WHERE attempt = 0") != 1) {
             throw new IllegalStateException(key + " did not wait, so it cannot be copied; lower --limit");
         }

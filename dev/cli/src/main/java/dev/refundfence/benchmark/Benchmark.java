@@ -55,7 +55,8 @@ final class Benchmark {
         for (int round = 0; round < options.rounds; round++) {
             servers.progress.say("round " + (round + 1) + " of " + options.rounds);
             for (int turn = 0; turn < generators.size(); turn++) {
-                // The list is walked backwards, so that the naive workflow, the main baseline, does not run straight after Refund Fence,
+                // The list is walked backwards, so that the naive workflow, the main baseline, does not run straight
+                // after Refund Fence,
                 // whose leftover background work would slow it.
                 measureRound(generators.get(Math.floorMod(round - turn, generators.size())), report);
             }
@@ -64,7 +65,11 @@ final class Benchmark {
             load.requireNoDuplicates();
             report.add(
                     load.design,
-                    Map.of(Metric.LATENCY_P50, load.latencies.median(), Metric.LATENCY_P99, load.latencies.percentile(99)));
+                    Map.of(
+                            Metric.LATENCY_P50,
+                            load.latencies.median(),
+                            Metric.LATENCY_P99,
+                            load.latencies.percentile(99)));
         }
         try {
             if (!options.skippedMeasurements.contains(Measurement.CRASH)) {
@@ -197,7 +202,8 @@ final class Benchmark {
         do {
             before = cpuMillisOf(any -> true);
             Thread.sleep(IDLE_WINDOW_MILLIS);
-        } while (cpuMillisOf(any -> true) - before >= MAX_IDLE_CPU_MILLIS && Wait.secondsSince(began) < MAX_IDLE_WAIT_SECONDS);
+        } while (cpuMillisOf(any -> true) - before >= MAX_IDLE_CPU_MILLIS
+                && Wait.secondsSince(began) < MAX_IDLE_WAIT_SECONDS);
     }
 
     /**
@@ -219,7 +225,8 @@ final class Benchmark {
 
     private String describeConditions(int warmUpRefunds) {
         return servers.describeMachine()
-                + "Warm-up: " + warmUpRefunds + " refunds each. Rounds: " + options.rounds + " of " + options.secondsPerRound
+                + "Warm-up: " + warmUpRefunds + " refunds each. Rounds: " + options.rounds + " of "
+                + options.secondsPerRound
                 + " s with "
                 + CLIENTS + " clients. Latency: " + options.rounds * LATENCY_SAMPLES + " samples each.\n"
                 + BenchCommand.describeList("Skipped", options.skippedMeasurements) + options.describeOptions();

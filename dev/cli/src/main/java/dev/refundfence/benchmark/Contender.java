@@ -22,9 +22,11 @@ final class Contender {
             "-XX:-UseDynamicNumberOfCompilerThreads");
 
     private static final List<String> QUICK_COMPILER_OPTIONS = List.of(
-            // Uses only the quick JIT compiler. The optimising one would still be busy at the end of the run, and distort the CPU figures.
+            // Uses only the quick JIT compiler. The optimising one would still be busy at the end of the run, and
+            // distort the CPU figures.
             "-XX:TieredStopAtLevel=1",
-            // Compiles methods sooner. By default the JVM waits for 200 calls, and longer while its compiler is busy, so code that runs
+            // Compiles methods sooner. By default the JVM waits for 200 calls, and longer while its compiler is busy,
+            // so code that runs
             // once per refund would still be interpreted after the warm-up's few hundred refunds.
             "-XX:CompileThresholdScaling=0.1",
             "-XX:Tier3LoadFeedback=10000",

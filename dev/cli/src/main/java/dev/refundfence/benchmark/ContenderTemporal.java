@@ -95,7 +95,8 @@ final class ContenderTemporal {
                         EVENT_TYPE_WORKFLOW_EXECUTION_UPDATE_ACCEPTED -> 1;
                 case EVENT_TYPE_ACTIVITY_TASK_STARTED ->
                     event.getActivityTaskStartedEventAttributes().getAttempt();
-                // A signal with event id 2 came with the start (signal-with-start), which is billed as one action and is already counted.
+                // A signal with event id 2 came with the start (signal-with-start), which is billed as one action and
+                // is already counted.
                 case EVENT_TYPE_WORKFLOW_EXECUTION_SIGNALED -> event.getEventId() == 2 ? 0 : 1;
                 case EVENT_TYPE_MARKER_RECORDED -> marker.getMarkerName().endsWith("SideEffect") ? 1 : 0;
                 default -> 0;

@@ -77,7 +77,10 @@ final class CountingStripe implements AutoCloseable {
         stripe.returnRefunds(payment);
         String event = stripe.event("evt_" + payment, "refund.failed", payment);
         URI receiver = URI.create(applicationUrl + "/webhooks/stripe");
-        Wait.until("a webhook is acknowledged", 1000, () -> stripe.signedWebhook(event).postTo(webhookClient, receiver) / 100 == 2);
+        Wait.until(
+                "a webhook is acknowledged",
+                1000,
+                () -> stripe.signedWebhook(event).postTo(webhookClient, receiver) / 100 == 2);
     }
 
     /**

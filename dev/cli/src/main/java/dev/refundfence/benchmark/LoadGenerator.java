@@ -117,7 +117,9 @@ final class LoadGenerator {
     /** Waits until every refund so far has succeeded, and Temporal lists all their workflows as completed. */
     void awaitFinished() throws Exception {
         Wait.until(
-                "all refunds of " + design + " have succeeded", 50, () -> database.succeededCount(design) == requestCount);
+                "all refunds of " + design + " have succeeded",
+                50,
+                () -> database.succeededCount(design) == requestCount);
         Wait.until(
                 "all workflows of " + design + " are completed",
                 100,

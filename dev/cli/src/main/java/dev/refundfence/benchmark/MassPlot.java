@@ -17,7 +17,8 @@ final class MassPlot {
     private static final int CHART_HEIGHT = 160;
     private static final int ROW_HEIGHT = 240;
 
-    // The left y-axis ends at this multiple of the rate limit. The right one is logarithmic: four powers of ten, from 0.1 to 1,000 seconds.
+    // The left y-axis ends at this multiple of the rate limit. The right one is logarithmic: four powers of ten, from
+    // 0.1 to 1,000 seconds.
     private static final int MAX_LIMIT_MULTIPLE = 3;
     private static final int AXIS_DECADES = 4;
 
@@ -57,7 +58,11 @@ final class MassPlot {
                     LEFT_CHART_X + second * width, bottomY - height, width, height);
         }
         for (int times = 0; times <= MAX_LIMIT_MULTIPLE; times++) {
-            drawGridLine(LEFT_CHART_X, (double) times / MAX_LIMIT_MULTIPLE, "" + times * limit, times == 1 ? "#cf222e" : "#d0d7de");
+            drawGridLine(
+                    LEFT_CHART_X,
+                    (double) times / MAX_LIMIT_MULTIPLE,
+                    "" + times * limit,
+                    times == 1 ? "#cf222e" : "#d0d7de");
         }
     }
 

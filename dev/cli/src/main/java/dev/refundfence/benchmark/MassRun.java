@@ -38,7 +38,8 @@ final class MassRun {
     private static final int SAMPLED_HISTORIES = 50;
     private static final int PAYMENTS_PER_INSERT = 5000;
 
-    // This many refunds of the large burst are for payments that the first burst has partly refunded. Each takes five calls at Stripe
+    // This many refunds of the large burst are for payments that the first burst has partly refunded. Each takes five
+    // calls at Stripe
     // instead of two, which tests whether the rate limit still holds.
     private static final int SECOND_REFUNDS = 125;
     private static final int SECOND_REFUNDS_START_INDEX = 250;
@@ -234,7 +235,8 @@ final class MassRun {
         long returned = System.nanoTime();
         stripe.returnRefund(refund.payment(), nextUrl());
         return awaitProbe(ProbeKind.RETURN, began, returned, () -> {
-            String answer = shopClient.sendSigned("GET", nextUrl() + "/v1/refunds/" + refund.key(), null, "")
+            String answer = shopClient
+                    .sendSigned("GET", nextUrl() + "/v1/refunds/" + refund.key(), null, "")
                     .body();
             return BenchHttp.JSON.readTree(answer).path("state").asText().equals("returned");
         });
@@ -287,7 +289,8 @@ final class MassRun {
         report.put(design, Row.PAID, acceptedKeys.size() - unpaid.size());
         report.put(design, Row.UNPAID, unpaid.size());
         report.put(design, Row.PAID_TWICE, stripe.duplicatePayouts());
-        // Only Refund Fence is checked further: the naive workflow has no manual review, and may accept a refund before storing its row.
+        // Only Refund Fence is checked further: the naive workflow has no manual review, and may accept a refund before
+        // storing its row.
         if (design != Design.PRODUCT) {
             return stripe.duplicatePayouts() == 0;
         }

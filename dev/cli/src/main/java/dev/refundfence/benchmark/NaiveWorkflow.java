@@ -25,7 +25,8 @@ public final class NaiveWorkflow {
     private static final String RATE_LIMITED_QUEUE = "stripe";
     private static final Duration ACTIVITY_TIMEOUT = FakeLedger.READ_TIMEOUT.plusSeconds(1);
 
-    // High enough that no task waits for a Temporal poller or execution slot, as it would with the default of five pollers.
+    // High enough that no task waits for a Temporal poller or execution slot, as it would with the default of five
+    // pollers.
     private static final int POLLERS = 16;
     private static final int SLOTS = 500;
 

@@ -23,7 +23,8 @@ final class SharedServers {
 
     private final long startNanoTime = System.nanoTime();
 
-    final Progress progress = line -> System.err.printf(Locale.ROOT, "%4.0f s  %s%n", Wait.secondsSince(startNanoTime), line);
+    final Progress progress =
+            line -> System.err.printf(Locale.ROOT, "%4.0f s  %s%n", Wait.secondsSince(startNanoTime), line);
     final BenchCommand options;
     final Path folder = Folders.temporary("run");
     final String secret = UUID.randomUUID().toString();

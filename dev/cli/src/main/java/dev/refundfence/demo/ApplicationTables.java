@@ -117,7 +117,8 @@ final class ApplicationTables implements AutoCloseable {
 
     private <T> Map<String, T> byFirstColumn(String query, RowMapper<T> value) {
         Map<String, T> tableAndCondition = new LinkedHashMap<>();
-        jdbc.query(query, (RowCallbackHandler) row -> tableAndCondition.put(row.getString(1), value.mapRow(row, tableAndCondition.size())));
+        jdbc.query(query, (RowCallbackHandler)
+                row -> tableAndCondition.put(row.getString(1), value.mapRow(row, tableAndCondition.size())));
         return tableAndCondition;
     }
 

@@ -74,7 +74,8 @@ final class Demo implements Callable<Integer> {
             names = "--refunds",
             paramLabel = "N",
             description = "The first N of the file's 300 lines (" + DEFAULT_REFUNDS
-                    + ", enough for every fault). With --mass, the number of tickets (" + DEFAULT_TICKETS + ", at least "
+                    + ", enough for every fault). With --mass, the number of tickets (" + DEFAULT_TICKETS
+                    + ", at least "
                     + MIN_TICKETS + ").")
     private @Nullable Integer refunds;
 
@@ -164,7 +165,8 @@ final class Demo implements Callable<Integer> {
     }
 
     static StackPlan plan(Path folder) {
-        // Shortens how long a refund stays assigned to a dead worker (the lease) or waits for a worker to pick it up (the admission
+        // Shortens how long a refund stays assigned to a dead worker (the lease) or waits for a worker to pick it up
+        // (the admission
         // time-out), so that the restarted application takes over within seconds of the kill.
         return StackPlan.temporary(folder).with("REFUNDS_LEASE", "15s").with("REFUNDS_ADMISSION_TIMEOUT", "5s");
     }
@@ -215,7 +217,8 @@ final class Demo implements Callable<Integer> {
     private void printLoginsAndWait(Stack stack, PrintStream out) {
         out.println("\nthe stack stays up until Ctrl-C:");
         stack.addresses().forEach((what, where) -> out.printf("  %-14s %s%n", what, where));
-        // Printing the passwords is safe: they open only this stack, which listens on loopback and ends with this process.
+        // Printing the passwords is safe: they open only this stack, which listens on loopback and ends with this
+        // process.
         out.println(
                 "\nopen " + stack.applicationUrl() + "/desk and log in; a decision by one is approved by the other:");
         for (var operator : List.of(stack.operators().first(), stack.operators().second())) {

@@ -70,14 +70,17 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
     /** Configures the demo's application for this fake, with waiting times cut from minutes and hours to seconds. */
     StackPlan addTo(StackPlan plan) {
         String contract = "REFUNDS_PROVIDERS_" + name.toUpperCase(Locale.ROOT) + "_CONTRACT_";
-        // ONLY_REFUNDER declares that nobody else refunds at the provider. The application may then take a rise of the provider's refunded
+        // ONLY_REFUNDER declares that nobody else refunds at the provider. The application may then take a rise of the
+        // provider's refunded
         // total for a payment as proof that its own refund was paid.
         return (hasIdempotencyKeys() ? plan : plan.with(contract + "ONLY_REFUNDER", "true"))
                 .with(fake.environment(name))
-                // A refund counts as absent, and is sent again, only after two empty look-ups, because the fault "hide" causes one.
+                // A refund counts as absent, and is sent again, only after two empty look-ups, because the fault "hide"
+                // causes one.
                 .with(contract + "NOT_FOUND_TIMES", "2")
                 .with(contract + "POLLING", "2s")
-                // A request may be repeated only after this time. With the default of one hour, Mollie would have forgotten the idempotency
+                // A request may be repeated only after this time. With the default of one hour, Mollie would have
+                // forgotten the idempotency
                 // key by then, and an operator would have to decide a refund that the kill interrupted.
                 .with(contract + "MAX_IN_FLIGHT", "10s");
     }
@@ -180,7 +183,8 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
     }
 
     private synchronized void injectDueFaults(String payment) {
-        // A payment with faults of its own is spared those that hit every n-th request, because a lost reply could hide their effect.
+        // A payment with faults of its own is spared those that hit every n-th request, because a lost reply could hide
+        // their effect.
         List<Fault> own = faults.stream().filter(fault -> fault.isFor(payment)).toList();
         if (own.isEmpty()) {
             requestCount++;
@@ -221,7 +225,8 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
         return totalsByPayment(orders, fake::failedAmounts);
     }
 
-    private static Map<String, RefundTotal> totalsByPayment(List<ShopPayment> orders, Function<String, List<Long>> amounts) {
+    private static Map<String, RefundTotal> totalsByPayment(
+            List<ShopPayment> orders, Function<String, List<Long>> amounts) {
         return orders.stream()
                 .collect(Collectors.toMap(
                         ShopPayment::paymentId,

@@ -69,7 +69,11 @@ final class DemoLedger implements FaultyProvider {
     }
 
     private void replaceFaults(List<Map<String, Object>> faults) {
-        ledger.put().uri("/ledger/_faults").body(new FaultPlan(faults)).retrieve().toBodilessEntity();
+        ledger.put()
+                .uri("/ledger/_faults")
+                .body(new FaultPlan(faults))
+                .retrieve()
+                .toBodilessEntity();
     }
 
     private List<Map<String, Object>> activeFaults() {
@@ -105,10 +109,13 @@ final class DemoLedger implements FaultyProvider {
         Map<String, RefundTotal> sums = new HashMap<>();
         for (ShopPayment order : orders) {
             // The first page is enough: it holds 100 refunds, and the demo makes at most three for a payment.
-            RefundTotal sum = get(RefundPage.class, "/ledger/v1/debits/{debit}/refunds", order.providerReference()).items().stream()
-                    .filter(wanted)
-                    .map(LedgerRefund::amountMinor)
-                    .reduce(RefundTotal.ZERO, RefundTotal::plusRefund, RefundTotal::plus);
+            RefundTotal sum =
+                    get(RefundPage.class, "/ledger/v1/debits/{debit}/refunds", order.providerReference())
+                            .items()
+                            .stream()
+                            .filter(wanted)
+                            .map(LedgerRefund::amountMinor)
+                            .reduce(RefundTotal.ZERO, RefundTotal::plusRefund, RefundTotal::plus);
             sums.put(order.paymentId(), sum);
         }
         return sums;

@@ -120,7 +120,8 @@ final class DemoOperators {
         if (providerRefundId != null) {
             body.put("provider_refund_id", providerRefundId);
         }
-        ResolutionResponse proposed = Objects.requireNonNull(resolve(review, body).body(ResolutionResponse.class));
+        ResolutionResponse proposed =
+                Objects.requireNonNull(resolve(review, body).body(ResolutionResponse.class));
         if (!proposed.status().equals("applied")) {
             String effect = (providerRefundId == null ? "release " : "book ") + amount;
             post(approver, "/resolutions/{id}/approve", Map.of("effect", effect), proposed.id())

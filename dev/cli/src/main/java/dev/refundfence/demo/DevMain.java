@@ -14,7 +14,8 @@ import picocli.CommandLine.IExecutionExceptionHandler;
 
 /** The production command line plus the commands that start services on a developer's machine. */
 public final class DevMain {
-    // Silences a notice that OpenTelemetry logs when MySQL's driver uses it. It is a field because a logger that is garbage-collected loses
+    // Silences a notice that OpenTelemetry logs when MySQL's driver uses it. It is a field because a logger that is
+    // garbage-collected loses
     // its level.
     private static final Logger OPEN_TELEMETRY_LOGGER = Logger.getLogger("io.opentelemetry");
 
@@ -44,7 +45,8 @@ public final class DevMain {
         for (String name : production) {
             line.addSubcommand(name, line.getCommandSpec().removeSubcommand(name));
             if (name.equals("serve")) {
-                // The ledger's --key=value settings must reach it as parameters, although they look like unknown options.
+                // The ledger's --key=value settings must reach it as parameters, although they look like unknown
+                // options.
                 line.addSubcommand(
                         new CommandLine(new LedgerSubcommand()).setUnmatchedOptionsArePositionalParams(true));
             }

@@ -69,10 +69,12 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
 
         RefundSubmitter.Result submitted = submit(requests, kill ? this::killAndRestart : () -> {});
         try (ApplicationTables tables = new ApplicationTables(stack.applicationSchema())) {
-            long returns = scenarios.stream().filter(FaultScenario::returnsMoney).count();
+            long returns =
+                    scenarios.stream().filter(FaultScenario::returnsMoney).count();
             awaitEnd(tables, submitted.accepted(), returns);
             List<Long> injectionCounts = provider.injectionCounts();
-            // Clears the faults, because one of them hides refunds from the provider's answers, and the report must count those too.
+            // Clears the faults, because one of them hides refunds from the provider's answers, and the report must
+            // count those too.
             provider.inject(List.of());
             Map<String, String> currencies =
                     payments.stream().collect(Collectors.toMap(ShopPayment::paymentId, ShopPayment::currency));
@@ -159,7 +161,8 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
             while (System.nanoTime() < deadline) {
                 Map<String, Long> states = tables.countRefundsByState();
                 bar.stepTo(accepted.size() - Report.countUnfinished(states));
-                // Failed refunds count too: if the provider's reply is lost and the money comes back before the application asks again, the
+                // Failed refunds count too: if the provider's reply is lost and the money comes back before the
+                // application asks again, the
                 // refund ends as failed, not as returned.
                 if (Report.countUnfinished(states) == 0 && tables.countFailedOrReturned() >= returned) {
                     return;

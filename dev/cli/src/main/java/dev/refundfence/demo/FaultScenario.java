@@ -23,7 +23,8 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
     private static final int LATE_REPLY_MILLIS = 4_000;
     private static final int HIDE_REFUND_MILLIS = 8_000;
     private static final int INSTANT_RETURN_MILLIS = 1;
-    // The delay until a paid refund's money comes back: after the provider's reply, but while the demo is still running.
+    // The delay until a paid refund's money comes back: after the provider's reply, but while the demo is still
+    // running.
     private static final int LATER_RETURN_MILLIS = 5_000;
 
     private FaultScenario(Map<String, Object> fault, String description, String outcome) {
@@ -33,7 +34,8 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
     /**
      * Returns the scenarios for a provider with idempotency keys. Some hit every n-th request; the others each hit one of {@code payments}.
      */
-    static List<FaultScenario> withIdempotencyKeys(List<RefundRequest> requests, List<ShopPayment> payments, boolean hasLookUp) {
+    static List<FaultScenario> withIdempotencyKeys(
+            List<RefundRequest> requests, List<ShopPayment> payments, boolean hasLookUp) {
         List<FaultScenario> scenarios = new ArrayList<>(List.of(
                 new FaultScenario(
                         Map.of("do", "cut_reply", "every", 10), "replies cut after the money moved", LOOKED_UP_OUTCOME),
@@ -91,11 +93,20 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
                         "returned: the payment can be refunded again"),
                 new FaultScenario(
                         List.of(
-                                Map.of("do", "return", "ms", INSTANT_RETURN_MILLIS, "for_ref_tx", debits.get(3), "times", 1),
+                                Map.of(
+                                        "do",
+                                        "return",
+                                        "ms",
+                                        INSTANT_RETURN_MILLIS,
+                                        "for_ref_tx",
+                                        debits.get(3),
+                                        "times",
+                                        1),
                                 Map.of("do", "cut_reply", "for_ref_tx", debits.get(3), "times", 1)),
                         "reply cut, and the money back at once",
                         "looked up, and never booked: failed"),
-                // The 502 is tied to one payment. If it hit every n-th request, it could replace a reply that one of the scenarios above
+                // The 502 is tied to one payment. If it hit every n-th request, it could replace a reply that one of
+                // the scenarios above
                 // needs.
                 new FaultScenario(
                         Map.of("do", "answer_502", "for_ref_tx", debits.get(4), "times", 1),
@@ -120,7 +131,15 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
     static FaultScenario causingReview(ShopPayment payment) {
         return new FaultScenario(
                 List.of(
-                        Map.of("do", "wrong_amount", "by_minor", -500, "for_ref_tx", payment.providerReference(), "times", 1),
+                        Map.of(
+                                "do",
+                                "wrong_amount",
+                                "by_minor",
+                                -500,
+                                "for_ref_tx",
+                                payment.providerReference(),
+                                "times",
+                                1),
                         Map.of("do", "hide", "for_ref_tx", payment.providerReference(), "times", 1),
                         Map.of("do", "webhook_never", "for_ref_tx", payment.providerReference())),
                 "answer with a wrong amount",

@@ -62,7 +62,8 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
         out.printf("%nOne worker stalls, and wakes too late%n");
         ledger.capture(PAYMENT);
         ledger.setFaults(PAYMENT.providerReference(), List.of(Map.of("do", "webhook_never")));
-        Demo.client(stack).register(new NewPayment(PAYMENT_ID, PAYMENT.provider(), PAYMENT.providerPaymentId(), AMOUNT));
+        Demo.client(stack)
+                .register(new NewPayment(PAYMENT_ID, PAYMENT.provider(), PAYMENT.providerPaymentId(), AMOUNT));
         SchemaAccess schema = stack.applicationSchema();
         try (HikariDataSource pool =
                 Databases.pool(new DatabaseLogin(schema.url(), schema.user(), schema.password()), "late-worker", 1)) {

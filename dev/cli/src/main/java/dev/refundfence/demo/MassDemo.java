@@ -122,8 +122,10 @@ final class MassDemo {
                         .retrieve()
                         .body(Batch.class))
                 .id();
-        printProgress("an event is cancelled, and an operator has uploaded " + event.ticketCount + " refunds with their payments");
-        // Printing the password is safe: it opens only the demo's application, which listens on loopback and ends with this process.
+        printProgress("an event is cancelled, and an operator has uploaded " + event.ticketCount
+                + " refunds with their payments");
+        // Printing the password is safe: it opens only the demo's application, which listens on loopback and ends with
+        // this process.
         out.println("        watch at " + stack.applicationUrl() + "/desk/batch?id=" + batchId + "\n        as "
                 + stack.operators().first().name() + ", password "
                 + stack.operators().first().secret());
@@ -155,7 +157,8 @@ final class MassDemo {
     /** Pauses the batch, sends several single refunds, and resumes it. Returns whether no refund of the batch began during the pause. */
     private boolean pauseAndResume() {
         post("/batches/" + batchId + "/pause", Map.of("reason", "the organiser is on the phone"));
-        // A request begun just before the pause may still reach Stripe. Waiting for one single refund gives the application time to record
+        // A request begun just before the pause may still reach Stripe. Waiting for one single refund gives the
+        // application time to record
         // such requests, so that they are counted as begun before the pause.
         sendSingleRefund();
         long begun = tables.countSendsBegun(batchId);
@@ -164,8 +167,8 @@ final class MassDemo {
         }
         long further = Math.max(0, event.receivedTicketCount() - begun);
         post("/batches/" + batchId + "/resume", Map.of());
-        printProgress("paused and resumed; meanwhile Stripe got " + SINGLES_DURING_PAUSE + " single refunds and " + further
-                + " further lines");
+        printProgress("paused and resumed; meanwhile Stripe got " + SINGLES_DURING_PAUSE + " single refunds and "
+                + further + " further lines");
         return further == 0;
     }
 
@@ -179,7 +182,8 @@ final class MassDemo {
         watchUntil(batch -> "low_balance".equals(batch.pause()));
         int refused = event.topUp();
         post("/low-balances/stripe/topped-up", Map.of("reason", "transfer from the bank"));
-        printProgress("the balance ran out, and the batch paused itself after " + refused + " refusals; one top-up is reported");
+        printProgress("the balance ran out, and the batch paused itself after " + refused
+                + " refusals; one top-up is reported");
     }
 
     void cancel() {

@@ -113,7 +113,8 @@ final class RefundSubmitter implements AutoCloseable {
 
     private Acceptance request(RefundRequest request, Future<?> halfWayTask) {
         for (int tries = 1; ; tries++) {
-            // Fails early if the half-way action (the application's restart) has failed. Otherwise each request would time out and hide
+            // Fails early if the half-way action (the application's restart) has failed. Otherwise each request would
+            // time out and hide
             // why.
             if (halfWayTask.state() == Future.State.FAILED) {
                 throw new IllegalStateException(

@@ -88,7 +88,8 @@ record Report(
                 .filter(payment -> !recordsAgree(payment))
                 .sorted()
                 .limit(MAX_PRINTED_DIFFERENCES)
-                .forEach(payment -> printDifference(out, payment, Objects.requireNonNull(currencyByPayment.get(payment))));
+                .forEach(payment ->
+                        printDifference(out, payment, Objects.requireNonNull(currencyByPayment.get(payment))));
     }
 
     private void printDifference(PrintStream out, String payment, String currency) {

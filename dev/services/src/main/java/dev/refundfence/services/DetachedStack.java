@@ -72,7 +72,8 @@ public final class DetachedStack {
     private static Process launchOwner(Path folder, List<String> arguments, Path log) {
         List<String> command = new ArrayList<>();
         Processes.findOnPath("setsid").ifPresent(setsid -> command.add(setsid.toString()));
-        command.addAll(Processes.javaCommand(List.of("-Drefunds.home=" + Folders.home(), "-cp", copiedClassPath(folder))));
+        command.addAll(
+                Processes.javaCommand(List.of("-Drefunds.home=" + Folders.home(), "-cp", copiedClassPath(folder))));
         command.addAll(arguments);
         try {
             // The owner gets no pipe to this JVM, because it must outlive this JVM.

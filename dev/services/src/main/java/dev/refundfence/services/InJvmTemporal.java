@@ -59,7 +59,8 @@ final class InJvmTemporal implements ServerControl {
         Server temporary = listen(temporal, 0);
         try {
             // A real Temporal server has this attribute built in, but the test server does not.
-            new TemporalAdminClient("127.0.0.1:" + temporary.getPort()).registerSearchAttributes("TemporalNamespaceDivision");
+            new TemporalAdminClient("127.0.0.1:" + temporary.getPort())
+                    .registerSearchAttributes("TemporalNamespaceDivision");
         } finally {
             temporary.shutdownNow();
         }

@@ -46,7 +46,9 @@ final class InstalledDatabase {
         arguments.addAll(MysqlProcess.rootUserOption());
         arguments.add(MysqlProcess.tmpdirOption(options));
         arguments.addAll(List.of(
-                "--datadir=" + MysqlProcess.dataFolder(options), "--secure-file-priv=NULL", "--performance-schema=OFF"));
+                "--datadir=" + MysqlProcess.dataFolder(options),
+                "--secure-file-priv=NULL",
+                "--performance-schema=OFF"));
         arguments.addAll(MysqlProcess.NO_FLUSH_OPTIONS);
         ChildProcess.run(arguments, MysqlProcess.log(options), INITIALISE_TIMEOUT);
     }

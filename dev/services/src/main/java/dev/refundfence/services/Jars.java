@@ -132,7 +132,8 @@ public final class Jars {
 
     /** Unpacks the jar with the {@code extract} tool that Spring Boot puts into each executable jar. */
     private static void extract(Path jar, Path folder) {
-        List<String> tool = Processes.javaCommand(List.of("-XX:TieredStopAtLevel=1", "-Djarmode=tools", "-jar", "" + jar));
+        List<String> tool =
+                Processes.javaCommand(List.of("-XX:TieredStopAtLevel=1", "-Djarmode=tools", "-jar", "" + jar));
         tool.addAll(List.of("extract", "--destination", "" + folder));
         ChildProcess.run(tool, folder.resolveSibling("extract.log"), Duration.ofMinutes(3));
     }

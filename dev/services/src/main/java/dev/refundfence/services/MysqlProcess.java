@@ -205,7 +205,8 @@ final class MysqlProcess implements ServerControl {
                 .filter(pid -> pid.matches("\\d{1,10}"))
                 .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)))
                 // The process id may have been reused, so the command line must name our data folder.
-                .filter(process -> commandLine(process).contains(dataFolder(options).toString()));
+                .filter(process ->
+                        commandLine(process).contains(dataFolder(options).toString()));
         if (leftover.isPresent() && !Processes.terminate(leftover.get(), Duration.ofSeconds(20))) {
             leftover.get().destroyForcibly();
             leftover.get().onExit().join();
@@ -215,7 +216,6 @@ final class MysqlProcess implements ServerControl {
     /** The process's command line. Linux provides all of it, and other systems only the arguments. */
     private static String commandLine(ProcessHandle process) {
         ProcessHandle.Info info = process.info();
-        return info.commandLine().orElse("")
-                + String.join(" ", info.arguments().orElse(new String[0]));
+        return info.commandLine().orElse("") + String.join(" ", info.arguments().orElse(new String[0]));
     }
 }

@@ -101,7 +101,8 @@ public final class ProductionVariables {
      * properties.
      */
     private static Stream<String> propertiesIn(Map.Entry<String, String> variable) {
-        return PROPERTY_OPTION.matcher(JVM_VARIABLES.contains(variable.getKey()) ? variable.getValue() : "")
+        return PROPERTY_OPTION
+                .matcher(JVM_VARIABLES.contains(variable.getKey()) ? variable.getValue() : "")
                 .results()
                 .map(option -> option.group(1))
                 .filter(SETTING_NAME.asMatchPredicate());

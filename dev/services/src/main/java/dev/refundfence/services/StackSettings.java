@@ -96,7 +96,8 @@ final class StackSettings {
         // The dev profile lets tests and demos inject faults into the ledger.
         environment.put("SPRING_PROFILES_ACTIVE", "dev");
         // The ledger gets the same JVM options as the application, and none of its other settings.
-        environment.put(StackPlan.JAVA_OPTIONS_VARIABLE, plan.settings().getOrDefault(StackPlan.JAVA_OPTIONS_VARIABLE, ""));
+        environment.put(
+                StackPlan.JAVA_OPTIONS_VARIABLE, plan.settings().getOrDefault(StackPlan.JAVA_OPTIONS_VARIABLE, ""));
         return new Instance.LaunchSpec(
                 "ledger",
                 Jars.ledgerArgumentsWithFaults(plan.folder()),

@@ -96,7 +96,8 @@ public final class TemporalCluster implements AutoCloseable {
                 .collect(Collectors.joining("\n"));
         String services = Stream.of("frontend", "matching", "history", "worker")
                 .map(name -> "  %s: {rpc: {grpcPort: %s, membershipPort: %s, bindOnLocalHost: true}}"
-                        .formatted(name, name.equals("frontend") ? port(node) : Ports.reserveFree(), Ports.reserveFree()))
+                        .formatted(
+                                name, name.equals("frontend") ? port(node) : Ports.reserveFree(), Ports.reserveFree()))
                 .collect(Collectors.joining("\n"));
         Folders.write(LoginFile.createPrivate(folder.resolve(node + ".yaml")), """
             log: {stdout: true, level: error}
@@ -133,7 +134,8 @@ public final class TemporalCluster implements AutoCloseable {
                         "temporal", command, TemporalProcess.GO_ENVIRONMENT, folder.resolve(node + ".log")),
                 Duration.ofSeconds(15));
         nodes.put(node, child);
-        child.awaitReady(port(node), TIMEOUT, new TemporalAdminClient("127.0.0.1:" + port(node))::tryToRegisterNamespace);
+        child.awaitReady(
+                port(node), TIMEOUT, new TemporalAdminClient("127.0.0.1:" + port(node))::tryToRegisterNamespace);
     }
 
     /** The port of the node's frontend service, on the loopback address. */

@@ -61,7 +61,8 @@ public final class TemporalServer implements AutoCloseable {
                 progress,
                 source -> switch (source) {
                     case DOCKER -> Containers.temporal(progress, options);
-                    case PATH -> Processes.findOnPath("temporal").map(tool -> TemporalProcess.start(tool, options, source));
+                    case PATH ->
+                        Processes.findOnPath("temporal").map(tool -> TemporalProcess.start(tool, options, source));
                     case CONDA_FORGE ->
                         CondaForge.TEMPORAL.program(progress).map(tool -> TemporalProcess.start(tool, options, source));
                     case EMBEDDED -> Optional.of(inJvm(options.port()));

@@ -78,7 +78,8 @@ class ProductionVariablesTest {
     }
 
     private static String java(String... arguments) throws IOException, InterruptedException {
-        ProcessBuilder jvm = new ProcessBuilder(Processes.javaCommand(List.of("-cp", System.getProperty("java.class.path"))));
+        ProcessBuilder jvm =
+                new ProcessBuilder(Processes.javaCommand(List.of("-cp", System.getProperty("java.class.path"))));
         jvm.command().addAll(List.of(arguments));
         // Only these, so that a failure prints none of the developer's own variables.
         jvm.environment().keySet().retainAll(List.of("PATH"));

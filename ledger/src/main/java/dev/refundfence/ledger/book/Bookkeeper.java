@@ -120,8 +120,9 @@ public final class Bookkeeper {
 
     private Optional<BookingResult> replayOrConflict(EntryRequest request) {
         return findEntry(request.key())
-                .map(entry ->
-                        entry.isRepeatedBy(request) ? new BookingResult.Stored(entry.replayedResult()) : keyConflict(request));
+                .map(entry -> entry.isRepeatedBy(request)
+                        ? new BookingResult.Stored(entry.replayedResult())
+                        : keyConflict(request));
     }
 
     private Optional<StoredEntry> findEntry(EntryKey key) {

@@ -32,7 +32,8 @@ public record EntryResult(
 
     /** The entry's result after a change of its status, with the balance and the refunded amount after that change. */
     EntryResult withStatus(Status newStatus, long newBalance, long newRefunded) {
-        return new EntryResult(op, newStatus, txId, refTx, accountId, amountMinor, currency, newBalance, newRefunded, false);
+        return new EntryResult(
+                op, newStatus, txId, refTx, accountId, amountMinor, currency, newBalance, newRefunded, false);
     }
 
     EntryResult asReplay() {

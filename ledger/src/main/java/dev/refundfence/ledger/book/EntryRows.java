@@ -25,7 +25,8 @@ final class EntryRows {
 
     // Placeholder: a settlement's wallet and amount come from its debit, which is read after the insert.
     private static final Movement MOVEMENT_PLACEHOLDER = new Movement("", 0, "");
-    // A CHECK constraint requires a response in a cancelled entry (see insertTombstone). The real response contains the wallet's balance,
+    // A CHECK constraint requires a response in a cancelled entry (see insertTombstone). The real response contains the
+    // wallet's balance,
     // so it is written later in the transaction, once the wallet is locked.
     private static final String RESPONSE_PLACEHOLDER = "{}";
 

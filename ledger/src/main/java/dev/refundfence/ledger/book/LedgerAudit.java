@@ -31,7 +31,8 @@ public final class LedgerAudit {
     private static final WalletTx SETTLEMENT = WALLET_TX.as("settlement");
     private static final String OK = Status.OK.name();
 
-    // How much an entry changed its wallet's balance, without sign: a debit's amount_minor, or a refund's refunded_minor. The latter is 0
+    // How much an entry changed its wallet's balance, without sign: a debit's amount_minor, or a refund's
+    // refunded_minor. The latter is 0
     // if the refund arrived before its debit and so only cancelled that debit.
     private static final Field<Long> MOVED_AMOUNT =
             when(WALLET_TX.OP.eq(Op.DEBIT.name()), WALLET_TX.AMOUNT_MINOR).otherwise(WALLET_TX.REFUNDED_MINOR);
@@ -69,8 +70,9 @@ public final class LedgerAudit {
     private static List<Difference> checkBalances(DSLContext sql) {
         Field<Long> balanceChange =
                 when(WALLET_TX.OP.eq(Op.DEBIT.name()), MOVED_AMOUNT.neg()).otherwise(MOVED_AMOUNT);
-        Field<BigDecimal> recomputed =
-                WALLETS.OPENING_MINOR.cast(BigDecimal.class).plus(coalesce(sum(balanceChange), inline(BigDecimal.ZERO)));
+        Field<BigDecimal> recomputed = WALLETS.OPENING_MINOR
+                .cast(BigDecimal.class)
+                .plus(coalesce(sum(balanceChange), inline(BigDecimal.ZERO)));
         return sql.select(WALLETS.CALLER, WALLETS.ACCOUNT_ID, WALLETS.BALANCE_MINOR, recomputed)
                 .from(WALLETS)
                 .leftJoin(WALLET_TX)

@@ -34,7 +34,8 @@ final class Posting {
         return switch (request) {
             case EntryRequest.Debit debit -> new Posting(sql, debit, debit.movement()).postDebit();
             case EntryRequest.Refund refund ->
-                new Posting(sql, refund, refund.movement()).postRefund(refund.key().withTxId(refund.refTx()), execution);
+                new Posting(sql, refund, refund.movement())
+                        .postRefund(refund.key().withTxId(refund.refTx()), execution);
             case EntryRequest.Settlement settlement -> postSettlement(sql, settlement);
         };
     }
@@ -149,7 +150,8 @@ final class Posting {
                 movement.amountMinor(),
                 movement.currency(),
                 balance + balanceChange,
-                // refundedMinor: what a refund paid into the wallet, and 0 for a debit, whose balanceChange is negative.
+                // refundedMinor: what a refund paid into the wallet, and 0 for a debit, whose balanceChange is
+                // negative.
                 Math.max(balanceChange, 0),
                 false);
         entries.writeFirstResult(request.key(), Cause.of(request.op()), answer);

@@ -47,7 +47,8 @@ final class RefundChange {
             wallets.addToBalance(refund.key().caller(), refund.movement().accountId(), balanceChange);
         }
         // The last argument is the refund's refunded amount: its full amount after SUCCEED, and 0 after FAIL or RETURN.
-        EntryResult answer = refund.replayedResult().withStatus(transition.to, balance + balanceChange, Math.max(balanceChange, 0));
+        EntryResult answer =
+                refund.replayedResult().withStatus(transition.to, balance + balanceChange, Math.max(balanceChange, 0));
         entries.updateStatus(refund, transition.cause, answer);
         return answer;
     }

@@ -122,7 +122,8 @@ final class Rules {
             return refuseUnlessDebit(referenced);
         }
         if (!debit.accountId().equals(refund.accountId())) {
-            return refuse(Reason.ACCOUNT_MISMATCH, reference + " belongs to another account; send the debit's account_id");
+            return refuse(
+                    Reason.ACCOUNT_MISMATCH, reference + " belongs to another account; send the debit's account_id");
         }
         if (!debit.currency().equals(refund.currency())) {
             return refuse(Reason.CURRENCY_MISMATCH, reference + " is in " + debit.currency() + "; send that currency");

@@ -40,7 +40,8 @@ class BookController {
 
     BookController(Bookkeeper book, ObjectProvider<Function<EntryRequest, RefundTiming>> refundTiming) {
         this.book = book;
-        // Without this optional bean every refund completes during its request. Fault injection supplies one to make refunds pending.
+        // Without this optional bean every refund completes during its request. Fault injection supplies one to make
+        // refunds pending.
         this.refundTiming = refundTiming.getIfAvailable(() -> request -> RefundTiming.AT_ONCE);
     }
 

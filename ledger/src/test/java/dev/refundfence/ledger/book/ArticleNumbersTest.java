@@ -95,7 +95,9 @@ class ArticleNumbersTest {
     void pending_refund_is_202_until_it_ends_and_then_200() {
         caller.debit("pay-1", 100);
         EntryKey refund = new EntryKey(caller.caller(), "refund-1");
-        ledger.book().bookOnce(new EntryRequest.Refund(refund, "pay-1", new Movement("w", 100, "TWD")), RefundTiming.PENDING);
+        ledger.book()
+                .bookOnce(
+                        new EntryRequest.Refund(refund, "pay-1", new Movement("w", 100, "TWD")), RefundTiming.PENDING);
         Reply pending = caller.refund("refund-1", "pay-1", 100);
         assertThat(pending.status()).isEqualTo(202);
         assertThat(pending.text("status")).isEqualTo("PENDING");

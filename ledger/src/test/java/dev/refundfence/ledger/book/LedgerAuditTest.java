@@ -99,7 +99,9 @@ class LedgerAuditTest {
     @Test
     void entry_whose_wallet_is_gone_is_found() throws SQLException {
         damage("DELETE FROM wallets");
-        assertThat(ledger.audit().findDifferences().stream().filter(this::isMine).map(Difference::rule))
+        assertThat(ledger.audit().findDifferences().stream()
+                        .filter(this::isMine)
+                        .map(Difference::rule))
                 .contains("account_id of an entry");
     }
 
@@ -117,7 +119,9 @@ class LedgerAuditTest {
     }
 
     private void assertFound(String difference) {
-        assertThat(ledger.audit().findDifferences().stream().filter(this::isMine).map(Difference::toString))
+        assertThat(ledger.audit().findDifferences().stream()
+                        .filter(this::isMine)
+                        .map(Difference::toString))
                 .containsExactly(difference);
     }
 

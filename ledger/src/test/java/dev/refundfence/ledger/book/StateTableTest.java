@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.ledger.book.RefundChange.Transition;
+import dev.refundfence.ledger.book.StateTable.AllowedChange;
 import dev.refundfence.ledger.book.StateTable.Cause;
 import dev.refundfence.ledger.book.StateTable.DebitState;
-import dev.refundfence.ledger.book.StateTable.AllowedChange;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -62,13 +62,18 @@ class StateTableTest {
     @Test
     void rows_are_immutable() {
         AllowedChange<DebitState> row = new AllowedChange<>(DebitState.SETTLED, Cause.REFUND, DebitState.REFUNDED);
-        assertThatThrownBy(() -> StateTable.DEBITS.allowedChanges().add(row)).isInstanceOf(UnsupportedOperationException.class);
+        assertThatThrownBy(() -> StateTable.DEBITS.allowedChanges().add(row))
+                .isInstanceOf(UnsupportedOperationException.class);
     }
 
     @Test
     void every_status_and_every_cause_has_a_row() {
-        assertThat(StateTable.ENTRIES.allowedChanges()).extracting(AllowedChange::to).containsAll(EnumSet.allOf(Status.class));
-        assertThat(StateTable.ENTRIES.allowedChanges()).extracting(AllowedChange::cause).containsAll(EnumSet.allOf(Cause.class));
+        assertThat(StateTable.ENTRIES.allowedChanges())
+                .extracting(AllowedChange::to)
+                .containsAll(EnumSet.allOf(Status.class));
+        assertThat(StateTable.ENTRIES.allowedChanges())
+                .extracting(AllowedChange::cause)
+                .containsAll(EnumSet.allOf(Cause.class));
     }
 
     /** Refusals and settlements are final. */
@@ -79,7 +84,10 @@ class StateTableTest {
     }
 
     private static <S> Set<S> left(StateTable<S> table) {
-        return table.allowedChanges().stream().map(AllowedChange::from).filter(Objects::nonNull).collect(Collectors.toSet());
+        return table.allowedChanges().stream()
+                .map(AllowedChange::from)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
     }
 
     @Test

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.book.Bookkeeper.PendingOutcome;
+import dev.refundfence.ledger.book.StateTable.AllowedChange;
 import dev.refundfence.ledger.book.StateTable.Cause;
 import dev.refundfence.ledger.book.StateTable.DebitState;
-import dev.refundfence.ledger.book.StateTable.AllowedChange;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -64,7 +64,12 @@ class TransitionsTakenTest {
             scenario(null, Cause.SETTLE, Status.ALREADY_REFUNDED, ALL_REFUNDED, settleX("pay-1")),
             scenario(null, Cause.SETTLE, Status.ALREADY_SETTLED, SETTLE, settleX("pay-1")),
             scenario(Status.PENDING, Cause.FINISH_OK, Status.OK, PEND, shop -> shop.finish("x", PendingOutcome.OK)),
-            scenario(Status.PENDING, Cause.FINISH_FAILED, Status.FAILED, PEND, shop -> shop.finish("x", PendingOutcome.FAILED)),
+            scenario(
+                    Status.PENDING,
+                    Cause.FINISH_FAILED,
+                    Status.FAILED,
+                    PEND,
+                    shop -> shop.finish("x", PendingOutcome.FAILED)),
             scenario(Status.OK, Cause.RETURN, Status.RETURNED, REFUND, shop -> shop.returnRefund("x")));
 
     /** The debit is "pay-1". */

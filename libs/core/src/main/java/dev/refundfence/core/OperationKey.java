@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 public record OperationKey(String value) {
 
     /** The format of a key, for error messages. */
-    public static final String FORMAT_DESCRIPTION = "1 to 128 characters of A-Z a-z 0-9 . _ : @ - (and not . or .. alone)";
+    public static final String FORMAT_DESCRIPTION =
+            "1 to 128 characters of A-Z a-z 0-9 . _ : @ - (and not . or .. alone)";
 
     /** The allowed characters and length, as a regular expression. */
     public static final String FORMAT_REGEX = "[A-Za-z0-9._:@-]{1,128}";

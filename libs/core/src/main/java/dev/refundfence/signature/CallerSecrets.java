@@ -17,7 +17,8 @@ public final class CallerSecrets {
      * @param texts the configured secrets: one, or two during a rotation
      * @param errors receives one line for each validation error, naming the setting and the fix but never a secret
      */
-    public static List<SigningSecret> read(String settingsPrefix, String caller, List<String> texts, List<String> errors) {
+    public static List<SigningSecret> read(
+            String settingsPrefix, String caller, List<String> texts, List<String> errors) {
         String key = settingsPrefix + "." + caller;
         if (!Caller.isValid(caller)) {
             errors.add(key + ": a caller is named by 1 to 64 characters of a-z 0-9 -");

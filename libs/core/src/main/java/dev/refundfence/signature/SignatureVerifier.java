@@ -46,7 +46,8 @@ public final class SignatureVerifier {
      */
     public SignatureVerifier(Map<String, List<SigningSecret>> secrets, Duration maxClockSkew) {
         this.secrets = secrets.entrySet().stream()
-                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, e -> requireOneOrTwoSecrets(e.getKey(), e.getValue())));
+                .collect(Collectors.toUnmodifiableMap(
+                        Map.Entry::getKey, e -> requireOneOrTwoSecrets(e.getKey(), e.getValue())));
         this.maxClockSkew = maxClockSkew;
     }
 
@@ -115,7 +116,8 @@ public final class SignatureVerifier {
 
         /** Parses both headers, which must be in the accepted format and list exactly this request's components. */
         static ParsedSignature read(Signable request, String input, String signature) throws BrokenRuleException {
-            if (!(onlyMember("Signature-Input", input) instanceof InnerList covered) || !coversExactlyRequestComponents(covered, request)) {
+            if (!(onlyMember("Signature-Input", input) instanceof InnerList covered)
+                    || !coversExactlyRequestComponents(covered, request)) {
                 throw new BrokenRuleException(request.components().keySet().stream()
                         .collect(Collectors.joining(
                                 "\" \"",

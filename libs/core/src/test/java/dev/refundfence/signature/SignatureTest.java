@@ -223,7 +223,8 @@ class SignatureTest {
     @Test
     void second_label_beside_the_first_is_refused() {
         Headers two = new Headers(signed.input() + ", sig2=()", signed.signature() + ", sig2=:AA==:");
-        assertThat(verifier.verify(order, two, BODY, NOW)).hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_INVALID);
+        assertThat(verifier.verify(order, two, BODY, NOW))
+                .hasFieldOrPropertyWithValue("reason", Reason.SIGNATURE_INVALID);
     }
 
     @ParameterizedTest

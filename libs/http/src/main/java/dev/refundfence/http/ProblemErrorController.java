@@ -34,7 +34,8 @@ public class ProblemErrorController implements ErrorController {
     @RequestMapping("${server.error.path:${error.path:/error}}")
     ResponseEntity<Problem> error(HttpServletRequest request) {
         Object status = request.getAttribute(RequestDispatcher.ERROR_STATUS_CODE);
-        return ProblemResponses.respond(problemForStatus(status instanceof Integer number ? number : 404), new HttpHeaders());
+        return ProblemResponses.respond(
+                problemForStatus(status instanceof Integer number ? number : 404), new HttpHeaders());
     }
 
     static Problem problemForStatus(int status) {

@@ -94,7 +94,8 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
             }
             if (body == null) {
                 request.setAttribute(
-                        BODY_ATTRIBUTE, new CsvBody(request, nonce == null ? null : RequestAuthenticator.signable(request)));
+                        BODY_ATTRIBUTE,
+                        new CsvBody(request, nonce == null ? null : RequestAuthenticator.signable(request)));
             } else if (bodyType != null) {
                 request.setAttribute(BODY_ATTRIBUTE, StrictJson.read(body, bodyType));
             }

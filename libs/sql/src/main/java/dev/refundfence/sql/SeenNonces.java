@@ -58,7 +58,8 @@ public final class SeenNonces {
         int total = 0;
         int deleted;
         do {
-            deleted = transactions.writeHousekeeping(sql -> sql.execute(DELETE_OLDEST, age.toSeconds(), MAX_ROWS_PER_DELETE));
+            deleted = transactions.writeHousekeeping(
+                    sql -> sql.execute(DELETE_OLDEST, age.toSeconds(), MAX_ROWS_PER_DELETE));
             total += deleted;
         } while (deleted == MAX_ROWS_PER_DELETE);
         return total;

@@ -205,7 +205,8 @@ public abstract class TransactionRunner {
     private static boolean isPermanent(SQLException e) {
         String state = Objects.requireNonNullElse(e.getSQLState(), "");
         return PERMANENT_ERRORS.contains(e.getErrorCode())
-                || (PERMANENT_SQLSTATE_CLASSES.stream().anyMatch(state::startsWith) && !QUOTA_ERRORS.contains(e.getErrorCode()));
+                || (PERMANENT_SQLSTATE_CLASSES.stream().anyMatch(state::startsWith)
+                        && !QUOTA_ERRORS.contains(e.getErrorCode()));
     }
 
     private static @Nullable SQLException sqlException(Throwable failure) {

@@ -102,7 +102,8 @@ public final class CsvFile implements Closeable {
      * and else an empty string. Call it after {@link #next} has returned null, with the last row.
      */
     public String unfinishedColumn(CsvRow last) {
-        boolean isUnfinished = parser.getRecordNumber() == last.number() && "\r\n\"".indexOf(reader.lastCharacter()) < 0;
+        boolean isUnfinished =
+                parser.getRecordNumber() == last.number() && "\r\n\"".indexOf(reader.lastCharacter()) < 0;
         return isUnfinished ? header.getLast() : "";
     }
 

@@ -54,7 +54,8 @@ public record AccountTerms(
         if (dailyBatch != null) {
             LocalDate today = LocalDate.ofInstant(now, dailyBatch.zone());
             for (LocalDate day : List.of(today, today.plusDays(1))) {
-                Instant from = day.atTime(dailyBatch.from()).atZone(dailyBatch.zone()).toInstant();
+                Instant from =
+                        day.atTime(dailyBatch.from()).atZone(dailyBatch.zone()).toInstant();
                 Instant until =
                         day.atTime(dailyBatch.until()).atZone(dailyBatch.zone()).toInstant();
                 if (!now.plus(callDuration).isBefore(from) && now.isBefore(until)) {

@@ -55,7 +55,11 @@ public record ProviderContract(
 
     /** For an account without a daily batch, on which others may refund too. */
     public ProviderContract(
-            KeyPromise key, LookupPromise lookup, TimeLimits timeLimits, HttpLimits httpLimits, Capabilities capabilities) {
+            KeyPromise key,
+            LookupPromise lookup,
+            TimeLimits timeLimits,
+            HttpLimits httpLimits,
+            Capabilities capabilities) {
         this(key, lookup, timeLimits, httpLimits, capabilities, AccountTerms.DEFAULT);
     }
 

@@ -149,7 +149,8 @@ public interface ProviderGateway {
         PaymentRead read = switch (listed.outcome()) {
             case ProviderOutcome.NotFound whole ->
                 new PaymentRead.Described(any, null, false, PaymentRead.RefundCoverage.EXPLAINED);
-            // The list would be too long on every retry, so report the refunds as not accounted for. Operators can then have ours sent
+            // The list would be too long on every retry, so report the refunds as not accounted for. Operators can then
+            // have ours sent
             // anyway.
             case ProviderOutcome.Unknown unknown
             when unknown.equals(RefundListSearch.TOO_LONG) ->

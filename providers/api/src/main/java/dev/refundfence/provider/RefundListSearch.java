@@ -123,7 +123,8 @@ public final class RefundListSearch {
             seen.addAll(refunds);
             Optional<ProviderOutcome> ours = outcomeIfListed(send, seen);
             if (ours.isPresent()) {
-                return new ProviderResult(ours.get(), evidenceOfOurRefund(send, refunds).orElse(reply));
+                return new ProviderResult(
+                        ours.get(), evidenceOfOurRefund(send, refunds).orElse(reply));
             }
             if (page.last()) {
                 return new ProviderResult(outcomeOfCompleteList(send, seen), reply);
@@ -141,7 +142,8 @@ public final class RefundListSearch {
      * result's {@code reports}. The outcome is {@code NotFound} if the end of the list was reached.
      */
     public static ProviderResult listUntil(ProviderGateway gateway, PaymentQuery payment, @Nullable String id) {
-        // Look up a made-up refund with a random key. No listed refund has that key, so all of them come back in the result's reports.
+        // Look up a made-up refund with a random key. No listed refund has that key, so all of them come back in the
+        // result's reports.
         var none = new RefundKey(
                 new Caller("none"), new OperationKey(UUID.randomUUID().toString()));
         ProviderResult listed = gateway.lookUp(

@@ -121,7 +121,8 @@ public record SettlementLine(
 
     private ProviderOutcome outcomeFor(SendRequest send) {
         if (status != Status.SUCCEEDED) {
-            // The amount of a failed or returned refund need not be compared, because a look-up at the provider decides what happened.
+            // The amount of a failed or returned refund need not be compared, because a look-up at the provider decides
+            // what happened.
             return new Failed(providerRefundId, status.word());
         }
         return differsFrom(send.amount())

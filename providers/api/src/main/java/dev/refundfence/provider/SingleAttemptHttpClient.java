@@ -91,7 +91,8 @@ public final class SingleAttemptHttpClient {
     }
 
     /** Only {@code onceBody} knows whether any byte was sent. That decides the kind of result, and which of the two codes it carries. */
-    private static HttpResult abort(CompletableFuture<?> reply, SendOnceBody onceBody, String codeIfUnsent, String codeIfSent) {
+    private static HttpResult abort(
+            CompletableFuture<?> reply, SendOnceBody onceBody, String codeIfUnsent, String codeIfSent) {
         boolean nothingSent = onceBody.giveUp();
         reply.cancel(true);
         return nothingSent ? new NeverSent(codeIfUnsent) : new NoReply(codeIfSent);

@@ -27,7 +27,8 @@ public final class FakeAdyen extends FakeProvider {
     private static final String API_KEY = "AQE-fake-key";
     private static final String HMAC_KEY = "5A".repeat(32);
     private static final String WEBHOOK_LOGIN = "adyen:fake-password";
-    private static final Set<String> VALID_REFUND_REASONS = Set.of("FRAUD", "CUSTOMER REQUEST", "RETURN", "DUPLICATE", "OTHER");
+    private static final Set<String> VALID_REFUND_REASONS =
+            Set.of("FRAUD", "CUSTOMER REQUEST", "RETURN", "DUPLICATE", "OTHER");
     private static final Map<String, Integer> NON_ISO_DECIMALS = Map.of("CLP", 2, "ISK", 2, "CVE", 0, "IDR", 0);
 
     private final Map<String, String> nextRefusalByPayment = new HashMap<>();

@@ -213,7 +213,11 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
         return """
             {"RtnMsg":"","RtnValue":{"TradeID":"%s","amount":"%s","clsamt":"%s","status":"%s","close_data":%s}}\
             """.formatted(
-                gwsr, dollars, captured ? dollars : 0, captured ? "已關帳" : "已授權", captured ? closeDataJson(payment) : "null");
+                        gwsr,
+                        dollars,
+                        captured ? dollars : 0,
+                        captured ? "已關帳" : "已授權",
+                        captured ? closeDataJson(payment) : "null");
     }
 
     private String closeDataJson(Payment payment) {
@@ -234,7 +238,8 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
     }
 
     private static String rowJson(int number, String status, long minor) {
-        return "{\"sno\":\"%s\",\"status\":\"%s\",\"amount\":\"%s\"}".formatted(number + 1, status, minor / CENTS_PER_DOLLAR);
+        return "{\"sno\":\"%s\",\"status\":\"%s\",\"amount\":\"%s\"}"
+                .formatted(number + 1, status, minor / CENTS_PER_DOLLAR);
     }
 
     private static Reply refundReply(String payment, String code, String message) {

@@ -60,7 +60,8 @@ public final class FakeLinePay extends FakeProviderWithoutKeys {
         }
         JsonNode dollars = request.json().path("refundAmount");
         long amount = dollars.isInt() && dollars.intValue() > 0 ? dollars.intValue() * CENTS_PER_DOLLAR : 0;
-        return new RefundRequest(request.pathSegment(3), "", dollars.isMissingNode() ? ALL_THAT_IS_LEFT : amount, "", Map.of());
+        return new RefundRequest(
+                request.pathSegment(3), "", dollars.isMissingNode() ? ALL_THAT_IS_LEFT : amount, "", Map.of());
     }
 
     @Override

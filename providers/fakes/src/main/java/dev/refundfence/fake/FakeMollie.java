@@ -55,7 +55,8 @@ public final class FakeMollie extends FakeProvider {
 
     @Override
     void onDisputeChanged(Payment payment, String status) {
-        publishEvent(number -> eventJson(number, "chargeback." + status, "chb_" + payment.id(), chargebackJson(payment)));
+        publishEvent(
+                number -> eventJson(number, "chargeback." + status, "chb_" + payment.id(), chargebackJson(payment)));
     }
 
     @Override
@@ -196,15 +197,17 @@ public final class FakeMollie extends FakeProvider {
         return """
             {"resource":"payment","id":"%s","mode":"test","status":"%s","amount":%s,%s"amountRefunded":%s,%s"_links":{%s}}\
             """.formatted(
-                payment.id(),
-                payment.captured() < whole ? "authorized" : "paid",
-                amountJson(whole, payment),
-                authorisedAmounts.containsKey(payment.id())
-                        ? "\"amountCaptured\":" + amountJson(payment.captured(), payment) + ","
-                        : "",
-                amountJson(refunded(payment.id()), payment),
-                "received".equals(dispute) ? "\"amountChargedBack\":" + amountJson(payment.captured(), payment) + "," : "",
-                dispute == null ? "" : "\"chargebacks\":{\"href\":\"https://api.mollie.com\"}");
+                        payment.id(),
+                        payment.captured() < whole ? "authorized" : "paid",
+                        amountJson(whole, payment),
+                        authorisedAmounts.containsKey(payment.id())
+                                ? "\"amountCaptured\":" + amountJson(payment.captured(), payment) + ","
+                                : "",
+                        amountJson(refunded(payment.id()), payment),
+                        "received".equals(dispute)
+                                ? "\"amountChargedBack\":" + amountJson(payment.captured(), payment) + ","
+                                : "",
+                        dispute == null ? "" : "\"chargebacks\":{\"href\":\"https://api.mollie.com\"}");
     }
 
     private String json(Refund refund) {

@@ -91,7 +91,8 @@ public final class FakeNewebPay extends FakeProviderWithoutKeys {
 
     @Override
     Reply refundOrRefuse(RefundRequest send) {
-        if (Math.abs(numberOrZero(send.references(), TIME_STAMP_FIELD) - now().getEpochSecond()) > MAX_CLOCK_SKEW_SECONDS) {
+        if (Math.abs(numberOrZero(send.references(), TIME_STAMP_FIELD) - now().getEpochSecond())
+                > MAX_CLOCK_SKEW_SECONDS) {
             return errorReply("TRA40014");
         }
         if (!payments.containsKey(send.payment())) {
@@ -120,8 +121,9 @@ public final class FakeNewebPay extends FakeProviderWithoutKeys {
         return payments.values().stream()
                 .filter(payment -> payment.id().startsWith(order))
                 .findFirst()
-                .map(payment ->
-                        numberOrZero(fields, "Amt") * CENTS_PER_DOLLAR == payment.captured() ? queryReply(payment) : errorReply("TRA10050"))
+                .map(payment -> numberOrZero(fields, "Amt") * CENTS_PER_DOLLAR == payment.captured()
+                        ? queryReply(payment)
+                        : errorReply("TRA10050"))
                 .orElse(errorReply("TRA10021"));
     }
 

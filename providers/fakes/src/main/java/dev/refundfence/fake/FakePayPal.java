@@ -247,7 +247,9 @@ public final class FakePayPal extends FakeProvider {
         Optional<Payment> payment = Optional.ofNullable(payments.get(id.replaceFirst("^(O|PP-)", "")));
         Optional<String> found = switch (request.pathSegment(3)) {
             case "refunds" -> findRefund(id).map(this::refundJson);
-            case "captures" -> Optional.ofNullable(payments.get(id)).map(paid -> captureJson(paid, !subscriptionPayments.contains(id)));
+            case "captures" ->
+                Optional.ofNullable(payments.get(id))
+                        .map(paid -> captureJson(paid, !subscriptionPayments.contains(id)));
             case "orders" ->
                 payment.filter(paid -> id.equals(orderOf(paid.id())) && !capturesWithoutOrder.contains(paid.id()))
                         .map(this::orderJson);
@@ -309,7 +311,8 @@ public final class FakePayPal extends FakeProvider {
     private String orderJson(Payment payment) {
         List<String> ids = new ArrayList<>(furtherCapturesByFirst.getOrDefault(payment.id(), List.of()));
         ids.addFirst(payment.id());
-        String captures = ids.stream().map(id -> captureJson(payment(id), false)).collect(Collectors.joining(","));
+        String captures =
+                ids.stream().map(id -> captureJson(payment(id), false)).collect(Collectors.joining(","));
         String listed = ids.stream()
                 .flatMap(id -> listRefunds(id).stream())
                 .map(this::refundJson)

@@ -212,7 +212,9 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
 
     /** Queues faults for this payment's next refund requests, one per request. */
     public synchronized void injectFaults(String payment, Fault... next) {
-        queuedFaultsByPayment.computeIfAbsent(payment, any -> new ArrayDeque<>()).addAll(List.of(next));
+        queuedFaultsByPayment
+                .computeIfAbsent(payment, any -> new ArrayDeque<>())
+                .addAll(List.of(next));
     }
 
     /** From now on the fake misbehaves in this way. */
@@ -297,8 +299,8 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
 
     /** The refunds to return to a list request, newest first; none while {@link #hideRefunds} or {@code LISTS_NOTHING} applies. */
     final List<Refund> listRefunds(String payment) {
-        boolean hides =
-                emptyListsLeftByPayment.merge(payment, -1, Integer::sum) >= 0 || violates(ContractViolation.LISTS_NOTHING);
+        boolean hides = emptyListsLeftByPayment.merge(payment, -1, Integer::sum) >= 0
+                || violates(ContractViolation.LISTS_NOTHING);
         return hides ? List.of() : refundsOf(payment).reversed();
     }
 
@@ -381,7 +383,9 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     }
 
     private Reply answerRefundRequest(RefundRequest send) {
-        Fault fault = queuedFaultsByPayment.getOrDefault(send.payment(), new ArrayDeque<>()).poll();
+        Fault fault = queuedFaultsByPayment
+                .getOrDefault(send.payment(), new ArrayDeque<>())
+                .poll();
         StoredReply stored = violates(ContractViolation.IGNORES_KEYS) ? null : repliesByKey.get(send.key());
         if (stored != null && !stored.expiresAt().isAfter(now())) {
             stored = null;

@@ -318,7 +318,10 @@ public final class FakeStripe extends FakeProvider {
                 {"id":"%s","object":"charge","status":"failed","payment_intent":%s,"currency":"%s","amount":%s,\
                 "amount_captured":0,"amount_refunded":0,"disputed":false}\
                 """.formatted(
-                    id, intentIdJson(payment), currency(payment), payment(payment).captured()));
+                            id,
+                            intentIdJson(payment),
+                            currency(payment),
+                            payment(payment).captured()));
         }
         Payment payment = isCharge(id) ? payments.get(paymentOf(id)) : null;
         return payment == null ? error(CommonError.NOT_FOUND) : new Reply(200, chargeJson(payment));

@@ -107,7 +107,8 @@ final class CallerRequests {
     }
 
     boolean hasValidSignature(String summary, StatusRequest request) {
-        String expected = signer.signAnswer(RequestSigner.jsonOfSignedAnswer(summary), String.valueOf(request.signature()));
+        String expected =
+                signer.signAnswer(RequestSigner.jsonOfSignedAnswer(summary), String.valueOf(request.signature()));
         return MessageDigest.isEqual(
                 expected.getBytes(StandardCharsets.UTF_8), summary.getBytes(StandardCharsets.UTF_8));
     }

@@ -92,8 +92,8 @@ public final class NexusRefundClient implements RefundClient {
     public Cancellation cancel(String key) {
         return requests.cancel(
                 key,
-                (refund, signature) ->
-                        callService(() -> service.cancel(RefundRuns.keyOnly(refund).signed(signature))));
+                (refund, signature) -> callService(
+                        () -> service.cancel(RefundRuns.keyOnly(refund).signed(signature))));
     }
 
     @Override
@@ -125,7 +125,8 @@ public final class NexusRefundClient implements RefundClient {
             String summary = callService(operation);
             // Workflow.sideEffect records the check's result, so that a replay with a newer secret takes the same
             // branch.
-            if (summary == null || Workflow.sideEffect(Boolean.class, () -> requests.hasValidSignature(summary, request))) {
+            if (summary == null
+                    || Workflow.sideEffect(Boolean.class, () -> requests.hasValidSignature(summary, request))) {
                 return requests.parseStatus(summary, RequestSigner::jsonOfSignedAnswer);
             }
         }

@@ -125,7 +125,8 @@ public final class RefundRequestValidator {
         }
         String reason = request.reason();
         if (reason != null && reason.length() > MAX_REASON_LENGTH) {
-            return bodyInvalid("reason must have at most " + MAX_REASON_LENGTH + " characters; it has " + reason.length());
+            return bodyInvalid(
+                    "reason must have at most " + MAX_REASON_LENGTH + " characters; it has " + reason.length());
         }
         return containsNull(request.metadata()) ? bodyInvalid("metadata must not hold null") : null;
     }

@@ -60,9 +60,13 @@ final class RefundRuns {
     CancelResult cancel(RefundKey key, String signature) {
         RefundRequest keyOnlyRequest = keyOnly(key);
         return sendUpdate(id -> {
-            RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, keyOnlyRequest));
+            RefundWorkflow refund =
+                    client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, keyOnlyRequest));
             return WorkflowClient.startUpdateWithStart(
-                    refund::cancel, signature, updateOptions(id), new WithStartWorkflowOperation<>(refund::run, keyOnlyRequest));
+                    refund::cancel,
+                    signature,
+                    updateOptions(id),
+                    new WithStartWorkflowOperation<>(refund::run, keyOnlyRequest));
         });
     }
 
@@ -101,7 +105,8 @@ final class RefundRuns {
                                 request.captured(),
                                 "at " + request.providerRef().provider()) + " as " + request.paymentId())
                 .build();
-        return runWorkflow(client.newWorkflowStub(PaymentWorkflow.class, options), paymentRequest, RegisterResult.class);
+        return runWorkflow(
+                client.newWorkflowStub(PaymentWorkflow.class, options), paymentRequest, RegisterResult.class);
     }
 
     private <R> R runWorkflow(Object workflow, Object request, Class<R> type) {

@@ -43,7 +43,8 @@ public final class RefundStarts {
 
     /** Like {@link #options(ValidRefundRequest)}, for {@link RefundRequest#keyOnly}, whose payment and amount are not known yet. */
     static WorkflowOptions options(RefundKey key, RefundRequest keyOnlyRequest) {
-        return options(key, keyOnlyRequest, attributes(key, RefundView.UNACCEPTED).build());
+        return options(
+                key, keyOnlyRequest, attributes(key, RefundView.UNACCEPTED).build());
     }
 
     private static WorkflowOptions options(RefundKey key, RefundRequest request, SearchAttributes attributes) {
@@ -106,8 +107,8 @@ public final class RefundStarts {
                 .terminate(CANCEL_REFUSED_MESSAGE);
         RefundKey key = WorkflowIds.keyOf(workflowId);
         RefundRequest keyOnlyRequest = RefundRuns.keyOnly(key);
-        var unused =
-                WorkflowClient.start(client.newWorkflowStub(RefundWorkflow.class, options(key, keyOnlyRequest))::run, keyOnlyRequest);
+        var unused = WorkflowClient.start(
+                client.newWorkflowStub(RefundWorkflow.class, options(key, keyOnlyRequest))::run, keyOnlyRequest);
     }
 
     /** The refund's label in the UI: {@code REFUND 15.00 TWD of pay-1001}. */

@@ -37,7 +37,8 @@ public final class RequestSigner {
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .configure(JsonWriteFeature.WRITE_HEX_UPPER_CASE.mappedFeature(), false);
 
-    private record ReasonAndMetadata(@Nullable String reason, @Nullable Map<String, String> metadata) {}
+    private record ReasonAndMetadata(
+            @Nullable String reason, @Nullable Map<String, String> metadata) {}
 
     private final SigningSecret secret;
 
@@ -83,7 +84,10 @@ public final class RequestSigner {
         String signature = signRefund(request);
         RefundRequest signed = request.signed(signature);
         return signed.hasReasonOrMetadata()
-                ? signed.withReasonAndMetadata(null, null, encrypt(json(new ReasonAndMetadata(request.reason(), request.metadata())), signature))
+                ? signed.withReasonAndMetadata(
+                        null,
+                        null,
+                        encrypt(json(new ReasonAndMetadata(request.reason(), request.metadata())), signature))
                 : signed;
     }
 

@@ -191,7 +191,8 @@ class RequestSignerTest {
         assertThat(new RequestSigner("b".repeat(32)).decrypt(sent)).isEmpty();
         assertThat(own.decrypt(sent.signed("of another request"))).isEmpty();
         for (String damaged : List.of("", "?", "AAAA" + sent.encryptedText())) {
-            assertThat(own.decrypt(sent.withReasonAndMetadata(null, null, damaged))).isEmpty();
+            assertThat(own.decrypt(sent.withReasonAndMetadata(null, null, damaged)))
+                    .isEmpty();
         }
     }
 }

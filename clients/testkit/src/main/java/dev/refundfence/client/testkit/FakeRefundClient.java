@@ -293,7 +293,8 @@ public final class FakeRefundClient implements RefundClient {
         Money captured = larger(
                 payment.captured(),
                 capturedAtProvider.getOrDefault(payment.registered().providerPaymentId(), payment.captured()));
-        if (request.amount().minor() > captured.minor() - payment.refundedElsewhereMinor() - refundedOrReservedMinor(request.paymentId())) {
+        if (request.amount().minor()
+                > captured.minor() - payment.refundedElsewhereMinor() - refundedOrReservedMinor(request.paymentId())) {
             return storeRefusal(request, "exceeds_refundable", "amount_minor: more than is left of the payment");
         }
         Refund ready = new Refund(request, State.READY, null, null, null, null);

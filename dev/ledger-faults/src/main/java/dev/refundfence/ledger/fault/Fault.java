@@ -17,7 +17,8 @@ final class Fault {
 
     private final long seed;
 
-    // How many random numbers were drawn so far for each request (key and debit). The next one depends only on the seed, the request and
+    // How many random numbers were drawn so far for each request (key and debit). The next one depends only on the
+    // seed, the request and
     // this count, so that the order of concurrent requests does not change which of them get the fault.
     private final Map<String, Integer> drawsByRequest = new HashMap<>();
 

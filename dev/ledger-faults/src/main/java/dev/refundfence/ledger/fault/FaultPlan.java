@@ -90,13 +90,16 @@ class FaultPlan {
      * the later ones are not counted as injected.
      */
     Stream<Fault> selectFaults(InjectionPoint moment, CandidateRequest target) {
-        return active.faults().stream().filter(fault -> fault.injectionPoint == moment).filter(fault -> fault.selectAndCount(target));
+        return active.faults().stream()
+                .filter(fault -> fault.injectionPoint == moment)
+                .filter(fault -> fault.selectAndCount(target));
     }
 
     /** Waits for the fault's duration, or until its plan is replaced. No lock or database connection is held meanwhile. */
     void pause(Fault fault) {
         Plan plan = active;
-        // Skip the delay if the fault's plan was replaced a moment ago: the latch that would end the delay early belongs to that old plan.
+        // Skip the delay if the fault's plan was replaced a moment ago: the latch that would end the delay early
+        // belongs to that old plan.
         if (plan.faults().contains(fault)) {
             try {
                 var unused = plan.replaced().await(fault.delayMillis(), TimeUnit.MILLISECONDS);

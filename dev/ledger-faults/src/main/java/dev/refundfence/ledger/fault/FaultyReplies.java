@@ -35,7 +35,10 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
     private final DelayedRefundChanges delayedChanges;
 
     FaultyReplies(
-            FaultPlan plan, FaultyWebhookSender webhooks, ExpiringKeys expiringKeys, DelayedRefundChanges delayedChanges) {
+            FaultPlan plan,
+            FaultyWebhookSender webhooks,
+            ExpiringKeys expiringKeys,
+            DelayedRefundChanges delayedChanges) {
         this.plan = plan;
         this.webhooks = webhooks;
         this.expiringKeys = expiringKeys;
@@ -80,14 +83,18 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
     private void scheduleLaterFaults(EntryResult answer, CurrentRefund refund, CandidateRequest target) {
         Optional<Fault> timedPending = refund.pendingFault()
                 .filter(pending -> answer.status() == Status.PENDING)
-                // If the fault gives no duration, the refund stays pending until POST /ledger/_faults/status-changes ends it.
+                // If the fault gives no duration, the refund stays pending until POST /ledger/_faults/status-changes
+                // ends it.
                 .filter(pending -> pending.spec.ms() != null);
         timedPending.ifPresent(pending -> delayedChanges.schedule(
-                pending.delayMillis(), refund.refund(), book -> book.finishPendingRefund(refund.refund(), pending.pendingOutcome())));
+                pending.delayMillis(),
+                refund.refund(),
+                book -> book.finishPendingRefund(refund.refund(), pending.pendingOutcome())));
         plan.selectFaults(InjectionPoint.AFTER_EXECUTION, target).forEach(fault -> {
             switch (fault.kind) {
                 case RETURN ->
-                    delayedChanges.schedule(fault.delayMillis(), refund.refund(), book -> book.returnRefund(refund.refund()));
+                    delayedChanges.schedule(
+                            fault.delayMillis(), refund.refund(), book -> book.returnRefund(refund.refund()));
                 case FORGET_KEY -> expiringKeys.expireAfter(refund.refund(), fault.spec.ms());
                 default -> throw new IllegalStateException("not a fault of an executed refund: " + fault.kind);
             }
@@ -107,7 +114,8 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
         inject(InjectionPoint.BEFORE_LOOK_UP_REPLY, new CandidateRequest(null, debitInPath(request), true), request);
         List<EntryResult> items = page.items().stream()
                 .filter(item -> !plan.isHidden(item.txId()))
-                .map(item -> withWrongAmount(item, InjectionPoint.LOOK_UP_REPLY_BODY, new CandidateRequest(item.txId(), item.refTx(), true)))
+                .map(item -> withWrongAmount(
+                        item, InjectionPoint.LOOK_UP_REPLY_BODY, new CandidateRequest(item.txId(), item.refTx(), true)))
                 .toList();
         return new Page(items, page.nextCursor());
     }
@@ -133,7 +141,9 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
 
     private EntryResult withWrongAmount(EntryResult answer, InjectionPoint moment, CandidateRequest target) {
         // Only wrong_amount faults exist at these moments. If several apply, their errors add up.
-        long errorMinor = plan.selectFaults(moment, target).mapToLong(Fault::amountErrorMinor).sum();
+        long errorMinor = plan.selectFaults(moment, target)
+                .mapToLong(Fault::amountErrorMinor)
+                .sum();
         return errorMinor == 0
                 ? answer
                 : new EntryResult(

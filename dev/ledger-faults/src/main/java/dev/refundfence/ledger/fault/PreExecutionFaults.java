@@ -39,7 +39,8 @@ class PreExecutionFaults implements Function<EntryRequest, RefundTiming> {
     private RefundTiming injectIntoRefund(EntryRequest.Refund refund) {
         EntryKey key = refund.key();
         expiringKeys.expireIfDue(key);
-        CandidateRequest target = new CandidateRequest(key.txId(), refund.refTx(), book.find(key).isPresent());
+        CandidateRequest target =
+                new CandidateRequest(key.txId(), refund.refTx(), book.find(key).isPresent());
         plan.selectFaults(InjectionPoint.REQUEST_RECEIVED, target).forEach(this::inject);
         Optional<Fault> pending = target.replay() ? Optional.empty() : injectIntoFirstRequest(key.txId(), target);
         new CurrentRefund(key, pending).storeInRequest();
@@ -56,7 +57,8 @@ class PreExecutionFaults implements Function<EntryRequest, RefundTiming> {
 
     /** Applies the faults that affect only a refund's first request, not its repeats. Returns the one that makes it pending, if any. */
     private Optional<Fault> injectIntoFirstRequest(String key, CandidateRequest target) {
-        List<Fault> faults = plan.selectFaults(InjectionPoint.BEFORE_EXECUTION, target).toList();
+        List<Fault> faults =
+                plan.selectFaults(InjectionPoint.BEFORE_EXECUTION, target).toList();
         for (Fault fault : faults) {
             switch (fault.kind) {
                 case HIDE -> plan.hide(key, fault.spec.ms());

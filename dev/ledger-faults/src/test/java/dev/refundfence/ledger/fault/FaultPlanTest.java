@@ -93,7 +93,9 @@ class FaultPlanTest {
     }
 
     private static boolean applies(FaultPlan plan, CandidateRequest asked) {
-        return plan.selectFaults(InjectionPoint.BEFORE_REFUND_REPLY, asked).findAny().isPresent();
+        return plan.selectFaults(InjectionPoint.BEFORE_REFUND_REPLY, asked)
+                .findAny()
+                .isPresent();
     }
 
     private static FaultPlan plan(String json) {

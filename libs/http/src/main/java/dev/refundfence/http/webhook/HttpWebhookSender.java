@@ -32,7 +32,10 @@ public final class HttpWebhookSender implements WebhookSender {
     public DeliveryResult send(Webhook webhook, DueEvent event) {
         try {
             HttpResponse<InputStream> response = http.send(
-                    webhook.signedRequest(event, clock.instant()).timeout(timeout).build(), BodyHandlers.ofInputStream());
+                    webhook.signedRequest(event, clock.instant())
+                            .timeout(timeout)
+                            .build(),
+                    BodyHandlers.ofInputStream());
             // Only the status matters. The body is not read, because it could be endless or slow.
             response.body().close();
             return response.statusCode() / 100 == 2 ? new Delivered() : new Failed("HTTP " + response.statusCode());

@@ -75,7 +75,9 @@ public final class ReportCells {
         BigDecimal major = DECIMAL.matcher(row.text(column)).matches() ? new BigDecimal(row.text(column)) : null;
         if (major == null || major.scale() > Math.max(2, Money.decimals(currency))) {
             throw invalid(
-                    row, column, "like " + BigDecimal.valueOf(1250).setScale(Money.decimals(currency)) + SPREADSHEET_ADVICE);
+                    row,
+                    column,
+                    "like " + BigDecimal.valueOf(1250).setScale(Money.decimals(currency)) + SPREADSHEET_ADVICE);
         }
         return money(row, column, major.abs(), currency);
     }

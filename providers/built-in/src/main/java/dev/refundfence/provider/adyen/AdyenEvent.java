@@ -178,10 +178,11 @@ record AdyenEvent(Json item) {
             // If our refund is refused as "already refunded", report that the payment may have a refund that we do not
             // know. If somebody else's refund is refused, our own earlier refund is the likely cause, so there is
             // nothing to report.
-            PaymentHint earlierRefundHint =
-                    status == Status.FAILED && providerKey() != null && refusal().saysRefundedOrDisputed()
-                            ? new PaymentHint(List.of(refund.providerPaymentId()), null)
-                            : null;
+            PaymentHint earlierRefundHint = status == Status.FAILED
+                            && providerKey() != null
+                            && refusal().saysRefundedOrDisputed()
+                    ? new PaymentHint(List.of(refund.providerPaymentId()), null)
+                    : null;
             // The refund existed at the event's date, so that is the latest time at which it can have been created.
             ProviderEvent event =
                     refund.toEvent(id(), evidence(), status == Status.FAILED ? null : item.time("eventDate"));

@@ -45,7 +45,8 @@ final class AdyenGateway extends HttpGateway {
     private static final int LONGEST_REFERENCE = 80;
 
     /** The values of {@code merchantRefundReason}. Adyen takes no free text as a reason. */
-    private static final Set<String> MERCHANT_REFUND_REASONS = Set.of("FRAUD", "CUSTOMER REQUEST", "RETURN", "DUPLICATE", "OTHER");
+    private static final Set<String> MERCHANT_REFUND_REASONS =
+            Set.of("FRAUD", "CUSTOMER REQUEST", "RETURN", "DUPLICATE", "OTHER");
 
     AdyenGateway(ProviderSettings settings) {
         super(settings);
@@ -81,7 +82,8 @@ final class AdyenGateway extends HttpGateway {
                         send.amount().currency(),
                         AdyenAmounts.toWire(send.amount()),
                         labels.orderNumber().isEmpty() ? key : labels.reference(key, LONGEST_REFERENCE),
-                        Json.optionalField("merchantRefundReason", MERCHANT_REFUND_REASONS.contains(reason) ? reason : ""));
+                        Json.optionalField(
+                                "merchantRefundReason", MERCHANT_REFUND_REASONS.contains(reason) ? reason : ""));
     }
 
     @Override
@@ -120,7 +122,9 @@ final class AdyenGateway extends HttpGateway {
         if (reply.status() / 100 != 2
                 || amount == null
                 || !PSP_REFERENCE_PATTERN.matcher(body.string("pspReference")).matches()
-                || !PSP_REFERENCE_PATTERN.matcher(body.string("paymentPspReference")).matches()) {
+                || !PSP_REFERENCE_PATTERN
+                        .matcher(body.string("paymentPspReference"))
+                        .matches()) {
             return new ProviderResult(errorOutcome(reply, body), new Reply("http_" + reply.status(), null, evidence))
                     .withReason(body.string("message"));
         }

@@ -66,8 +66,8 @@ public final class AdyenReport extends Report {
             return null;
         }
         requireSameAccountInAllRows(row.text("merchant account"));
-        Instant at =
-                ReportCells.time(row, "creation date", ZoneOffset.ofHours(UTC_OFFSET_HOURS.getOrDefault(row.text("timezone"), 0)));
+        Instant at = ReportCells.time(
+                row, "creation date", ZoneOffset.ofHours(UTC_OFFSET_HOURS.getOrDefault(row.text("timezone"), 0)));
         extendPeriod(at);
         // A complete file ends with a payout or a balance transfer. A balance transfer can also be the first row, so
         // either marks the end only if no refund follows it.

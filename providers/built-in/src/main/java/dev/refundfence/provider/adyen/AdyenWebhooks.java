@@ -46,7 +46,8 @@ final class AdyenWebhooks implements WebhookReader {
         live = AdyenProvider.isLive(settings);
         String login = settings.get("webhook-user") + ":" + settings.get("webhook-password");
         expectedAuthorization = bytes("Basic " + Base64.getEncoder().encodeToString(bytes(login)));
-        hmacKeys = settings.webhookSecrets().stream().map(HexFormat.of()::parseHex).toList();
+        hmacKeys =
+                settings.webhookSecrets().stream().map(HexFormat.of()::parseHex).toList();
     }
 
     @Override

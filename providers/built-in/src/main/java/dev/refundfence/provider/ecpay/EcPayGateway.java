@@ -136,7 +136,8 @@ final class EcPayGateway extends HttpGateway {
                 cardDetail.requestBody(trade).getBytes(StandardCharsets.UTF_8));
         return result instanceof HttpResult.Replied reply && JSON_API_UNAVAILABLE.contains(reply.status())
                 ? ""
-                : cardDetail.authorisationNumberIn(PaymentReadException.requireOkBody(result, EcPayReplies::notSentIfLockedOut));
+                : cardDetail.authorisationNumberIn(
+                        PaymentReadException.requireOkBody(result, EcPayReplies::notSentIfLockedOut));
     }
 
     private HttpResult post(String path, Map<String, String> fields) {

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.ecpay;
 
-import static dev.refundfence.provider.PaymentReadException.requireReadable;
 import static dev.refundfence.provider.PaymentReadException.requireField;
+import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.PaymentReadException;
@@ -38,7 +38,8 @@ final class EcPayOrder {
         int item = signed.lastIndexOf("&ItemName=");
         int merchant = signed.lastIndexOf("&MerchantID=");
         requireReadable(item >= 0 && merchant > item);
-        List<String> gwsrs = AUTHORISATION_NUMBER_FIELD.matcher(signed.substring(0, item))
+        List<String> gwsrs = AUTHORISATION_NUMBER_FIELD
+                .matcher(signed.substring(0, item))
                 .results()
                 .map(found -> found.group(1))
                 .toList();
@@ -62,7 +63,8 @@ final class EcPayOrder {
         }
         Money amount = WholeDollars.parse(rest.getOrDefault("TradeAmt", ""));
         if (amount != null && !amount.equals(registered)) {
-            throw wrongRegistrationError("ECPay shows another amount for the payment's MerchantTradeNo than for its gwsr");
+            throw wrongRegistrationError(
+                    "ECPay shows another amount for the payment's MerchantTradeNo than for its gwsr");
         }
         return "";
     }

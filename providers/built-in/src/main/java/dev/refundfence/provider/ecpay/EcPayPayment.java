@@ -1,7 +1,7 @@
 package dev.refundfence.provider.ecpay;
 
-import static dev.refundfence.provider.PaymentReadException.requireReadable;
 import static dev.refundfence.provider.PaymentReadException.requireField;
+import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Json;
@@ -130,7 +130,8 @@ final class EcPayPayment {
         return switch (lastCapture) {
             case SETTLED -> Capture.DONE;
             case BEING_CANCELLED, CANCELLED_OR_DECLINED -> Capture.ENDED;
-            case AUTHORISED, SETTLING, WITHDRAWN -> overall == State.CANCELLED_OR_DECLINED ? Capture.ENDED : Capture.AWAITED;
+            case AUTHORISED, SETTLING, WITHDRAWN ->
+                overall == State.CANCELLED_OR_DECLINED ? Capture.ENDED : Capture.AWAITED;
         };
     }
 

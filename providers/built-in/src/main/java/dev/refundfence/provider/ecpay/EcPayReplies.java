@@ -1,7 +1,7 @@
 package dev.refundfence.provider.ecpay;
 
-import static dev.refundfence.provider.PaymentReadException.requireReadable;
 import static dev.refundfence.provider.PaymentReadException.requireField;
+import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
@@ -55,7 +55,8 @@ final class EcPayReplies {
             String code = fields.getOrDefault("RtnCode", "");
             return code.matches("-?[0-9]{1,10}")
                     ? new ProviderResult(
-                                    outcome(code, fields, merchantId, trade), new Reply(code, null, evidenceJson(fields)))
+                                    outcome(code, fields, merchantId, trade),
+                                    new Reply(code, null, evidenceJson(fields)))
                             .withReason(code.equals("1") ? "" : fields.getOrDefault("RtnMsg", ""))
                     : new ProviderResult(UNREADABLE, new Reply("http_200", null, "{}"));
         });
@@ -65,10 +66,9 @@ final class EcPayReplies {
         try {
             String text = PaymentReadException.requireOkBody(http, EcPayReplies::notSentIfLockedOut);
             Json body = Json.parse(text);
-            NotSent refusal =
-                    WRONG_CHECK_MAC_VALUE.equals(EcPayForm.parse(text).get("RtnCode"))
-                            ? new NotSent(StopReason.CREDENTIALS_REFUSED)
-                            : queryRefusal(body.string("RtnMsg"));
+            NotSent refusal = WRONG_CHECK_MAC_VALUE.equals(EcPayForm.parse(text).get("RtnCode"))
+                    ? new NotSent(StopReason.CREDENTIALS_REFUSED)
+                    : queryRefusal(body.string("RtnMsg"));
             if (refusal != null) {
                 return new PaymentRead.NoAnswer(refusal);
             }
@@ -139,7 +139,9 @@ final class EcPayReplies {
     static @Nullable NotSent notSentIfLockedOut(Replied reply) {
         return reply.status() == 403
                 ? new NotSent(
-                        StopReason.LOCKED_OUT, "ECPay answers 403, as it does after calls that came too fast", LOCK_OUT_DURATION)
+                        StopReason.LOCKED_OUT,
+                        "ECPay answers 403, as it does after calls that came too fast",
+                        LOCK_OUT_DURATION)
                 : null;
     }
 

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
  */
 record EcPayTrade(String merchantTradeNo, String tradeNo, String gwsr) {
 
-    private static final Pattern PAYMENT_ID_FORMAT = Pattern.compile("([A-Za-z0-9]{1,20})/([A-Za-z0-9]{1,20})/([1-9][0-9]{0,19})");
+    private static final Pattern PAYMENT_ID_FORMAT =
+            Pattern.compile("([A-Za-z0-9]{1,20})/([A-Za-z0-9]{1,20})/([1-9][0-9]{0,19})");
 
     /** Parses {@code MerchantTradeNo/TradeNo/gwsr}. Throws {@link IllegalArgumentException} for another format. */
     static EcPayTrade of(String providerPaymentId) {

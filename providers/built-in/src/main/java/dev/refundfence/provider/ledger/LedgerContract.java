@@ -75,7 +75,8 @@ public final class LedgerContract {
     public static final ProviderContract DEFAULT = ProviderContract.NO_GUARANTEES
             .with(KEY_PROMISE)
             .with(LOOKUP_PROMISE)
-            .with(new TimeLimits(MAX_IN_FLIGHT, POLL_DELAYS, POLL_DELAYS_WITH_WEBHOOKS, MAX_TIME_PENDING, MAX_TIME_UNKNOWN))
+            .with(new TimeLimits(
+                    MAX_IN_FLIGHT, POLL_DELAYS, POLL_DELAYS_WITH_WEBHOOKS, MAX_TIME_PENDING, MAX_TIME_UNKNOWN))
             .with(new HttpLimits(CONNECT_TIMEOUT, READ_TIMEOUT, REQUESTS_PER_SECOND))
             .with(CAPABILITIES);
 }

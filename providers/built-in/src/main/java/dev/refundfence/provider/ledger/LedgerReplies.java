@@ -121,7 +121,9 @@ final class LedgerReplies {
             case "PENDING" -> ReportedRefund.Status.PENDING;
             case "FAILED", "RETURNED" -> ReportedRefund.Status.FAILED;
             default ->
-                REFUSAL_STATUSES.contains(entry.status()) ? ReportedRefund.Status.FAILED : ReportedRefund.Status.UNKNOWN;
+                REFUSAL_STATUSES.contains(entry.status())
+                        ? ReportedRefund.Status.FAILED
+                        : ReportedRefund.Status.UNKNOWN;
         };
     }
 
@@ -157,9 +159,14 @@ final class LedgerReplies {
     }
 
     /** Looks the refund up in a list. {@code fetch} requests the page after a cursor, or the first page. */
-    static ProviderResult lookUpInList(SendRequest send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
+    static ProviderResult lookUpInList(
+            SendRequest send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
         return RefundListSearch.search(
-                send, maxRequests, fetch, body -> parsePage(send, LedgerBody.parse(body)), http -> lookUpResult(send, http));
+                send,
+                maxRequests,
+                fetch,
+                body -> parsePage(send, LedgerBody.parse(body)),
+                http -> lookUpResult(send, http));
     }
 
     private static RefundListSearch.Page parsePage(SendRequest send, LedgerBody body) {
@@ -227,7 +234,8 @@ final class LedgerReplies {
 
     /** A look-up's 404 means "no such refund" only with the ledger's code {@code not_found}; any other 404 may come from a proxy. */
     private ProviderOutcome notFoundOutcome(LedgerBody body) {
-        boolean isFromLedger = action == NextAction.RECONCILE && body.errorCode().equals("not_found");
+        boolean isFromLedger =
+                action == NextAction.RECONCILE && body.errorCode().equals("not_found");
         return isFromLedger ? new NotFound("by our key") : unknownOutcome(404, body);
     }
 

@@ -53,7 +53,9 @@ final class LedgerWebhooks implements WebhookReader {
     @Override
     public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
         String time = String.join(",", headers.getOrDefault("webhook-timestamp", List.of()));
-        if (!headers.containsKey(ID_HEADER) || !headers.containsKey("webhook-signature") || !time.matches("\\d{1,12}")) {
+        if (!headers.containsKey(ID_HEADER)
+                || !headers.containsKey("webhook-signature")
+                || !time.matches("\\d{1,12}")) {
             return new Forged("it lacks one of the three Webhook-* headers: let every proxy pass them on");
         }
         String text = WebhookReader.decodeUtf8(body);

@@ -52,7 +52,8 @@ final class LinePayGateway extends HttpGateway {
         String body = storedRequest(send);
         requirePaymentId(send.providerPaymentId());
         String path = PAYMENTS_PATH + "/" + send.providerPaymentId() + "/refund";
-        HttpResult result = http.exchange(withSignatureHeaders(settings.request(path), path, body), "POST", body.getBytes(UTF_8));
+        HttpResult result =
+                http.exchange(withSignatureHeaders(settings.request(path), path, body), "POST", body.getBytes(UTF_8));
         return ProviderResult.fromHttp(result, LinePayReplies::sendResult);
     }
 
@@ -73,7 +74,8 @@ final class LinePayGateway extends HttpGateway {
     private PaymentRead.Described queryPayment(String id) throws PaymentReadException {
         requirePaymentId(id);
         String parameters = "transactionId=" + id;
-        HttpRequest.Builder get = withSignatureHeaders(settings.request(PAYMENTS_PATH + "?" + parameters), PAYMENTS_PATH, parameters);
+        HttpRequest.Builder get =
+                withSignatureHeaders(settings.request(PAYMENTS_PATH + "?" + parameters), PAYMENTS_PATH, parameters);
         String body = PaymentReadException.requireOkBody(http.exchange(get, "GET", new byte[0]), error -> null);
         return LinePayPayment.parse(id, Json.parse(body));
     }

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.linepay;
 
-import static dev.refundfence.provider.PaymentReadException.requireReadable;
 import static dev.refundfence.provider.PaymentReadException.requireField;
+import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Json;
@@ -83,8 +83,10 @@ final class LinePayPayment {
             for (Json refund : requireField(payment.items("refundList"))) {
                 String id = refund.scalar("refundTransactionId");
                 String negative = refund.scalar("refundAmount");
-                requireReadable(LinePayReplies.isTransactionId(id) && !refunds.containsKey(id) && negative.startsWith("-"));
-                long minor = requireField(WholeDollars.parse(negative.substring(1))).minor();
+                requireReadable(
+                        LinePayReplies.isTransactionId(id) && !refunds.containsKey(id) && negative.startsWith("-"));
+                long minor =
+                        requireField(WholeDollars.parse(negative.substring(1))).minor();
                 requireReadable(minor > 0);
                 refunds.put(id, minor);
             }

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.mollie;
 
-import static dev.refundfence.provider.PaymentReadException.requireReadable;
 import static dev.refundfence.provider.PaymentReadException.requireField;
+import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Truncate;
@@ -176,7 +176,8 @@ final class MollieGateway extends HttpGateway {
             // A query without an idempotency key precedes a payout by bank transfer. Mollie itself refuses a refund
             // that exceeds amountRemaining, but only this check stops such a transfer.
             boolean stopsTransfer = query.key() == null
-                    && isRemainingUnexpectedlyLow(payment, query.amount(), captured.minor() - refunded.minor() - chargedBack);
+                    && isRemainingUnexpectedlyLow(
+                            payment, query.amount(), captured.minor() - refunded.minor() - chargedBack);
             RefundCoverage verdict = (complete && !stopsTransfer) || judged == RefundCoverage.CONTAINS_THIS_REFUND
                     ? judged
                     : RefundCoverage.UNEXPLAINED;
@@ -216,7 +217,9 @@ final class MollieGateway extends HttpGateway {
     }
 
     private static Money amountOrZero(Json payment, String field, Money captured) throws PaymentReadException {
-        return payment.has(field) ? requireField(MollieRefund.amount(payment, field)) : new Money(0, captured.currency());
+        return payment.has(field)
+                ? requireField(MollieRefund.amount(payment, field))
+                : new Money(0, captured.currency());
     }
 
     private void listChargebacks(String payment, List<Dispute> disputes) throws PaymentReadException {

@@ -89,7 +89,8 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
      * API key to another host.
      */
     static Optional<String> nextPageStartId(Json page) {
-        Matcher from = Pattern.compile("[?&]from=(" + ID_PATTERN + ")(&|$)").matcher(page.string("_links", "next", "href"));
+        Matcher from =
+                Pattern.compile("[?&]from=(" + ID_PATTERN + ")(&|$)").matcher(page.string("_links", "next", "href"));
         return from.find() ? Optional.of(from.group(1)) : Optional.empty();
     }
 

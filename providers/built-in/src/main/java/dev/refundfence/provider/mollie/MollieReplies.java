@@ -83,7 +83,9 @@ final class MollieReplies {
             MollieRefund refund = reply.status() == 200 || reply.status() == 201
                     ? MollieRefund.parse(Json.parse(reply.body()))
                     : null;
-            return refund == null ? rejectedOrUnknownResult(reply) : refund.parsed().toResult(send, refund.evidence());
+            return refund == null
+                    ? rejectedOrUnknownResult(reply)
+                    : refund.parsed().toResult(send, refund.evidence());
         });
     }
 

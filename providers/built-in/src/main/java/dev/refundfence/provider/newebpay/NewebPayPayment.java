@@ -1,7 +1,7 @@
 package dev.refundfence.provider.newebpay;
 
-import static dev.refundfence.provider.PaymentReadException.requireReadable;
 import static dev.refundfence.provider.PaymentReadException.requireField;
+import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Json;
@@ -70,7 +70,8 @@ final class NewebPayPayment {
             }
             Money captured = WholeDollars.parse(result.scalar("CloseAmt"));
             if (captured != null && captured.minor() > 0 && captured.minor() < amount.minor()) {
-                throw unsupportedPaymentError("only a part of it was captured, and only whole payments are refunded at NewebPay");
+                throw unsupportedPaymentError(
+                        "only a part of it was captured, and only whole payments are refunded at NewebPay");
             }
         }
         Money left = requireField(WholeDollars.parse(result.scalar("BackBalance")));

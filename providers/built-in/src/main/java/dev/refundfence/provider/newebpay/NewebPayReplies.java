@@ -69,7 +69,8 @@ final class NewebPayReplies {
         }
     }
 
-    private static ProviderOutcome acceptedOutcome(NewebPayTrade trade, Json result, Money requested, @Nullable Money amount) {
+    private static ProviderOutcome acceptedOutcome(
+            NewebPayTrade trade, Json result, Money requested, @Nullable Money amount) {
         if (trade.isContradictedBy(result)) {
             return new Mismatch("another payment");
         }

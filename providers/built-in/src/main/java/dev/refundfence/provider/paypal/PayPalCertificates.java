@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class PayPalCertificates {
 
     private static final String CERTS_PATH = "/v1/notifications/certs/";
-    private static final Pattern CERT_URL_PATTERN = Pattern.compile("(https?://[^/]+)" + CERTS_PATH + "(CERT-[A-Za-z0-9-]{1,100})");
+    private static final Pattern CERT_URL_PATTERN =
+            Pattern.compile("(https?://[^/]+)" + CERTS_PATH + "(CERT-[A-Za-z0-9-]{1,100})");
 
     private static final Pattern WEBHOOK_SIGNER_SUBJECT =
             Pattern.compile("(^|,)CN=messageverificationcerts(\\.sandbox)?\\.paypal\\.com(,|$)");
@@ -97,6 +98,8 @@ final class PayPalCertificates {
 
     /** Whether it is issued to the name with which PayPal signs webhooks. */
     static boolean isForWebhooks(X509Certificate certificate) {
-        return WEBHOOK_SIGNER_SUBJECT.matcher(certificate.getSubjectX500Principal().getName()).find();
+        return WEBHOOK_SIGNER_SUBJECT
+                .matcher(certificate.getSubjectX500Principal().getName())
+                .find();
     }
 }

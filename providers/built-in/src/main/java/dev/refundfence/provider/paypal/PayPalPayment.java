@@ -1,7 +1,7 @@
 package dev.refundfence.provider.paypal;
 
-import static dev.refundfence.provider.PaymentReadException.requireReadable;
 import static dev.refundfence.provider.PaymentReadException.requireField;
+import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Dispute;
@@ -42,7 +42,8 @@ final class PayPalPayment {
     private static final int MAX_UNLISTED_REFUNDS = 20;
 
     private static final Set<String> UNPAID_STATUSES = Set.of("DECLINED", "FAILED");
-    private static final Set<String> ENDED_BY_REFUND_REASONS = Set.of("SELLER_ISSUED_REFUND", "PARTIAL_REFUND_OFFER_ACCEPTED");
+    private static final Set<String> ENDED_BY_REFUND_REASONS =
+            Set.of("SELLER_ISSUED_REFUND", "PARTIAL_REFUND_OFFER_ACCEPTED");
 
     private final PayPalApi api;
     private final PaymentQuery query;
@@ -87,7 +88,8 @@ final class PayPalPayment {
                 .filter(capture -> !UNPAID_STATUSES.contains(capture.string("status")))
                 .map(capture -> capture.string("id"))
                 .toList();
-        requireReadable(order.string("id").equals(orderId) && ids.stream().allMatch(PayPalRefund.ID_PATTERN.asMatchPredicate()));
+        requireReadable(order.string("id").equals(orderId)
+                && ids.stream().allMatch(PayPalRefund.ID_PATTERN.asMatchPredicate()));
         if (ids.size() != 1) {
             throw new IllegalArgumentException("provider_payment_id is a PayPal order with "
                     + (ids.isEmpty()
@@ -105,7 +107,8 @@ final class PayPalPayment {
         if (UNPAID_STATUSES.contains(status) || (status.equals("PENDING") && !isHeldForDispute(capture))) {
             return new Money(0, amount.currency());
         }
-        requireReadable(Set.of("COMPLETED", "PENDING", "PARTIALLY_REFUNDED", "REFUNDED").contains(status));
+        requireReadable(
+                Set.of("COMPLETED", "PENDING", "PARTIALLY_REFUNDED", "REFUNDED").contains(status));
         return amount;
     }
 
@@ -171,7 +174,8 @@ final class PayPalPayment {
         return new PaymentRead.Described(
                 amount,
                 null,
-                isHeldForDispute(capture) || disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
+                isHeldForDispute(capture)
+                        || disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
                 verdict,
                 verdict == RefundCoverage.UNEXPLAINED ? refundedTotalHint : null,
                 null,
@@ -183,7 +187,8 @@ final class PayPalPayment {
         HttpResult http = order == null ? null : api.get(order);
         return http == null || PayPalReplies.isMissingOrForbidden(http)
                 ? null
-                : requireField(PayPalRefund.parseFromOrder(parseOkBody(http, "order"), query.providerPaymentId(), query.key()));
+                : requireField(PayPalRefund.parseFromOrder(
+                        parseOkBody(http, "order"), query.providerPaymentId(), query.key()));
     }
 
     /** Adds the refunds of our records that {@code found} lacks, each by its id. Returns whether PayPal has shown them all. */
@@ -195,9 +200,11 @@ final class PayPalPayment {
         }
         int expected = found.size() + unlisted.size();
         for (String id : unlisted) {
-            HttpResult http = PayPalRefund.ID_PATTERN.matcher(id).matches() ? api.get("/v2/payments/refunds/" + id) : null;
+            HttpResult http =
+                    PayPalRefund.ID_PATTERN.matcher(id).matches() ? api.get("/v2/payments/refunds/" + id) : null;
             if (http != null && !PayPalReplies.isMissingOrForbidden(http)) {
-                PayPalRefund refund = requireField(PayPalRefund.parse(parseOkBody(http, "refund"), query.providerPaymentId()));
+                PayPalRefund refund =
+                        requireField(PayPalRefund.parse(parseOkBody(http, "refund"), query.providerPaymentId()));
                 if (refund.id().equals(id)
                         && refund.parsed().providerPaymentId().equals(query.providerPaymentId())) {
                     found.add(refund);

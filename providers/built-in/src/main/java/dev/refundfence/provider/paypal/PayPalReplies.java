@@ -60,7 +60,8 @@ final class PayPalReplies {
                     .filter(Objects::nonNull)
                     .toList();
             if (!issues.isEmpty() && refusals.size() == issues.size()) {
-                boolean wasRefundedOrChargedBack = issues.stream().anyMatch(REFUNDED_OR_CHARGED_BACK.asMatchPredicate());
+                boolean wasRefundedOrChargedBack =
+                        issues.stream().anyMatch(REFUNDED_OR_CHARGED_BACK.asMatchPredicate());
                 return errorResult(
                         refusals.getFirst(),
                         reply,
@@ -110,7 +111,9 @@ final class PayPalReplies {
             if (refund != null) {
                 return ProviderResult.found(id, refund.toLookUpEvent());
             }
-            return isMissing(reply) ? errorResult(new NotFound("by its id"), reply, null) : rejectedOrUnknownResult(reply);
+            return isMissing(reply)
+                    ? errorResult(new NotFound("by its id"), reply, null)
+                    : rejectedOrUnknownResult(reply);
         });
     }
 

@@ -15,19 +15,22 @@ final class ConnectSettings {
     private static final String REFUND_APPLICATION_FEE = "refund-application-fee";
 
     /** Why a destination charge is not refunded without the settings. */
-    static final String NOT_CONFIGURED = "it is a Connect destination charge: set the provider's " + REVERSE_TRANSFER + " and "
-            + REFUND_APPLICATION_FEE + " to true or false, to say whether the seller's transfer and our fee are taken back";
+    static final String NOT_CONFIGURED = "it is a Connect destination charge: set the provider's " + REVERSE_TRANSFER
+            + " and " + REFUND_APPLICATION_FEE
+            + " to true or false, to say whether the seller's transfer and our fee are taken back";
 
     private ConnectSettings() {}
 
     static Optional<String> validate(ProviderSettings settings) {
         List<String> both = List.of(settings.get(REVERSE_TRANSFER), settings.get(REFUND_APPLICATION_FEE));
         if (both.equals(List.of("false", "true"))) {
-            return Optional.of(REFUND_APPLICATION_FEE + " must be false while " + REVERSE_TRANSFER + " is, because Stripe requires that");
+            return Optional.of(REFUND_APPLICATION_FEE + " must be false while " + REVERSE_TRANSFER
+                    + " is, because Stripe requires that");
         }
         return both.equals(List.of("", "")) || both.stream().allMatch(value -> value.matches("true|false"))
                 ? Optional.empty()
-                : Optional.of(REVERSE_TRANSFER + " and " + REFUND_APPLICATION_FEE + " must be set together, each to true or false");
+                : Optional.of(REVERSE_TRANSFER + " and " + REFUND_APPLICATION_FEE
+                        + " must be set together, each to true or false");
     }
 
     static boolean isConfigured(ProviderSettings settings) {

@@ -166,7 +166,9 @@ record StripeBody(Json json, String text) {
             Long amount = funds.json.number("amount");
             if (funds.string("currency").equalsIgnoreCase(currency) && amount != null) {
                 Money magnitude = StripeAmounts.fromWire(Math.abs(amount), funds.string("currency"));
-                return magnitude == null ? null : new Money(Long.signum(amount) * magnitude.minor(), magnitude.currency());
+                return magnitude == null
+                        ? null
+                        : new Money(Long.signum(amount) * magnitude.minor(), magnitude.currency());
             }
         }
         return null;
@@ -223,7 +225,9 @@ record StripeBody(Json json, String text) {
     /** This object as a dispute; null if it lacks its id or names no payment, as in a thin event. */
     @Nullable
     Dispute dispute(@Nullable Instant reportedAt) {
-        return isCharge() || paymentIds().isEmpty() || !ID_PATTERN.matcher(string("id")).matches()
+        return isCharge()
+                        || paymentIds().isEmpty()
+                        || !ID_PATTERN.matcher(string("id")).matches()
                 ? null
                 : new Dispute(string("id"), paymentIds(), disputeStatus(), disputedAmount(), reportedAt);
     }

@@ -50,14 +50,16 @@ public final class StripeContract {
 
     // Webhooks arrive late, twice and in any order, so a look-up must confirm them (false). Partial refunds are
     // possible (true). A refund request has no currency, so the payment is read before each send to check it (true).
-    private static final Capabilities CAPABILITIES = new Capabilities(false, true, StripeAmounts.COARSER_THAN_ISO, true);
+    private static final Capabilities CAPABILITIES =
+            new Capabilities(false, true, StripeAmounts.COARSER_THAN_ISO, true);
 
     private StripeContract() {}
 
     public static final ProviderContract DEFAULT = ProviderContract.NO_GUARANTEES
             .with(IDEMPOTENCY_KEY)
             .with(LOOKUP)
-            .with(new TimeLimits(MAX_IN_FLIGHT, POLLING_DELAYS, TimeLimits.HOUR_THEN_DAILY, MAX_PENDING_TIME, MAX_UNKNOWN_TIME))
+            .with(new TimeLimits(
+                    MAX_IN_FLIGHT, POLLING_DELAYS, TimeLimits.HOUR_THEN_DAILY, MAX_PENDING_TIME, MAX_UNKNOWN_TIME))
             .with(HTTP_LIMITS)
             .with(CAPABILITIES);
 }

@@ -122,7 +122,8 @@ final class StripeGateway extends HttpGateway {
     @Override
     public ProviderResult find(String providerRefundId) {
         return StripeBody.ID_PATTERN.matcher(providerRefundId).matches()
-                ? StripePayments.findRefund(providerRefundId, contract().lookup().maxRequests(), this::get)
+                ? StripePayments.findRefund(
+                        providerRefundId, contract().lookup().maxRequests(), this::get)
                 : new ProviderResult(new ProviderOutcome.NotFound("no id of Stripe's"), null);
     }
 

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.stripe;
 
-import static dev.refundfence.provider.PaymentReadException.requireReadable;
 import static dev.refundfence.provider.PaymentReadException.requireField;
+import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
@@ -128,9 +128,11 @@ final class StripePayments {
                 payment.refundedTotalHint == null
                         ? result
                         : ProviderResult.found(
-                                id, StripeReplies.toEvent(id, StripeBody.parse(reply.body()), payment.refundedTotalHint));
+                                id,
+                                StripeReplies.toEvent(id, StripeBody.parse(reply.body()), payment.refundedTotalHint));
             case RELEASED -> new ProviderResult(new Failed(id, RELEASED_REST_CATEGORY), null);
-            case PRESUMABLY_RELEASED -> new ProviderResult(new Declined(RELEASED_REST_CATEGORY), null, result.reports());
+            case PRESUMABLY_RELEASED ->
+                new ProviderResult(new Declined(RELEASED_REST_CATEGORY), null, result.reports());
             // The refund stays unconfirmed, and meanwhile lowers the refundable balance. If it were confirmed now, a
             // released rest would lower that balance for good.
             case UNANSWERED -> new ProviderResult(new Unknown("the refund's payment could not be read"), null);
@@ -229,7 +231,8 @@ final class StripePayments {
         Money total = StripeAmounts.fromWire(refunded, currency);
         // The refunded total of a disputed or partly captured charge is not trusted. Report zero instead, which leaves
         // the refundable balance alone and only makes the application read the payment again.
-        boolean isTotalTrusted = !requireField(charge.booleanField("disputed")) && total != null && charge.uncapturedAmount() == 0;
+        boolean isTotalTrusted =
+                !requireField(charge.booleanField("disputed")) && total != null && charge.uncapturedAmount() == 0;
         refundedTotalHint = new PaymentHint(List.of(paymentId), isTotalTrusted ? total : new Money(0, currency));
         return refunded;
     }
@@ -280,7 +283,10 @@ final class StripePayments {
         long refunded = requireField(charge.number("amount_refunded"));
         isListBelowTotal = listedSum < refunded;
         // The sublist leaves out the released rest, which is the last entry.
-        if (!complete || mayHavePaidAlready || isListBelowTotal || sumsBelowOurRecords(entries.subList(0, listed.size()), query)) {
+        if (!complete
+                || mayHavePaidAlready
+                || isListBelowTotal
+                || sumsBelowOurRecords(entries.subList(0, listed.size()), query)) {
             return RefundCoverage.UNEXPLAINED;
         }
         // Read the refunded total again, because the list may lag: if it lacks an older refund but has a new one of the
@@ -374,8 +380,11 @@ final class StripePayments {
         }
     }
 
-    private EntryKind kindOf(StripeRefund refund, StripeBody charge, boolean knownAsOldest) throws PaymentReadException {
-        if (isCertainlyRefund(refund) || charge.uncapturedAmount() == 0 || refund.wireAmount() != charge.uncapturedAmount()) {
+    private EntryKind kindOf(StripeRefund refund, StripeBody charge, boolean knownAsOldest)
+            throws PaymentReadException {
+        if (isCertainlyRefund(refund)
+                || charge.uncapturedAmount() == 0
+                || refund.wireAmount() != charge.uncapturedAmount()) {
             return EntryKind.REFUND;
         }
         if (refund.wireAmount() > requireField(charge.number("amount_captured"))) {
@@ -389,7 +398,9 @@ final class StripePayments {
         }
         // Unless the balance transaction shows a released rest, assume a refund. A wrong guess then only lowers the
         // refundable balance, whereas overlooking a refund could pay the customer twice.
-        return reportingCategory(refund.balanceTransaction()).equals(RELEASED_REST_CATEGORY) ? EntryKind.RELEASED : EntryKind.REFUND;
+        return reportingCategory(refund.balanceTransaction()).equals(RELEASED_REST_CATEGORY)
+                ? EntryKind.RELEASED
+                : EntryKind.REFUND;
     }
 
     private static boolean isCertainlyRefund(StripeRefund refund) {
@@ -439,7 +450,9 @@ final class StripePayments {
     private StripeBody fetchById() throws PaymentReadException {
         StripeBody payment = StripeRequest.isChargeId(paymentId)
                 ? fetch("/v1/charges/" + paymentId, "Charges")
-                : fetch("/v1/payment_intents/" + paymentId + "?expand%5B%5D=" + LATEST_CHARGE_FIELD, "PaymentIntents and Charges");
+                : fetch(
+                        "/v1/payment_intents/" + paymentId + "?expand%5B%5D=" + LATEST_CHARGE_FIELD,
+                        "PaymentIntents and Charges");
         requireReadable(payment.string("id").equals(paymentId));
         return payment;
     }

@@ -115,9 +115,14 @@ final class StripeReplies {
     }
 
     /** Looks the refund up in a list. {@code fetch} requests the page after a refund id, or the first page. */
-    static ProviderResult searchRefundList(SendRequest send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
+    static ProviderResult searchRefundList(
+            SendRequest send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
         return RefundListSearch.search(
-                send, maxRequests, fetch, body -> parsePage(send, StripeBody.parse(body)), http -> lookUpResult(send, http));
+                send,
+                maxRequests,
+                fetch,
+                body -> parsePage(send, StripeBody.parse(body)),
+                http -> lookUpResult(send, http));
     }
 
     private static RefundListSearch.Page parsePage(SendRequest send, StripeBody body) {

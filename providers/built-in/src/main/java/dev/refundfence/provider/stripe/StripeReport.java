@@ -123,7 +123,9 @@ public final class StripeReport extends Report {
                 row.number(),
                 ofDispute ? null : ReportCells.providerKey(row, PROVIDER_KEY_COLUMN),
                 id,
-                lacksCustomerAmount ? settled : ReportCells.decimalAmount(row, "customer_facing_amount", "customer_facing_currency"),
+                lacksCustomerAmount
+                        ? settled
+                        : ReportCells.decimalAmount(row, "customer_facing_amount", "customer_facing_currency"),
                 status,
                 namesNoPayment ? List.of() : ReportCells.ids(row, "payment_intent_id", "charge_id"),
                 String.join("", ReportCells.ids(row, "balance_transaction_id")),

@@ -75,7 +75,8 @@ record StripeRequest(String version, String form) {
         if (!stored.startsWith(VERSION_HEADER) || end < 0) {
             throw new IllegalArgumentException("sent_request is no request to Stripe");
         }
-        return new StripeRequest(stored.substring(VERSION_HEADER.length(), end), stored.substring(end + END_OF_HEAD.length()));
+        return new StripeRequest(
+                stored.substring(VERSION_HEADER.length(), end), stored.substring(end + END_OF_HEAD.length()));
     }
 
     /** Whether {@code stored} has exactly these parameters. Their order and the version may differ between our releases. */

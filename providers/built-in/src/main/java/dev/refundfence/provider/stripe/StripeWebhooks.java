@@ -49,7 +49,8 @@ final class StripeWebhooks implements WebhookReader {
 
     StripeWebhooks(String account, List<String> secrets, Clock clock) {
         if (secrets.isEmpty()
-                || !secrets.stream().allMatch(secret -> SECRET_PATTERN.matcher(secret).matches())) {
+                || !secrets.stream()
+                        .allMatch(secret -> SECRET_PATTERN.matcher(secret).matches())) {
             throw new IllegalArgumentException("must be signing secrets of Stripe's webhook endpoints, whsec_…");
         }
         this.account = account;

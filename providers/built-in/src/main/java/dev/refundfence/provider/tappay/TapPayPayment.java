@@ -1,7 +1,7 @@
 package dev.refundfence.provider.tappay;
 
-import static dev.refundfence.provider.PaymentReadException.requireReadable;
 import static dev.refundfence.provider.PaymentReadException.requireField;
+import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Json;

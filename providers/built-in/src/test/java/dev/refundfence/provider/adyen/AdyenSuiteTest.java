@@ -98,7 +98,8 @@ class AdyenSuiteTest extends ProviderSuite {
 
     @Override
     protected Map<String, List<String>> signed(String body, Instant at) {
-        return Map.of("authorization", List.of(adyen.signedWebhook(body).headers().get("authorization")));
+        return Map.of(
+                "authorization", List.of(adyen.signedWebhook(body).headers().get("authorization")));
     }
 
     private String[] fields(RefundCase reported) {

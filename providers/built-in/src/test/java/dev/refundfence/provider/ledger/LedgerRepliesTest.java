@@ -63,7 +63,8 @@ class LedgerRepliesTest {
 
     @Test
     void the_id_of_a_debit_is_not_found_as_a_refund() {
-        var result = LedgerReplies.findByIdResult(ID, answered(200, entry("OK", 0).replace("REFUND", "DEBIT")));
+        var result =
+                LedgerReplies.findByIdResult(ID, answered(200, entry("OK", 0).replace("REFUND", "DEBIT")));
 
         assertThat(result.outcome()).isInstanceOf(ProviderOutcome.NotFound.class);
     }

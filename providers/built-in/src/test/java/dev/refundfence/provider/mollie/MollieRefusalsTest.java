@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MollieRefusalsTest {
 
     private static final RefundKey KEY = new RefundKey(new Caller("shop"), new OperationKey("refund-1"));
-    private static final SendRequest SEND =
-            new SendRequest(KEY, "mollie", ProviderKey.deriveUuid(KEY), "tr_1", new Money(1_000, "EUR"), null, null, null);
+    private static final SendRequest SEND = new SendRequest(
+            KEY, "mollie", ProviderKey.deriveUuid(KEY), "tr_1", new Money(1_000, "EUR"), null, null, null);
 
     @ParameterizedTest
     @CsvSource({

@@ -78,7 +78,9 @@ class MollieTest {
 
         send(send);
 
-        assertThat(mollie.paidOrPendingAmounts("tr_1")).as("what a resend would do").hasSize(2);
+        assertThat(mollie.paidOrPendingAmounts("tr_1"))
+                .as("what a resend would do")
+                .hasSize(2);
         assertThat(new MollieProvider().contract().resendWindow()).isNegative();
     }
 

@@ -300,8 +300,8 @@ class PayPalTest {
             "amount":{"total":"%s","currency":"EUR"},"total_refunded_amount":{"value":"40.00","currency":"EUR"}}}\
             """.formatted(kind, field, CAPTURE, amount);
 
-        var heard = (Authentic)
-                account.readWebhook(paypal.signedWebhook(event).headers(), event).getFirst();
+        var heard = (Authentic) account.readWebhook(paypal.signedWebhook(event).headers(), event)
+                .getFirst();
 
         assertThat(heard.event().refund())
                 .isEqualTo(new ReportedRefund("R1", List.of(CAPTURE), new Money(3_000, "EUR"), Status.SUCCEEDED));

@@ -89,7 +89,9 @@ public abstract class ProviderSuite extends ProviderFixture {
         }
         if (implementsFindPayment()) {
             cases.put("a payment is found by its id, with the amount that a read shows", this::checkFoundPayment);
-            cases.put("an unreadable reply neither finds a payment nor denies it", this::checkFindPaymentWithUnreadableReply);
+            cases.put(
+                    "an unreadable reply neither finds a payment nor denies it",
+                    this::checkFindPaymentWithUnreadableReply);
             cases.put("a malformed payment id is refused without a request", this::checkFindPaymentWithMalformedId);
         }
         if (webhookSecret() != null || type().contract().capabilities().webhookIsProof()) {
@@ -102,8 +104,8 @@ public abstract class ProviderSuite extends ProviderFixture {
 
     private void checkSettings() {
         assertThat(type().validate(settings(UNREACHABLE_ADDRESS, LONG_TIMEOUT))).isEmpty();
-        assertThat(type().validate(
-                                new ProviderSettings(UNREACHABLE_ADDRESS, account(), type().contract(), List.of(), Map.of())))
+        assertThat(type().validate(new ProviderSettings(
+                        UNREACHABLE_ADDRESS, account(), type().contract(), List.of(), Map.of())))
                 .isNotEmpty();
     }
 
@@ -122,7 +124,8 @@ public abstract class ProviderSuite extends ProviderFixture {
                 .isTrue();
     }
 
-    // An adapter must override the default methods that its contract relies on. The default readPayment accepts any amount and currency, so
+    // An adapter must override the default methods that its contract relies on. The default readPayment accepts any
+    // amount and currency, so
     // it would never notice a payment that was registered with the wrong ones.
     private void checkPromisedMethodsAreOverridden() throws NoSuchMethodException {
         Class<?> adapter = gateway(UNREACHABLE_ADDRESS, LONG_TIMEOUT).getClass();
@@ -153,7 +156,8 @@ public abstract class ProviderSuite extends ProviderFixture {
                                         .isEqualTo(hasFinalRefusals())));
         cases.put("a provider that is not there got nothing", () -> {
             ProviderGateway gateway = gateway(UNREACHABLE_ADDRESS, LONG_TIMEOUT);
-            assertThat(gateway.send(renderedRequest(gateway, null)).outcome()).isEqualTo(new NotSent("connect_refused"));
+            assertThat(gateway.send(renderedRequest(gateway, null)).outcome())
+                    .isEqualTo(new NotSent("connect_refused"));
         });
         cases.put("a request that a proxy rejects may have been executed", () -> {
             String json = "{\"code\":%1$s,\"error\":%1$s}";
@@ -170,7 +174,8 @@ public abstract class ProviderSuite extends ProviderFixture {
                 }
             }
         });
-        addRejectionTest(cases, 429, "a rate limit keeps its wait", new NotSent("rate_limited", Duration.ofSeconds(12)));
+        addRejectionTest(
+                cases, 429, "a rate limit keeps its wait", new NotSent("rate_limited", Duration.ofSeconds(12)));
         for (int status : List.of(401, 403)) {
             addRejectionTest(cases, status, "the credentials are refused", new NotSent(StopReason.CREDENTIALS_REFUSED));
         }
@@ -226,7 +231,8 @@ public abstract class ProviderSuite extends ProviderFixture {
             if (reply != null) {
                 cases.put(name + " shows " + reported, () -> {
                     Exchange exchange = exchange(call, reply, LONG_TIMEOUT);
-                    checkOutcomeAndEvidence(reported, exchange.outcome(), exchange.result().reply());
+                    checkOutcomeAndEvidence(
+                            reported, exchange.outcome(), exchange.result().reply());
                 });
             }
         }
@@ -299,8 +305,9 @@ public abstract class ProviderSuite extends ProviderFixture {
 
     private void checkRefundedTotal() throws IOException {
         try (RawServer server = new RawServer(sideReplies(), whollyRefunded())) {
-            var shown = (PaymentRead.Described)
-                    gateway(server.address(), LONG_TIMEOUT).readPayment(paymentQuery()).read();
+            var shown = (PaymentRead.Described) gateway(server.address(), LONG_TIMEOUT)
+                    .readPayment(paymentQuery())
+                    .read();
             RefundedTotal total = Objects.requireNonNull(shown.total());
             assertThat(List.of(shown.captured().minor(), total.minor())).containsOnly(amount().minor());
             assertThat(total.evidence())
