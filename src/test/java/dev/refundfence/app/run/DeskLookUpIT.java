@@ -73,7 +73,7 @@ class DeskLookUpIT {
         String key = ann.press("Ask for this refund").page.url().replaceAll(".*key=", "");
         try (DeskBrowser bob = scene.bob()) {
             assertThat(bob.open(scene.page("approval", key)).text())
-                    .contains("€30.00 of this payment was given back in another way", "Shop antiques");
+                    .contains("€30.00 of this payment was given back in another way", "Caller antiques");
             bob.press("Approve and send €20.00");
         }
         scene.shop.awaitState(key, "succeeded");

@@ -44,6 +44,7 @@ import org.springframework.web.context.support.StandardServletEnvironment;
             String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
             Map<String, Object> variables = new HashMap<>(SharedStack.STACK.applicationVariables());
             variables.put("LOGGING_FILE_NAME", "" + SharedStack.FOLDER.resolve("application.log"));
+            variables.put("LOGGING_CONFIG", "classpath:logback-one-file.xml");
             // At the JVM's end the application would wait for its servers, which stop at the same time.
             variables.put("SPRING_MAIN_REGISTER_SHUTDOWN_HOOK", "false");
             ConfigurableEnvironment environment = new StandardServletEnvironment();

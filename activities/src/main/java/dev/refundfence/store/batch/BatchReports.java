@@ -67,7 +67,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
      * What the check has found; incomplete while the batch is being checked.
      *
      * @param lines how many lines have each verdict; has every verdict
-     * @param minSendingTime the least time that sending takes at the providers' rate limits
+     * @param duration the least time that sending takes at the providers' rate limits
      * @param dailyLimitLeft by currency, the minor units that the caller could still refund today if the batch started now; negative if the
      *     batch exceeds the limit. Filled only if the caller has a limit and the batch waits for its start
      */

@@ -57,10 +57,10 @@ public record BacklogCounts(Transactions transactions) {
     /**
      * A snapshot of open work.
      *
-     * @param countOpenRefunds the open refunds, with an entry for every open state of every provider that ever had a refund
-     * @param oldestAgeByProvider by provider, the age in seconds of its oldest open refund, or zero. Refunds that are held, in review or
+     * @param jobs the open refunds, with an entry for every open state of every provider that ever had a refund
+     * @param oldest by provider, the age in seconds of its oldest open refund, or zero. Refunds that are held, in review or
      *     waiting for a top-up are left out
-     * @param countReviewsByReason how many refunds wait for an operator, by review reason; a reason with no refunds may be missing
+     * @param reviews how many refunds wait for an operator, by review reason; a reason with no refunds may be missing
      * @param held how many refunds are held, that is wait without a time limit for something like an approval, by cause
      * @param longestHeld by cause, the longest present hold in seconds, or zero
      */

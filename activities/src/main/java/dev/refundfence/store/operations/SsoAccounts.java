@@ -34,7 +34,7 @@ public final class SsoAccounts {
      *
      * @param subject the issuer's id of the account
      * @param person whose account it is, in lower case
-     * @param parseRoles its roles, and the callers that it may see, such as {@code reviewer} and {@code caller:shop}
+     * @param roles its roles, and the callers that it may see, such as {@code reviewer} and {@code caller:shop}
      * @param issuedAt by the issuer's clock, in whole seconds
      */
     public record Claims(String subject, String person, List<String> roles, Instant issuedAt) implements Serializable {}

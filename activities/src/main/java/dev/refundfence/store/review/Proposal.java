@@ -60,7 +60,7 @@ public record Proposal(
      * @param providerRefundId the id of the provider's refund that paid ours
      * @param movedMinor how much moved, from 1 to {@link Money#MAX_MINOR} minor units; null if as requested
      * @param movedCurrency ISO 4217 code; null if as requested
-     * @param outflow the id of one of the payment's refunds, chargebacks or transfers in {@code outflows}
+     * @param outflow the id of one of the payment's refunds, chargebacks or transfers
      * @param caseId the id of one of the payment's questions for operators in {@code cases}
      * @param disputeId the provider's id of an open dispute of the payment
      */

@@ -48,7 +48,7 @@ public final class RefundListSearch {
      * @param amount the requested amount
      * @param createdAt when it was created, by the provider's clock; null if unknown, or if our refunds may lack our key
      * @param outcome the look-up's outcome if this is our refund
-     * @param evidenceOfOurRefund what to store if this is our refund; null to store the page's reply
+     * @param evidence what to store if this is our refund; null to store the page's reply
      * @param report what to store if this is another refund; null to ignore it
      */
     public record ListedRefund(

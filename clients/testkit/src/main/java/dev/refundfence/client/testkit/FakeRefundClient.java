@@ -245,7 +245,7 @@ public final class FakeRefundClient implements RefundClient {
 
     /**
      * Registers the payment that the request carries, and accepts the refund. If the same payment at the provider is already registered
-     * under a different {@code paymentId}, the registered id is used, but only if one of the two equals {@code providerPaymentId}.
+     * under a different payment id, the registered id is used, but only if one of the two equals {@code providerPaymentId}.
      * Otherwise the request is refused as {@code payment_conflict}.
      */
     private Acceptance registerAndAccept(NewPayment payment, NewRefund request) {
