@@ -170,4 +170,10 @@ record LedgerBody(Json json, String text) {
             return new ParsedRefund(txId, txId, accountId + "/" + debitId, requested, state, reason);
         }
     }
+
+    /** Leaves the body out, because it may contain personal data. */
+    @Override
+    public String toString() {
+        return "LedgerBody";
+    }
 }

@@ -245,8 +245,11 @@ record StripeBody(Json json, String text) {
         // would mislead, because a second chargeback of the whole amount may have another exchange rate than the first.
         int unreversed = 0;
         for (StripeBody move : elements("balance_transactions")) {
-            BigDecimal out = BigDecimal.valueOf(Objects.requireNonNullElse(move.json.number("amount"), 0L))
-                    .negate();
+            Long minor = move.json.number("amount");
+            if (minor == null) {
+                return disputed;
+            }
+            BigDecimal out = BigDecimal.valueOf(minor).negate();
             taken = taken.max(out);
             netTaken = netTaken.add(out);
             unreversed += out.signum();
@@ -372,5 +375,11 @@ record StripeBody(Json json, String text) {
             boolean isKnown = reason.equals(status) || FAILURE_REASONS.contains(reason);
             return state() == ReportedRefund.Status.FAILED && !isKnown ? ReviewReason.REFUSAL_UNCLEAR : null;
         }
+    }
+
+    /** Leaves the body out, because it may contain personal data. */
+    @Override
+    public String toString() {
+        return "StripeBody";
     }
 }
