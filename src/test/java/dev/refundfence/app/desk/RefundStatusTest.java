@@ -125,7 +125,7 @@ class RefundStatusTest {
         assertThat(ready().with(it -> it.stopReason = StopReason.NOT_CAPTURED)
                         .summary()
                         .when())
-                .contains("once the payment is captured");
+                .contains("once the payment is collected");
     }
 
     @Test
