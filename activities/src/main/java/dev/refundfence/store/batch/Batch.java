@@ -59,7 +59,6 @@ public record Batch(
         CHECKED,
         /** Lines are turned into refunds and sent, until the batch is paused or its last refund has ended. */
         RUNNING,
-        /** The batch is stopped for one of the reasons in {@link PauseReason}. */
         PAUSED,
         /** Every line has a final outcome: paid, failed, refused or skipped. */
         FINISHED,
@@ -75,7 +74,7 @@ public record Batch(
         CALLER,
         /** Six of its first ten refunds failed, or went to review, for the same cause. The batch's note names that cause. */
         EARLY_FAILURES,
-        /** The merchant's balance ran out at the provider that the note names. The batch resumes when a top-up is reported. */
+        /** The merchant's balance ran out at the provider that the note names. The batch resumes once we learn of a top-up. */
         LOW_BALANCE,
         /**
          * The next line would exceed the caller's daily limit. Refunds that were already accepted are still sent, and

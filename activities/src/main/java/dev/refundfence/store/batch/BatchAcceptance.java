@@ -111,9 +111,9 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
     }
 
     /**
-     * Marks the payment of each refused line, as the API does for a single request. Staff may pay that customer in another way before the
-     * caller asks again, so such payouts are from now on checked as possible double payments. A line is treated as refused too if its key
-     * names an operator's unpaid refund, which operators may still reject.
+     * Records the refusal on the payment of each refused line, as the API does. Staff may pay that customer in another way before the
+     * caller asks again, so later payouts are checked as possible double payments. The same goes for a line whose key names an unpaid
+     * refund that an operator requested, because operators may still reject that refund.
      */
     private void recordRefusedRequests(String caller, List<CheckedLine> lines) {
         List<String> knownKeys = lines.stream()
@@ -155,16 +155,12 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
         return new RefundIntake.BatchRequest(request, CheckedLine.providerPayment(checked), checked.getNewestChecked());
     }
 
-    /**
-     * Stores why a line has not become a new refund: its key is known already, or it was refused.
-     *
-     * @param unregistered why the line's payment could not be registered; null if there was no such refusal
-     */
+    /** Stores why a line has not become a new refund. {@code registrationRefusal} is null unless its payment could not be registered. */
     private static void storeRejection(
             DSLContext sql,
             BatchVerdictsRecord checked,
             AcceptAnswer answer,
-            RegisterAnswer.@Nullable Refused unregistered) {
+            RegisterAnswer.@Nullable Refused registrationRefusal) {
         var change = new BatchVerdictsRecord();
         switch (answer) {
             case AcceptAnswer.Accepted accepted -> {
@@ -174,10 +170,10 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
             case AcceptAnswer.Conflict conflict ->
                 CheckedLine.refuse(change, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
             case AcceptAnswer.Refused refused
-            when unregistered == null ->
+            when registrationRefusal == null ->
                 CheckedLine.refuse(change, refused.code().word(), refused.message());
             case AcceptAnswer.Refused refused -> {
-                RegisterAnswer.Refused cause = Objects.requireNonNull(unregistered);
+                RegisterAnswer.Refused cause = Objects.requireNonNull(registrationRefusal);
                 CheckedLine.refuse(change, cause.code().word(), cause.message());
             }
         }
@@ -187,7 +183,6 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                 .execute();
     }
 
-    /** Saves the row. Pauses the batch if a line has hit the daily limit, and ends that pause if none has. */
     private static void saveWithDailyLimitPause(
             DSLContext sql, BatchesRecord row, AcceptAnswer.@Nullable Refused overLimit) {
         if (overLimit != null && BatchRows.state(row) == Batch.State.RUNNING) {

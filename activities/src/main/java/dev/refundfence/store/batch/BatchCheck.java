@@ -60,7 +60,7 @@ final class BatchCheck {
     private final Caller caller;
     private final CheckedPayments payments;
     private final Map<List<String>, BatchReports.Total> totals = new LinkedHashMap<>();
-    private Map<String, List<Integer>> firstLinesByKey = Map.of();
+    private Map<String, List<Integer>> variantStartLinesByKey = Map.of();
     private Map<String, RefundJobsRecord> refundsByKey = Map.of();
     private boolean needsApproval;
 
@@ -127,7 +127,7 @@ final class BatchCheck {
                 .flatMap(line -> Stream.ofNullable(line.getOperationKey()))
                 .toList();
         Field<Integer> first = DSL.min(BATCH_LINES.LINE);
-        firstLinesByKey = sql.select(BATCH_LINES.OPERATION_KEY, first)
+        variantStartLinesByKey = sql.select(BATCH_LINES.OPERATION_KEY, first)
                 .from(BATCH_LINES.forceIndex("ix_batch_lines_key"))
                 .where(BATCH_LINES.BATCH_ID.eq(batch.getId()), BATCH_LINES.OPERATION_KEY.in(keys))
                 .groupBy(BATCH_LINES.BATCH_ID, BATCH_LINES.OPERATION_KEY, BATCH_LINES.FINGERPRINT)
@@ -137,7 +137,7 @@ final class BatchCheck {
     }
 
     private void checkLine(BatchLinesRecord line, BatchLine.@Nullable Request request, BatchVerdictsRecord verdict) {
-        List<Integer> firstLineOfEachVariant = firstLinesByKey.getOrDefault(line.getOperationKey(), List.of());
+        List<Integer> firstLineOfEachVariant = variantStartLinesByKey.getOrDefault(line.getOperationKey(), List.of());
         if (request == null) {
             CheckedLine.refuse(verdict, line.getErrorCode(), line.getErrorMessage());
         } else if (firstLineOfEachVariant.size() > 1) {

@@ -14,7 +14,6 @@ public sealed interface BatchLine {
     /** The line's cells as they were uploaded, for the result file. */
     List<String> cells();
 
-    /** A well-formed line. */
     record Parsed(long number, List<String> cells, Request request) implements BatchLine {}
 
     /**
@@ -29,13 +28,13 @@ public sealed interface BatchLine {
             implements BatchLine {}
 
     /**
-     * What a line asks for.
+     * The refund that a line asks for.
      *
      * @param paymentId the caller's id of the payment; the provider's id if the line gives only that
      * @param amountMinor null for all that is left of the payment
      * @param currency upper-case ISO 4217 code; may be null only without an amount
-     * @param payment the payment to register under {@code paymentId}; null if the line has no provider columns, so that
-     *     its payment must be registered already
+     * @param payment the payment to register under {@code paymentId}; null if the line has no provider columns, so that its payment must be
+     *     registered already
      * @param reason at most 500 characters; null if none
      */
     record Request(

@@ -64,7 +64,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
             double seconds) {}
 
     /**
-     * What the check has found; incomplete while the batch is being checked.
+     * What the validation of the lines has found; incomplete while the batch is being checked.
      *
      * @param lines how many lines have each verdict; has every verdict
      * @param duration the least time that sending takes at the providers' rate limits
@@ -97,7 +97,6 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     /** One point of the progress chart: how many refunds were paid by then, and how many had ended unpaid. */
     public record ChartPoint(Instant at, int paid, int unpaid) {}
 
-    /** What the batch would pay, for the person or caller who decides whether to start it. */
     public Preview preview(long id) {
         return transactions.read(sql -> {
             BatchesRecord row = row(sql, id);
@@ -121,7 +120,6 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return after;
     }
 
-    /** Counts the batch's lines by outcome, and estimates when it will end. */
     public Progress progress(long id) {
         return transactions.read(sql -> progress(sql, row(sql, id)));
     }
@@ -152,8 +150,8 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return new Progress(Batch.of(row), lines, needsPerson, isSending ? expectedEnd(sql, row, waiting) : null);
     }
 
-    // Extrapolates the last minute's pace. Ten or fewer results are too few for that, so the provider's rate limit is
-    // used instead, as just after a start or a resume.
+    // Extrapolates the last minute's pace. If ten or fewer refunds have ended in that time, as just after a start or a
+    // resume, the provider's rate limit is used instead.
     private static Instant expectedEnd(DSLContext sql, BatchesRecord row, int waiting) {
         Instant now = DatabaseClock.read(sql);
         Instant since = Collections.max(List.of(row.getChangedAt(), now.minus(PACE_WINDOW)));
@@ -206,9 +204,8 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     }
 
     /**
-     * The ids of the batches that have background work left, but that no {@link BatchRunner} has advanced since that
-     * time. The cause may be a step that keeps failing, a dead thread, or a provider that does not answer the check. A
-     * batch that waits for a person or for its refunds is not stuck.
+     * The batches that have background work left, but that no {@link BatchRunner} has advanced since that time: a step keeps failing, a
+     * thread has died, or a provider does not answer. A batch that waits for a person or for its refunds is not stuck.
      */
     public static List<Long> stuckBatchIds(DSLContext sql, Instant since) {
         return sql
@@ -232,9 +229,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                         isClosedRefundOf(id).and(REFUND_JOBS.CLOSED_AT.gt(since))));
     }
 
-    /**
-     * The keys of the batch's oldest open refunds that wait for {@code cause}, so that they can be decided together.
-     */
+    /** The batch's oldest open refunds that wait for {@code cause}, so that operators can decide them together. */
     public List<RefundKey> openRefundsByCause(long id, String cause, int limit) {
         return transactions.read(sql -> sql.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
                 .where(REFUND_JOBS.BATCH_ID.eq(id), REFUND_JOBS.BATCH_STATUS.eq(cause), REFUND_JOBS.CLOSED_AT.isNull())
@@ -349,7 +344,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return lines;
     }
 
-    // Providers are served in parallel, so the slowest one decides.
+    // Refunds are sent to all providers in parallel, so the batch takes as long as its slowest provider.
     private static Duration minSendingTime(BatchesRecord row) {
         double seconds = BatchRows.totals(row).stream()
                 .collect(Collectors.toMap(Total::provider, Total::seconds, Double::sum))

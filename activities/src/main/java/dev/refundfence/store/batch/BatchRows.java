@@ -41,7 +41,6 @@ final class BatchRows {
         return state(row) == Batch.State.RUNNING || pauseReason(row) == Batch.PauseReason.DAILY_LIMIT;
     }
 
-    /** Whether some lines still have to be turned into refunds or, in a cancelled batch, to be cancelled. */
     static boolean hasLinesLeft(BatchesRecord row) {
         int handledLines = state(row) == Batch.State.CANCELLED ? row.getCancelledLines() : row.getAcceptedLines();
         return handledLines < row.getLineCount();
@@ -65,7 +64,7 @@ final class BatchRows {
         changeState(sql, row, Batch.State.PAUSED, actor, note);
     }
 
-    /** Cuts a text to the 500 characters that the columns for notes and error messages hold. */
+    /** Cuts a text to what the columns for notes and error messages hold. */
     static @Nullable String truncate(@Nullable String text) {
         return Truncate.textOrNull(text, MAX_TEXT_LENGTH);
     }
@@ -88,9 +87,7 @@ final class BatchRows {
     }
 
     /**
-     * Whether a failover may have lost the batch's start, or the acceptance and the sends of some of its lines.
-     *
-     * @param database null if no instance has checked the database yet
+     * Whether a failover may have lost the batch's start, or sends of its lines. {@code database} is null before any instance checked it.
      */
     static boolean mayHaveRunUnrecorded(BatchesRecord row, @Nullable DatabaseIdentityRecord database) {
         return database != null

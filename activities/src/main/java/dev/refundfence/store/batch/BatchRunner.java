@@ -38,10 +38,7 @@ public final class BatchRunner {
     private final Duration lease;
     private final String runnerId = UUID.randomUUID().toString();
 
-    /**
-     * Creates a runner. Other runners leave a batch alone for {@code lease} after this one has advanced it, which only
-     * avoids duplicate work.
-     */
+    /** Other runners leave a batch alone for {@code lease} after this one has advanced it, which only avoids duplicate work. */
     public BatchRunner(Transactions transactions, RefundIntake intake, ProviderAccess providers, Duration lease) {
         this.transactions = transactions;
         this.intake = intake;
@@ -62,10 +59,7 @@ public final class BatchRunner {
                         : new BatchUploads(transactions).deleteIfAbandoned(batch.getId()));
     }
 
-    /**
-     * Advances each started or cancelled batch by one step: changes its state if that is due, or else accepts or
-     * cancels a chunk of its lines. Calls no provider. Returns whether any batch made progress.
-     */
+    /** Changes each batch's state if due, or else accepts or cancels a chunk of lines. Calls no provider. Returns whether any advanced. */
     public boolean advanceStartedBatches() {
         return stepEachBatch(
                 List.of(Batch.State.RUNNING, Batch.State.PAUSED, Batch.State.CANCELLED), this::advanceStartedBatch);
@@ -120,9 +114,8 @@ public final class BatchRunner {
         if (batch.getCancelledLines().equals(batch.getLineCount())) {
             return false;
         }
-        // The remaining lines may have been paid already, in commits that a failover has lost. So they become refunds
-        // despite the cancel.
-        // Those refunds are never sent, but the provider is asked about each before it is closed as cancelled.
+        // The remaining lines may have been paid in commits that a failover has lost, so they become refunds despite
+        // the cancel. They are never sent, but the provider is asked about each before it is closed as cancelled.
         return (mayHaveLostLines && acceptance.acceptChunk(batch, true)) || cancelChunk(batch);
     }
 

@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The automatic state changes of a started batch. It pauses after a failover or for a low balance, resumes after a
- * top-up, and ends with its last refund. It also ends the batch's <em>trial</em>: only the first ten refunds are sent
- * until their results show that the file is not wrong throughout.
+ * The automatic state changes of a started batch. It pauses after a failover or for a low balance, resumes after a top-up, and ends with
+ * its last refund. It also ends the batch's <em>trial</em>: only the first ten refunds are sent until it is clear that most of them do not
+ * fail for the same cause.
  *
  * @param row the batch's row, locked in the transaction of {@code sql}
  */
@@ -104,9 +104,8 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         return mostFailedForOneCause ? pause(Batch.PauseReason.EARLY_FAILURES, commonest.getKey()) : row.update() == 1;
     }
 
-    // Whether the trial must wait for this refund. Until the trial ends, the dispatcher starts no refund that became
-    // due after
-    // trialUntil, so waiting for such a refund would never end.
+    // Until the trial ends, the dispatcher starts no refund that became due after trialUntil. The trial must not wait
+    // for such a refund, or it would never end.
     private static boolean awaitsFirstResult(RefundJobsRecord refund, Instant trialUntil) {
         return switch (RefundState.of(refund.getState())) {
             case RUNNING -> true;

@@ -31,7 +31,7 @@ public record BatchUploads(Transactions transactions) {
     /** The most lines that a file may have, without its header. */
     public static final int MAX_LINES = 1_000_000;
 
-    /** The most characters that the cells of one line may have together. */
+    /** In characters, of all the line's cells together. */
     public static final int MAX_LINE_LENGTH = 8_000;
 
     private static final int LINES_PER_CHUNK = 500;
@@ -47,7 +47,7 @@ public record BatchUploads(Transactions transactions) {
      */
     public record FileInfo(Caller caller, @Nullable String operator, String name, List<String> header, String format) {}
 
-    /** The result of an upload. {@code isNew} is false if the caller already had a batch with the same bytes. */
+    /** {@code isNew} is false if the caller already had a batch with the same bytes. */
     public record Uploaded(Batch batch, boolean isNew) {}
 
     /**
@@ -69,7 +69,7 @@ public record BatchUploads(Transactions transactions) {
             while (chunk.size() < LINES_PER_CHUNK && lines.hasNext()) {
                 chunk.add(toLineRow(file.caller(), id, stored + chunk.size() + 1, lines.next()));
             }
-            stored = append(id, stored, chunk);
+            stored = appendLines(id, stored, chunk);
         }
         try {
             return finishUpload(id, stored, sha256);
@@ -135,10 +135,10 @@ public record BatchUploads(Transactions transactions) {
         return Sha256.hex(BatchRows.json(values)).substring(0, 32);
     }
 
-    /** Stores a chunk after the first {@code stored} lines, and returns the new number of lines. */
-    private int append(long id, int stored, List<BatchLinesRecord> chunk) {
+    /** Returns the number of lines that are stored now. */
+    private int appendLines(long id, int stored, List<BatchLinesRecord> chunk) {
         return transactions.writeHousekeeping(sql -> {
-            BatchesRecord row = lockUpload(sql, id, stored);
+            BatchesRecord row = lockIntactUpload(sql, id, stored);
             PlainSql.insertAll(sql, chunk);
             row.setLineCount(stored + chunk.size());
             row.setChangedAt(DatabaseClock.read(sql));
@@ -149,7 +149,7 @@ public record BatchUploads(Transactions transactions) {
 
     private Uploaded finishUpload(long id, int stored, String sha256) {
         return transactions.write(sql -> {
-            BatchesRecord row = lockUpload(sql, id, stored);
+            BatchesRecord row = lockIntactUpload(sql, id, stored);
             row.setSha256(sha256);
             BatchRows.changeState(sql, row, Batch.State.CHECKING, row.getChangedBy(), null);
             if (row.getUploadedBy() != null) {
@@ -159,9 +159,8 @@ public record BatchUploads(Transactions transactions) {
         });
     }
 
-    // Locks the row, and checks that it still has all stored lines. A failover may have lost a chunk, or the runner may
-    // have begun to delete an upload that stalled.
-    private static BatchesRecord lockUpload(DSLContext sql, long id, int stored) {
+    // Throws if lines are missing: a failover has lost a chunk, or the runner has begun to delete a stalled upload.
+    private static BatchesRecord lockIntactUpload(DSLContext sql, long id, int stored) {
         BatchesRecord row = BatchRows.lock(sql, id);
         if (row == null || BatchRows.state(row) != Batch.State.UPLOADING || row.getLineCount() != stored) {
             throw new IllegalStateException("upload " + id + " has lost lines and pays nothing; upload the file again");

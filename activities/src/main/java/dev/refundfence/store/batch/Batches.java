@@ -42,7 +42,6 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         }
     }
 
-    /** The result of a command. */
     public sealed interface Answer {
         /** The command has taken effect, now or earlier. */
         record Done(Batch batch) implements Answer {}
@@ -51,7 +50,6 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         record Refused(RefusalReason reason, String message) implements Answer {}
     }
 
-    /** Why a command is refused. */
     public enum RefusalReason implements LowerCaseEnum {
         /** There is no such batch, or it is another caller's. */
         NOT_FOUND,
@@ -65,7 +63,6 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         APPROVAL_REQUIRED,
         /** The digest in the command differs from {@link Batch#digest}, so the actor has seen another preview. */
         DIGEST_DIFFERS,
-        /** The batch's state does not allow the command. */
         WRONG_STATE
     }
 
@@ -217,10 +214,8 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         Answer apply(DSLContext sql, BatchesRecord row);
     }
 
-    // Runs a command under the row's lock. A repeated command commits too, although it changes nothing. The first try's
-    // COMMIT may have
-    // gone unconfirmed, and only after a confirmed commit can this instance notice that a failover has lost the
-    // command.
+    // A repeated command commits too, although it changes nothing. The reply to the first try's COMMIT may have been
+    // lost, and this instance notices that a failover has lost a command only if it has seen that command commit.
     private Answer runCommand(long id, Actor actor, Command command) {
         if (actor.operator() != null && !permissions.mayReject(actor.operator())) {
             return refuse(RefusalReason.NOT_ALLOWED, "changing a batch needs the role reviewer or approver");
@@ -263,7 +258,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         return new Answer.Refused(obstacle, message);
     }
 
-    /** Writes the audit log. Does nothing if {@code operator} is null, because callers' commands are not audited. */
+    /** Does nothing if {@code operator} is null, because callers' commands are not written to the audit log. */
     static void audit(
             DSLContext sql,
             BatchesRecord row,

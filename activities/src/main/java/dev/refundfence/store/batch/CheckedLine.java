@@ -41,7 +41,7 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
         return LineVerdict.of(checked);
     }
 
-    /** The line's operation key; null if the line has no valid one. */
+    /** Null if the line has no valid operation key. */
     @Nullable
     String key() {
         return uploaded.getOperationKey();

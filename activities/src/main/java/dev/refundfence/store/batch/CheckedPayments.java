@@ -43,9 +43,9 @@ final class CheckedPayments implements KnownPayments {
     private final Transactions transactions;
     private final long batchId;
     private final String caller;
-    private final Set<String> loadedIds = new HashSet<>();
+    private final Set<String> loadedPaymentIds = new HashSet<>();
     private final Set<String> loadedProviderIds = new HashSet<>();
-    private final Map<String, Entry> byId = new HashMap<>();
+    private final Map<String, Entry> byPaymentId = new HashMap<>();
     private final Map<Payment.ProviderRef, Entry> byProviderPayment = new HashMap<>();
     private final Set<PendingLine> linesOfOtherBatches = new HashSet<>();
 
@@ -64,7 +64,6 @@ final class CheckedPayments implements KnownPayments {
             this.books = books;
         }
 
-        /** A copy whose captured amount is raised to {@code capturedMinor}, if that is higher. */
         Entry withCapturedAtLeast(long capturedMinor) {
             PaymentsRecord copy = row.into(PAYMENTS);
             copy.setCapturedMinor(Math.max(capturedMinor, row.getCapturedMinor()));
@@ -82,7 +81,7 @@ final class CheckedPayments implements KnownPayments {
                             .orElse(0);
         }
 
-        private boolean hasOutflowOf(long amountMinor) {
+        private boolean hasPaidOrOpenAmountOf(long amountMinor) {
             if (books == null) {
                 return row.getOutsideMinor() == amountMinor;
             }
@@ -117,10 +116,10 @@ final class CheckedPayments implements KnownPayments {
     /** Null if the payment is not registered, and no earlier payable line of the batch will register it. */
     @Nullable
     Entry entry(String paymentId) {
-        if (!loadedIds.contains(paymentId)) {
+        if (!loadedPaymentIds.contains(paymentId)) {
             load(List.of(paymentId), List.of());
         }
-        return byId.get(paymentId);
+        return byPaymentId.get(paymentId);
     }
 
     /**
@@ -128,17 +127,16 @@ final class CheckedPayments implements KnownPayments {
      * in the provider's dashboard, or by a line of another open batch.
      */
     boolean looksRepeated(Entry payment, long amountMinor) {
-        return payment.hasOutflowOf(amountMinor)
+        return payment.hasPaidOrOpenAmountOf(amountMinor)
                 || linesOfOtherBatches.contains(new PendingLine(payment.row.getPaymentId(), amountMinor));
     }
 
-    /** Adds or replaces the entry, so that later lines of the chunk see it. */
+    /** Makes the entry visible to the chunk's later lines. */
     void put(Entry entry) {
-        byId.put(entry.row.getPaymentId(), entry);
+        byPaymentId.put(entry.row.getPaymentId(), entry);
         byProviderPayment.put(PaymentTables.providerRef(entry.row), entry);
     }
 
-    /** Loads payments into memory, by the caller's payment ids and by the provider's. */
     void load(List<String> paymentIds, List<String> providerPaymentIds) {
         Set<String> ids = new HashSet<>(paymentIds);
         List<Entry> entries = transactions.read(sql -> {
@@ -153,15 +151,14 @@ final class CheckedPayments implements KnownPayments {
                     .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_provider_payment"))
                     .where(isPayableLineOfThisBatch(), BATCH_VERDICTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds))
                     .fetch(BATCH_VERDICTS.PAYMENT_ID));
-            ids.removeAll(loadedIds);
+            ids.removeAll(loadedPaymentIds);
             // Read other batches' lines before the payments' refunds. A line that becomes a refund between the two
-            // queries is then seen by
-            // at least one of them.
+            // queries is then seen by at least one of them.
             linesOfOtherBatches.addAll(readPendingLinesOfOtherBatches(sql, ids));
             return readWithEarlierLines(sql, ids);
         });
         entries.forEach(this::put);
-        loadedIds.addAll(ids);
+        loadedPaymentIds.addAll(ids);
         loadedProviderIds.addAll(providerPaymentIds);
     }
 

@@ -42,7 +42,6 @@ public record LineResult(
     /** The code of a line whose key already names a refund of another payment or amount. */
     public static final String KEY_CONFLICT = "operation_key_conflict";
 
-    /** Each line has exactly one outcome. */
     public enum Outcome implements LowerCaseEnum {
         /** The line's refund was created by this batch, and has succeeded. */
         PAID,

@@ -43,7 +43,7 @@ public final class DisputeInbox {
      * the updated payment; empty if this caller has no such payment.
      */
     public Optional<StoredPayment> setDisputed(Caller caller, String paymentId, boolean disputed) {
-        return change(caller, paymentId, payment -> Disputes.setDisputedByCaller(payment, disputed));
+        return changePayment(caller, paymentId, payment -> Disputes.setDisputedByCaller(payment, disputed));
     }
 
     /**
@@ -57,7 +57,7 @@ public final class DisputeInbox {
      */
     public Optional<StoredPayment> reportLoss(
             Caller caller, String paymentId, String disputeId, @Nullable Long lostMinor, boolean disputed) {
-        return change(caller, paymentId, payment -> {
+        return changePayment(caller, paymentId, payment -> {
             var lost = new Money(
                     Objects.requireNonNullElse(lostMinor, payment.row.getCapturedMinor()), payment.row.getCurrency());
             if (Disputes.storeCallerReportedLoss(payment, disputeId, lost) || disputed) {
@@ -66,7 +66,7 @@ public final class DisputeInbox {
         });
     }
 
-    private Optional<StoredPayment> change(Caller caller, String paymentId, Consumer<LockedPayment> change) {
+    private Optional<StoredPayment> changePayment(Caller caller, String paymentId, Consumer<LockedPayment> change) {
         return transactions.write(sql -> Optional.ofNullable(LockedPayment.lock(sql, caller.value(), paymentId))
                 .map(payment -> {
                     change.accept(payment);
@@ -76,8 +76,8 @@ public final class DisputeInbox {
     }
 
     /**
-     * Stores a dispute's webhook. One that names no payment belongs to the payment that another event of its dispute names, whichever comes
-     * first. Returns whether it is news about a registered payment.
+     * Stores a dispute's webhook. If it names no payment, it is applied to the payment that an earlier or later webhook of the same dispute
+     * names. Returns whether it has updated a registered payment, which a repeated webhook does not.
      */
     boolean storeEvent(String provider, String account, Dispute event) {
         return transactions.write(sql -> {
@@ -86,18 +86,18 @@ public final class DisputeInbox {
                     ? event.providerPaymentIds()
                     : DisputeReports.paymentIds(sql, provider, account, event.id());
             LockedPayment.lock(sql, provider, account, ids);
-            // The report's row counts as this transaction's first lock even if no payment was locked. Later locks must
-            // then not wait, which prevents deadlocks.
+            // Saving the report locks its row, even if no payment was locked. To prevent deadlocks, a transaction waits
+            // only for its first lock, so note that it has one.
             LockedPayment.noteLockAndMayWait(sql);
             if (!namesPayment) {
                 ids = DisputeReports.saveWithoutPayment(sql, provider, account, event);
             }
             var withPayment = new Dispute(event.id(), ids, event.status(), event.amount(), event.reportedAt());
-            boolean applied = store(sql, provider, account, withPayment);
+            boolean applied = storeUnderEachPaymentId(sql, provider, account, withPayment);
             for (Dispute kept : namesPayment
                     ? DisputeReports.findWithoutPayment(sql, provider, account, event)
                     : List.<Dispute>of()) {
-                applied |= store(sql, provider, account, kept);
+                applied |= storeUnderEachPaymentId(sql, provider, account, kept);
             }
             if (applied) {
                 LockedPayment.lock(sql, provider, account, ids).forEach(Holds::setOrLift);
@@ -106,7 +106,7 @@ public final class DisputeInbox {
         });
     }
 
-    private static boolean store(DSLContext sql, String provider, String account, Dispute event) {
+    private static boolean storeUnderEachPaymentId(DSLContext sql, String provider, String account, Dispute event) {
         boolean applied = false;
         for (String id : new TreeSet<>(event.providerPaymentIds())) {
             applied |= Disputes.store(sql, new Payment.ProviderRef(provider, account, id), event, false);
@@ -133,19 +133,19 @@ public final class DisputeInbox {
     }
 
     /**
-     * Lowers the balance by a chargeback that a settlement file shows, as unconfirmed until the provider or two operators have confirmed or
-     * refuted it. Its status is {@code FAILED} if the file shows that the money came back.
+     * Lowers the balance by a chargeback that a settlement file shows, provisionally, until the provider or two operators confirm or refute
+     * it. Its status is {@code FAILED} if the file shows that the money came back.
      */
     public void storeChargeback(String provider, String account, ReportedRefund chargeback) {
-        // No failure is final, because a dispute that was won can still be lost.
+        // failureIsFinal is false, because a chargeback that was reversed can be made again.
         var origin = new Origin(provider, account, Outflow.Source.SETTLEMENT, Origin.Grade.HINT, false);
         transactions.write(sql -> {
             LockedPayment.lock(sql, provider, account, chargeback.providerPaymentIds());
             LockedOutflow outflow =
                     LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, chargeback.providerRefundId());
             boolean isReversal = chargeback.status() == ReportedRefund.Status.FAILED;
-            // Operators have dismissed this dispute. The settlement comparison never passes on a line that they
-            // dismissed, so this line is a further chargeback, which lowers the balance again.
+            // Operators have dismissed an earlier chargeback of this dispute. A dismissed line is filtered out before
+            // it gets here, so this line is a further chargeback, which lowers the balance again.
             if (outflow.row().getOverruled() && !outflow.outflow().lowersBalance() && !isReversal) {
                 outflow.setStatus(OutflowStatus.NONE);
             }

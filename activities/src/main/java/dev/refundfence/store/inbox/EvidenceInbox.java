@@ -48,8 +48,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EvidenceInbox {
 
-    /** The longest id that fits {@code dedup_key} after the account. Longer ids are hashed. */
-    private static final int MAX_ID_LENGTH = 100;
+    /** What fits into {@code dedup_key} after the account. */
+    private static final int MAX_UNHASHED_EVENT_ID_LENGTH = 100;
 
     // Kept small, because the payment stays locked until the COMMIT, and other transactions wait only two seconds for a
     // lock.
@@ -61,15 +61,9 @@ public final class EvidenceInbox {
         this.transactions = transactions;
     }
 
-    /** The result of storing a webhook or settlement line. */
     public sealed interface InboxAnswer {
 
-        /**
-         * Stored and matched to a refund.
-         *
-         * @param observationId the id of the stored report's row
-         * @param refund the request of the refund that the report is about
-         */
+        /** Stored as row {@code observationId} of the providers' reports, and matched to our refund with this request. */
         record Matched(long observationId, ValidRefundRequest refund) implements InboxAnswer {}
 
         /** Stored. It matches no known refund, but names a payment of ours, whose balance it lowers until it is looked up. */
@@ -82,7 +76,6 @@ public final class EvidenceInbox {
         record Duplicate() implements InboxAnswer {}
     }
 
-    /** The store for the refunded totals that providers without idempotency keys show. */
     public RefundedTotals refundedTotals() {
         return new RefundedTotals(transactions);
     }
@@ -92,7 +85,7 @@ public final class EvidenceInbox {
         return store(origin, dedupKey(origin, event.id()), event);
     }
 
-    /** Stores a line of a settlement file, as a hint. A line that an earlier file had is not stored twice, but is applied again. */
+    /** Stores a settlement file's line, to be checked by a look-up. A line that an earlier file had is stored once, but applied again. */
     public void store(String provider, String account, SettlementLine line) {
         var origin = new Origin(provider, account, Outflow.Source.SETTLEMENT, Origin.Grade.HINT, true);
         if (store(origin, dedupKey(origin, line), line.toEvent()) instanceof InboxAnswer.Duplicate) {
@@ -100,7 +93,7 @@ public final class EvidenceInbox {
         }
     }
 
-    // The earlier report of this refund may have been refuted or dismissed, and the repeat may still be true.
+    // The provider or operators may have rejected the first copy of this report, and the repeat may still be true.
     private void applyRepeatedReport(Origin origin, ProviderEvent.RefundRef about, ReportedRefund reported) {
         transactions.write(sql -> {
             LockedRefund refund = lockRefund(sql, origin, about);
@@ -119,7 +112,7 @@ public final class EvidenceInbox {
                         line.amount().toString()));
     }
 
-    /** Stores, as hints, the refunds of a provider's list that our records lack. Idempotent, also after a {@link CommitUnknownException}. */
+    /** Stores the refunds of a provider's list that our records lack, to be checked by look-ups. Idempotent. */
     public void storeListed(String provider, String account, ProviderContract contract, List<ProviderEvent> listed) {
         if (listed.isEmpty()) {
             return;
@@ -139,19 +132,19 @@ public final class EvidenceInbox {
     }
 
     /**
-     * Accepts a payment's list of refunds as proof of those that succeeded outside this application, so that 300 of them do not need 300
-     * look-ups. Overrules no earlier proof, no decision of operators and no report of a failure. Idempotent.
+     * Accepts a payment's list of refunds as confirming those that succeeded outside this application, so that 300 of them do not need 300
+     * look-ups. Overrules no earlier confirmation, no decision of operators and no report of a failure. Idempotent.
      */
     public void confirmListed(PaymentQuery query, ProviderContract contract, List<ProviderEvent> listed) {
         var origin = Origin.ofLookUp(query.provider(), query.account(), contract, Origin.Grade.PROOF);
         List<ProviderEvent> outside = listed.stream()
                 .filter(event -> ListedRefunds.isPaidOutside(event, query))
                 .toList();
-        List<ProviderEvent> news = outside.isEmpty()
+        List<ProviderEvent> toConfirm = outside.isEmpty()
                 ? outside
                 : transactions.read(sql -> ListedRefunds.newOrChanged(sql, origin, outside));
-        for (int from = 0; from < news.size(); from += CONFIRMATIONS_PER_TRANSACTION) {
-            List<ProviderEvent> part = news.subList(from, Math.min(from + CONFIRMATIONS_PER_TRANSACTION, news.size()));
+        for (int from = 0; from < toConfirm.size(); from += CONFIRMATIONS_PER_TRANSACTION) {
+            List<ProviderEvent> part = toConfirm.subList(from, Math.min(from + CONFIRMATIONS_PER_TRANSACTION, toConfirm.size()));
             transactions.write(sql -> {
                 LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()));
                 part.forEach(event -> ListedRefunds.confirm(sql, origin, event));
@@ -193,8 +186,8 @@ public final class EvidenceInbox {
      */
     public void store(Origin origin, PaymentHint hint) {
         transactions.write(sql -> {
-            // A refunded total that we know already changes no money, so it does not matter if a failover loses this
-            // commit.
+            // The report only repeated a known total, so skip the work that detects the loss of this commit in a
+            // failover.
             if (!applyPaymentHint(sql, origin, hint)) {
                 Transactions.skipHeartbeat(sql);
             }
@@ -230,8 +223,8 @@ public final class EvidenceInbox {
             stored |= Outflows.applyPaymentHint(payment, origin, hint);
         }
         // The payment is not registered yet. Usually we fetch it from the provider before its first send, and find this
-        // money then. But where webhooks are proof we may not, and a dispute must never be missed. So have the payment
-        // fetched once it is registered.
+        // money then. But that may be skipped for a provider whose webhooks are trusted, and a dispute must never be
+        // missed. So have the payment fetched once it is registered.
         if (payments.isEmpty() && (origin.isProof() || hint.disputeId() != null)) {
             hint.providerPaymentIds()
                     .forEach(id -> PaymentReads.requestOnceRegistered(
@@ -241,11 +234,7 @@ public final class EvidenceInbox {
         return stored;
     }
 
-    /**
-     * Stores a report of a dispute, and applies it to its payment and that payment's waiting refunds. Idempotent.
-     *
-     * @return whether the report is new and about a registered payment
-     */
+    /** Stores a dispute's report, and blocks or releases unsent refunds. Returns whether it updated a registered payment. Idempotent. */
     public boolean store(Origin origin, Dispute dispute) {
         boolean applied = new DisputeInbox(transactions).storeEvent(origin.provider(), origin.account(), dispute);
         if (dispute.providerPaymentIds().isEmpty()
@@ -264,9 +253,7 @@ public final class EvidenceInbox {
         return applied;
     }
 
-    /**
-     * Stores a dispute that we have just fetched from the provider, which overrides older reports. {@code took} is that call's duration.
-     */
+    /** Stores a dispute just fetched from the provider, in a call that lasted {@code took}. It overrides older reports. */
     public boolean storeDisputeFromPaymentRead(String provider, String account, Dispute dispute, Duration took) {
         return new DisputeInbox(transactions).storeFromPaymentRead(provider, account, dispute, took);
     }
@@ -282,13 +269,13 @@ public final class EvidenceInbox {
     private static InboxAnswer insert(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
         LockedRefund refund = lockRefund(sql, origin, event.refundRef());
         ReportedRefund reported = event.refund();
-        ReportedRefund news =
+        ReportedRefund reportToApply =
                 reported == null && refund == null ? changeReportIfPaidOut(sql, origin, event.refundRef()) : reported;
         InboxAnswer answer;
         if (refund == null) {
             long id = appendUnmatched(sql, origin, dedupKey, event);
-            boolean ours = news != null
-                    && EvidenceApplier.applyReport(sql, null, news, origin, news.outcome())
+            boolean ours = reportToApply != null
+                    && EvidenceApplier.applyReport(sql, null, reportToApply, origin, reportToApply.outcome())
                                     .row()
                                     .getCaller()
                             != null;
@@ -301,8 +288,8 @@ public final class EvidenceInbox {
             } else {
                 boolean isKnown = EvidenceApplier.applyReport(sql, refund, reported, origin, outcome)
                         .isUnchanged();
-                // Most webhooks repeat a success that we have recorded, so it does not matter if a failover loses this
-                // commit.
+                // Most webhooks repeat a recorded success. Losing such a commit in a failover is harmless, so skip the
+                // work that detects lost commits.
                 if (isKnown
                         && refund.state().isClosed()
                         && !refund.payment.row.touched()
@@ -315,7 +302,7 @@ public final class EvidenceInbox {
         }
         // Apply what the webhook says about the payment, such as its refunded total. If the webhook only names a refund
         // and we know that refund, skip this: the look-up of that refund will show what changed.
-        if (event.reply().hint() != null && (reported != null || (refund == null && news == null))) {
+        if (event.reply().hint() != null && (reported != null || (refund == null && reportToApply == null))) {
             applyPaymentHint(sql, origin, event.reply().hint());
         }
         return answer;
@@ -371,19 +358,17 @@ public final class EvidenceInbox {
         return ObservationLog.append(sql, origin, dedupKey, about, outcome, event.reply());
     }
 
-    /**
-     * Locks our refund with the report's idempotency key, or else the one that the reported provider refund pays; null if neither exists.
-     */
+    /** Locks our refund with the report's idempotency key, or else the one that the provider's refund pays; null if neither exists. */
     static @Nullable LockedRefund lockRefund(DSLContext sql, Origin origin, ProviderEvent.RefundRef about) {
         String key = about.providerKey();
         String id = about.providerRefundId();
         LockedRefund byKey =
                 key == null ? null : LockedRefund.lockByProviderKey(sql, origin.provider(), origin.account(), key);
-        Long jobId = byKey != null || id == null ? null : jobPaidBy(sql, origin, id);
+        Long jobId = byKey != null || id == null ? null : ownRefundIdFor(sql, origin, id);
         return jobId == null ? byKey : LockedRefund.lock(sql, jobId);
     }
 
-    private static @Nullable Long jobPaidBy(DSLContext sql, Origin origin, String providerRefundId) {
+    private static @Nullable Long ownRefundIdFor(DSLContext sql, Origin origin, String providerRefundId) {
         OutflowsRecord outflow = Outflows.findRefund(sql, origin.provider(), origin.account(), providerRefundId);
         if (outflow != null) {
             // This provider refund was said to pay our refund, but we did not send it: for example, the caller's old
@@ -400,6 +385,6 @@ public final class EvidenceInbox {
     }
 
     private static String dedupKey(Origin origin, String id) {
-        return "event/" + origin.account() + "/" + (id.length() <= MAX_ID_LENGTH ? id : Sha256.hex(id));
+        return "event/" + origin.account() + "/" + (id.length() <= MAX_UNHASHED_EVENT_ID_LENGTH ? id : Sha256.hex(id));
     }
 }

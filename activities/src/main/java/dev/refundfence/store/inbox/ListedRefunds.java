@@ -33,8 +33,8 @@ final class ListedRefunds {
     private ListedRefunds() {}
 
     /**
-     * Handles a list that does not explain the provider's refunded total. Starts polling the confirmed refunds that the list lacks, and
-     * lowers the payment's balance by the part of the total that our records lack.
+     * Handles a list that does not explain the provider's refunded total. Starts polling the refunds that we hold as paid but the list
+     * lacks, and lowers the payment's balance by the part of the total that our records lack.
      */
     static void handleIncompleteList(
             LockedPayment payment, Origin origin, List<ProviderEvent> listed, @Nullable PaymentHint total) {
@@ -50,8 +50,8 @@ final class ListedRefunds {
         Money refunded = total.refunded();
         if (refunded != null && payment.books().unexplainedMinor(refunded.minor()) == 0) {
             // Our records explain the total, so only fetch the payment again in the background. The incomplete list
-            // already stops the send, in a way that operators can overrule. PaymentReads.request would stop it anew
-            // with each fetch, whatever they decide.
+            // already stops the send, and operators can overrule that. PaymentReads.request would stop the send again
+            // after each fetch, whatever they decide.
             PaymentReads.scheduleInBackground(payment);
         } else {
             Outflows.applyPaymentHint(payment, origin, total);

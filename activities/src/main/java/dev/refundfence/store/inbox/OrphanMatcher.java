@@ -68,7 +68,7 @@ public final class OrphanMatcher {
                     .orderBy(PROVIDER_OBSERVATIONS.ID)
                     .fetch(Records.mapping(Match::new));
         });
-        return (int) found.stream().filter(this::store).count();
+        return (int) found.stream().filter(this::tryStoreMatch).count();
     }
 
     private record Match(long observationId, long jobId) {}
@@ -89,11 +89,11 @@ public final class OrphanMatcher {
     }
 
     /** Returns false if another instance stored the match first. */
-    private boolean store(Match match) {
+    private boolean tryStoreMatch(Match match) {
         try {
             return transactions.write(sql -> {
                 LockedRefund refund = LockedRefund.lock(sql, match.jobId());
-                store(refund, List.of(match.observationId()));
+                storeMatches(refund, List.of(match.observationId()));
                 if (refund.state().isClosed()) {
                     lookUpOutflow(refund, refund.history().observation(match.observationId()));
                 }
@@ -104,7 +104,7 @@ public final class OrphanMatcher {
         }
     }
 
-    /** No worker looks a closed refund up. So look up the provider's refund that the orphan names, to see whether it paid ours. */
+    /** No worker asks the provider about a closed refund. So ask about the refund id that the report names, to see whether it paid ours. */
     private static void lookUpOutflow(LockedRefund refund, Observation orphan) {
         String id = orphan.providerRefundId();
         if (id == null) {
@@ -120,9 +120,7 @@ public final class OrphanMatcher {
         }
     }
 
-    /**
-     * Matches the orphans that name this provider's refund id to {@code refund}. Call it before {@code refund.history()}, which is cached.
-     */
+    /** Matches the orphans with this refund id to {@code refund}. Call it before {@code refund.history()}, which is cached. */
     static void matchAll(LockedRefund refund, String providerRefundId) {
         List<Long> orphans = refund.sql
                 .select(PROVIDER_OBSERVATIONS.ID)
@@ -134,11 +132,11 @@ public final class OrphanMatcher {
                 .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(providerRefundId))
                 .and(PROVIDER_OBSERVATIONS.JOB_ID.isNull())
                 .fetch(PROVIDER_OBSERVATIONS.ID);
-        store(refund, orphans);
+        storeMatches(refund, orphans);
     }
 
     // All matches are inserted first, because refund.history() loads the refund's reports once and then caches them.
-    private static void store(LockedRefund refund, List<Long> observationIds) {
+    private static void storeMatches(LockedRefund refund, List<Long> observationIds) {
         for (long id : observationIds) {
             refund.sql
                     .insertInto(OBSERVATION_MATCHES)

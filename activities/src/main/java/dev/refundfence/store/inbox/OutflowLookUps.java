@@ -66,7 +66,6 @@ public final class OutflowLookUps {
         this.lease = lease;
     }
 
-    /** The store that claims reads of payments, with the same lease. */
     public PaymentReads paymentReads() {
         return new PaymentReads(transactions, lease);
     }
@@ -75,7 +74,7 @@ public final class OutflowLookUps {
      * The right to look one outflow up and to write the result.
      *
      * @param attempt the fencing token
-     * @param origin marks the look-up's result as the provider's newest word, which holds only while no newer claim exists
+     * @param origin lets the result override older reports; valid only while no newer claim exists
      * @param payment null while it is not known or not registered
      * @param send what is sent to the provider for our refund that the outflow pays; null if it pays none
      */
@@ -160,20 +159,19 @@ public final class OutflowLookUps {
             if (payment != null && contract.capabilities().readsPayment()) {
                 requestReadIfMoneyMayBeHidden(payment, before.id(), changed && refund == null, hint);
             }
-            // A look-up that shows nothing new is not stored as an observation, which would reopen a manual review each
-            // time.
+            // Do not log a reply that shows nothing new: each logged reply would reopen the refund's manual review.
             String dedupKey = "outflow/" + UUID.randomUUID();
             if (refund != null && changed) {
                 EvidenceInbox.storeMatched(refund, origin, dedupKey, shown);
                 if (reported.status() == Status.FAILED
                         && contract.capabilities().readsPayment()) {
-                    // Somebody may now pay the customer another way. First read the payment, because the refund may
-                    // have failed because another refund or a chargeback has already paid the customer.
+                    // Somebody may now pay the customer another way. First fetch the payment from the provider, because
+                    // the refund may have failed because another refund or a chargeback has already paid the customer.
                     var unknown = new PaymentHint(List.of(), new Money(0, refund.row.getCurrency()));
                     Outflows.applyPaymentHint(refund.payment, origin, Objects.requireNonNullElse(hint, unknown));
                 }
             } else if (changed && payment != null) {
-                // Only for a registered payment. Of any other payment's refund we keep just the first report.
+                // Log the reply only for a registered payment. Other payments' refunds keep just their first report.
                 EvidenceInbox.appendUnmatched(sql, origin, dedupKey, shown);
             }
             return true;
@@ -214,7 +212,7 @@ public final class OutflowLookUps {
                         .isPresent();
     }
 
-    /** Ends the look-up of an outflow that only a read of its payment can show. {@code refunds} and {@code disputes}: what that read lists. */
+    /** Ends the look-up of an outflow that the provider shows only as part of its payment, with that payment's refunds and disputes. */
     public void storePaymentRead(
             Claim claim, PaymentRead.Described shown, List<ProviderEvent> refunds, List<Dispute> disputes) {
         ProviderContract contract = claim.contract();
@@ -230,7 +228,7 @@ public final class OutflowLookUps {
             Optional<Status> found = outflow.kind() == Outflow.Kind.UNEXPLAINED
                     ? Optional.of(Status.FAILED)
                             .filter(reversed -> shown.coverage() == PaymentRead.RefundCoverage.EXPLAINED
-                                    && readExplains(refunds, disputes, outflow, payment.row.getProviderPaymentId()))
+                                    && isExplainedBy(refunds, disputes, outflow, payment.row.getProviderPaymentId()))
                     : disputes.stream()
                             .filter(dispute -> dispute.id().equals(outflow.reference()))
                             .map(dispute -> dispute.status().toOutflowStatus())
@@ -245,7 +243,7 @@ public final class OutflowLookUps {
      * Whether the read lists the refund or dispute behind this unexplained outflow. For example, a send is refused as "already refunded"; a
      * read that lists no refund and no dispute does not explain that.
      */
-    private static boolean readExplains(
+    private static boolean isExplainedBy(
             List<ProviderEvent> refunds, List<Dispute> disputes, Outflow unexplained, String providerPaymentId) {
         if (unexplained.source() != Outflow.Source.BANK) {
             return unexplained.amount() != null
@@ -262,8 +260,8 @@ public final class OutflowLookUps {
     }
 
     /**
-     * For a provider without idempotency keys, which may show only a refunded total. A total that covers all refunds in our records
-     * confirms this one. A lower total means that any of them may have come back, so this one is marked as contradicted.
+     * For a provider without idempotency keys, which may show only a refunded total. A total that covers all refunds in our records shows
+     * that this one is still paid. If it is lower, any of them may have come back, so this one is marked as doubtful.
      */
     private static OutflowStatus statusFromTotal(
             LockedOutflow locked, RefundedTotal total, PaymentBooks books, ProviderContract contract) {
@@ -286,7 +284,7 @@ public final class OutflowLookUps {
                 .afterUnansweredLookUp(contract, locked.now());
     }
 
-    /** Ends a look-up that has shown an entry which is probably no refund, such as the released rest of a partial capture at Stripe. */
+    /** Ends a look-up whose id is probably no refund: Stripe, for example, also lists the uncaptured rest of a payment as a refund. */
     public void storeNotARefund(Claim claim, boolean ofAnotherPayment) {
         storeIfNewestClaim(
                 claim, null, locked -> locked.outflow().status().afterNotARefund(ofAnotherPayment, locked.now()));
@@ -333,10 +331,7 @@ public final class OutflowLookUps {
         });
     }
 
-    /**
-     * Stores the status, and schedules the next look-up if one can help. {@code outcomeIfNotShown} is null if the look-up showed the
-     * outflow.
-     */
+    /** Schedules the next look-up only if one can help. {@code outcomeIfNotShown} is null if the provider showed the outflow. */
     private static void setStatusAndNextLookUp(
             LockedOutflow outflow,
             OutflowStatus status,
@@ -350,8 +345,8 @@ public final class OutflowLookUps {
         Instant countedAt = Objects.requireNonNullElse(outflow.outflow().countedAt(), outflow.now());
         boolean pointless =
                 contract.lookup().ways().isEmpty() && (status.isOverdue() || !status.hasContradictingHint());
-        // An outflow without a payment never goes to operators. So keep looking it up, even when overdue, until the
-        // provider answers.
+        // Operators are never asked about an outflow without a payment. So keep looking it up until the provider
+        // answers.
         boolean staysOrphan = outflow.row().getCaller() == null && status.isOverdue() && !unanswered;
         boolean givenUp = !status.needsLookUp()
                 && !unanswered

@@ -63,8 +63,8 @@ public final class RefundedTotals {
         });
     }
 
-    // A refund that was dismissed or has come back would ignore the same report under its old id, and not lower the
-    // balance. So the rise of the total is then stored under a new id.
+    // Whether operators have dismissed this refund, or its money came back. A report under its id would then be
+    // ignored, so the rise of the total must be stored under a new id to lower the balance.
     private static boolean isReversed(PaymentBooks books, String id) {
         return books.outflows().stream()
                 .anyMatch(outflow -> outflow.reference().equals(id) && !outflow.lowersBalance());

@@ -26,10 +26,7 @@ public final class Cancellations {
         this.transactions = transactions;
     }
 
-    /**
-     * Cancels the refund if it is ready and no send was ever begun. Idempotent, also after a
-     * {@link CommitUnknownException}.
-     */
+    /** Cancels a refund in state READY whose send was never begun. Idempotent, also after a {@link CommitUnknownException}. */
     public CancelAnswer cancel(RefundKey key) {
         return transactions.run(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, key);
@@ -38,9 +35,9 @@ public final class Cancellations {
             }
             if (!CancelRule.canCancel(refund)) {
                 CancelAnswer answer = answerWhenNotCancellable(refund);
-                // A repeated cancel commits too. Each commit raises a counter that we remember, to notice if a failover
-                // loses commits. If the first cancel's COMMIT went unconfirmed, no instance remembers its counter, and
-                // a loss of that cancel would go unnoticed.
+                // A repeated cancel commits too. We detect commits that a failover has lost by remembering a counter
+                // that each commit raises. If the reply to the first cancel's COMMIT was lost, nobody remembers that
+                // commit's counter, and losing the cancel would go unnoticed.
                 return answer instanceof Cancelled || CancelRule.requestCancel(refund)
                         ? TransactionResult.commit(answer)
                         : TransactionResult.rollBack(answer);

@@ -32,26 +32,23 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
 
     /** Adds the refund to today's total, whose row must be the transaction's last lock. Returns null if it fits; if not, roll back. */
     public AcceptAnswer.@Nullable Refused tryAddToDailyTotal(DSLContext sql, ValidRefundRequest request, Instant now) {
-        return refusal(
+        return refuseIfOverLimit(
                 request, () -> addToTodaysTotal(sql, request.key().caller().value(), request.amount(), now));
     }
 
-    /**
-     * Adds many refunds of one caller to the day's total in one transaction. That total stays locked from the first refund until the
-     * commit.
-     */
+    /** Adds many refunds of one caller to the day's total, which stays locked from the first refund until the commit. */
     final class BatchTally {
         private final DSLContext sql;
         private final Instant now;
-        private final Map<String, Long> before = new HashMap<>();
-        private final Map<String, Long> taken = new HashMap<>();
+        private final Map<String, Long> totalBeforeByCurrency = new HashMap<>();
+        private final Map<String, Long> addedByCurrency = new HashMap<>();
 
         BatchTally(DSLContext sql, String caller) {
             this.sql = sql;
             this.now = DatabaseClock.read(sql);
             Transactions.beforeCommit(
                     sql,
-                    () -> taken.forEach(
+                    () -> addedByCurrency.forEach(
                             (currency, minor) -> addToTodaysTotal(sql, caller, new Money(minor, currency), now)));
         }
 
@@ -60,14 +57,14 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
             String caller = request.key().caller().value();
             String currency = request.amount().currency();
             long addedWithThisRefund =
-                    taken.getOrDefault(currency, 0L) + request.amount().minor();
-            AcceptAnswer.Refused refusal = refusal(
+                    addedByCurrency.getOrDefault(currency, 0L) + request.amount().minor();
+            AcceptAnswer.Refused refusal = refuseIfOverLimit(
                     request,
-                    () -> before.computeIfAbsent(
+                    () -> totalBeforeByCurrency.computeIfAbsent(
                                     currency, any -> addToTodaysTotal(sql, caller, new Money(0, currency), now))
                             + addedWithThisRefund);
-            if (refusal == null && before.containsKey(currency)) {
-                taken.put(currency, addedWithThisRefund);
+            if (refusal == null && totalBeforeByCurrency.containsKey(currency)) {
+                addedByCurrency.put(currency, addedWithThisRefund);
             }
             return refusal;
         }
@@ -76,16 +73,16 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
     /** The minor units that the caller may still refund today, by currency; empty if it has no limit. Locks nothing. */
     public Map<String, Long> leftToday(DSLContext sql, String caller) {
         Map<String, Long> left = new HashMap<>(byCaller.getOrDefault(caller, Map.of()));
-        left.replaceAll((currency, limit) -> limit - total(sql, caller, currency, DatabaseClock.read(sql)));
+        left.replaceAll((currency, limit) -> limit - todaysTotal(sql, caller, currency, DatabaseClock.read(sql)));
         return left;
     }
 
     /** Refuses a refund that alone exceeds the daily limit; null otherwise. Counts nothing. */
     AcceptAnswer.@Nullable Refused refuseIfAloneOverLimit(ValidRefundRequest request) {
-        return refusal(request, () -> request.amount().minor());
+        return refuseIfOverLimit(request, () -> request.amount().minor());
     }
 
-    private AcceptAnswer.@Nullable Refused refusal(ValidRefundRequest request, LongSupplier totalWithThisRefund) {
+    private AcceptAnswer.@Nullable Refused refuseIfOverLimit(ValidRefundRequest request, LongSupplier totalWithThisRefund) {
         String caller = request.key().caller().value();
         Map<String, Long> limits = byCaller.getOrDefault(caller, Map.of());
         if (limits.isEmpty()) {
@@ -102,7 +99,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
                                 + "); ask again with the same key after 00:00 UTC, or when the limit is raised");
     }
 
-    /** Adds the amount and returns today's total. */
+    /** Returns the new total. */
     private static long addToTodaysTotal(DSLContext sql, String caller, Money amount, Instant now) {
         Instant today = now.truncatedTo(ChronoUnit.DAYS);
         var insert = sql.insertInto(DAILY_TOTALS)
@@ -113,10 +110,10 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
         // Plain SQL, because MariaDB rejects what jOOQ generates for MySQL.
         sql.execute(
                 "{0} ON DUPLICATE KEY UPDATE accepted_minor = accepted_minor + {1}", insert, DSL.val(amount.minor()));
-        return total(sql, caller, amount.currency(), now);
+        return todaysTotal(sql, caller, amount.currency(), now);
     }
 
-    private static long total(DSLContext sql, String caller, String currency, Instant now) {
+    private static long todaysTotal(DSLContext sql, String caller, String currency, Instant now) {
         return sql.fetchOptional(
                         DAILY_TOTALS,
                         DAILY_TOTALS.CALLER.eq(caller),

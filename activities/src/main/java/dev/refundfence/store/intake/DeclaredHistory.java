@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A payment's earlier refunds, as the caller declares them and as the provider shows them.
+ * The refunds that another system made before a payment was registered, as the caller declares them and as the provider shows them.
  *
  * @param read the provider's answer about the payment; null if the provider cannot be asked
  * @param listed the refunds that the provider has listed with that answer

@@ -88,7 +88,7 @@ final class EarlierRefundImporter {
         }
     }
 
-    /** Imports the declared refunds. Returns whether the payment's records have changed. */
+    /** Returns whether the payment's records have changed. */
     static boolean importDeclared(LockedPayment payment, DeclaredHistory history) {
         payment.markForRecount();
         return new EarlierRefundImporter(payment, history).importAll();
@@ -145,10 +145,7 @@ final class EarlierRefundImporter {
                         true));
     }
 
-    /**
-     * The operation key of our refund that the provider's list entry is about, or null. Found by provider key, as a new send has no
-     * outflow.
-     */
+    /** The operation key of our refund behind this list entry, or null. Found by idempotency key, as a new send has no refund id yet. */
     private @Nullable String ownOperationKey(ProviderEvent entry) {
         return entry.refundRef().providerKey() == null
                 ? null
@@ -226,7 +223,7 @@ final class EarlierRefundImporter {
         if (!outflow.outflow().isConfirmed() || outflow.row().getCaller() == null) {
             throw invalid(field + ": the provider or operators say that this refund has paid nothing; leave it out");
         }
-        boolean isNews = key != null || (isHistory && !outflow.outflow().isHistory());
+        boolean isNewlyDeclared = key != null || (isHistory && !outflow.outflow().isHistory());
         if (isHistory) {
             outflow.markAsHistory();
         }
@@ -235,7 +232,7 @@ final class EarlierRefundImporter {
         } else if (key != null) {
             storeAsSucceeded(key, refund, outflow);
         }
-        return outflow.save() || isNews;
+        return outflow.save() || isNewlyDeclared;
     }
 
     private void validate(

@@ -62,7 +62,6 @@ public final class PaymentIntake {
         this.payments = new Payments(transactions);
     }
 
-    /** As {@link #register(Payment, DeclaredHistory)}, without earlier refunds. */
     public RegisterAnswer register(Payment payment) {
         return register(payment, null);
     }
@@ -191,7 +190,7 @@ public final class PaymentIntake {
                 && one.captured().currency().equals(other.captured().currency());
     }
 
-    /** Throws a {@link RefusedException} if the provider's id is registered for another payment. The refusal names the other payment only to its own caller. */
+    /** Throws a {@link RefusedException} if another payment has the provider's id. It never names another caller's payment. */
     public static void requireProviderIdNotTaken(KnownPayments payments, Payment payment) {
         Payment owner =
                 payments.find(payment.providerRef()).map(StoredPayment::payment).orElse(payment);
@@ -204,7 +203,7 @@ public final class PaymentIntake {
         }
     }
 
-    /** Replaces a registration that was wrong, and records that in the audit log. Only the amount can change once a refund was sent. */
+    /** Replaces a wrong registration, with an audit entry. Once a refund was sent, only the captured amount can change. */
     public RegisterAnswer correct(Payment right) {
         return RegisterAnswer.catchingRefusal(() -> {
             try {
@@ -242,8 +241,7 @@ public final class PaymentIntake {
             lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(LostCommits::unmarkNoSendLost);
         }
         recheckUnsentRefundsInReview(locked);
-        // Decide again which open refunds must wait, because approvals and disputes are tied to the provider's payment
-        // id.
+        // Approvals and disputes are tied to the provider's payment id, so decide again which open refunds must wait.
         lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(Holds::setOrLift);
         OperatorActions.record(
                 locked.sql,

@@ -51,10 +51,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Accepts refunds: stores the row and reserves its amount in one transaction. A repeated request finds the stored refund. Part of a
- * payment's balance is <em>undecided</em> while a refund awaits approval, or is only reported and not confirmed. Thread-safe.
- */
+/** Accepts refunds: stores the row and reserves its amount in one transaction. A repeated request finds the stored refund. Thread-safe. */
 public final class RefundIntake {
 
     private static final Logger LOG = LoggerFactory.getLogger(RefundIntake.class);
@@ -95,8 +92,8 @@ public final class RefundIntake {
 
     /**
      * Stores the refund, or returns what is stored under its key. An invalid request is not stored. A refusal for a dispute or for too
-     * little balance is stored as a failed refund without a reservation, unless the amount may yet fit. Idempotent, also after a {@link
-     * CommitUnknownException}.
+     * little balance is stored as a failed refund without a reservation, unless the amount would fit without the money that is only
+     * provisionally deducted. Idempotent, also after a {@link CommitUnknownException}.
      */
     public AcceptAnswer accept(ValidRefundRequest request) {
         return accept(request, null);
@@ -107,22 +104,21 @@ public final class RefundIntake {
      * caller asks.
      */
     public AcceptAnswer accept(ValidRefundRequest request, @Nullable String operator) {
-        return logAndRecordAnswer(request, operator, storeOrReplay(request, operator));
+        return logAnswerAndNoteRefusal(request, operator, storeOrReplay(request, operator));
     }
 
     /** Refuses a request whose payment could not be registered or read. If the same request is stored already, returns that instead. */
     public AcceptAnswer refuse(ValidRefundRequest request, @Nullable String operator, Refused refusal) {
         AcceptAnswer stored = transactions.read(sql -> replayIfStored(sql, request));
         // A key conflict is not reported: the stored refund may be the same request, with the payment under another id.
-        return logAndRecordAnswer(request, operator, stored == null || stored instanceof Conflict ? refusal : stored);
+        return logAnswerAndNoteRefusal(request, operator, stored == null || stored instanceof Conflict ? refusal : stored);
     }
 
-    /** Whether any refund is stored under this key. */
     public boolean exists(RefundKey key) {
         return transactions.read(sql -> Jobs.find(sql, key) != null);
     }
 
-    private AcceptAnswer logAndRecordAnswer(
+    private AcceptAnswer logAnswerAndNoteRefusal(
             ValidRefundRequest request, @Nullable String operator, AcceptAnswer answer) {
         if (answer instanceof Conflict conflict) {
             // The caller has reused a key, and may ignore our answer. The log lets operators find that bug.
@@ -136,8 +132,8 @@ public final class RefundIntake {
             LOG.warn("daily_limit_exceeded: refund {} of {} is refused", request.key(), request.amount());
         }
         // After a refusal, somebody may pay the customer another way while the caller asks again. So the payment
-        // records the refusal, for the check against double payments. That includes a replayed refusal, which went
-        // unrecorded if an operator made the first request.
+        // records the refusal, for the check against double payments. A repeat of a refused request is recorded too, as
+        // the first one was not if an operator made it.
         if (operator == null
                 && (answer instanceof Conflict
                         || answer instanceof Refused
@@ -199,7 +195,6 @@ public final class RefundIntake {
                         sql -> isUnpaidOperatorRequest(Objects.requireNonNull(Jobs.find(sql, request.key()))));
     }
 
-    /** Whether an operator requested this refund and it has not succeeded. A caller's request with its key gets {@link #noteRefusal}. */
     public static boolean isUnpaidOperatorRequest(RefundJobsRecord stored) {
         return stored.getRequestedBy() != null && RefundState.of(stored.getState()) != RefundState.SUCCEEDED;
     }
@@ -222,13 +217,11 @@ public final class RefundIntake {
             boolean mayHaveRunBeforeFailover,
             boolean isCancelled) {}
 
-    /**
-     * A batch line, with what was stored when the file was validated: the payment's id at the provider, and its newest refund's id (or 0).
-     */
+    /** A batch line, with what its payment had when the file was validated: the provider's id, and the newest refund's id (or 0). */
     public record BatchRequest(
             ValidRefundRequest request, Payment.ProviderRef providerRef, long newestRefundIdAtCheck) {}
 
-    private record BatchContext(BatchTerms terms, BatchRequest line, DailyLimits.BatchTally allowance) {}
+    private record BatchContext(BatchTerms terms, BatchRequest line, DailyLimits.BatchTally dailyTally) {}
 
     /**
      * Accepts a batch's lines in order, in the given transaction. A refusal is not stored, so that a corrected file can use the same key.
@@ -253,7 +246,7 @@ public final class RefundIntake {
                         .map(request -> request.key().operationKey().value())
                         .toList());
         PlainSql.deferInserts(sql);
-        DailyLimits.BatchTally allowance = limits.new BatchTally(sql, batch.caller());
+        DailyLimits.BatchTally dailyTally = limits.new BatchTally(sql, batch.caller());
         List<AcceptAnswer> answers = new ArrayList<>();
         for (BatchRequest line : lines) {
             ValidRefundRequest request = line.request();
@@ -264,7 +257,7 @@ public final class RefundIntake {
             RefundJobsRecord stored = taken.get(request.key().operationKey().value());
             AcceptAnswer answer = stored != null
                     ? replay(sql, stored, request)
-                    : store(sql, payment, request, batch.operator(), new BatchContext(batch, line, allowance))
+                    : store(sql, payment, request, batch.operator(), new BatchContext(batch, line, dailyTally))
                             .value();
             answers.add(answer);
             if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
@@ -298,7 +291,7 @@ public final class RefundIntake {
         RefusalCode refusal = balanceOrDisputeRefusal(
                 payment,
                 earlierMinor + request.amount().minor(),
-                () -> transactions.read(sql -> undecidedMinor(sql, payment, PaymentTables.readBooks(sql, payment))));
+                () -> transactions.read(sql -> provisionallyDeductedMinor(sql, payment, PaymentTables.readBooks(sql, payment))));
         return refusal == null
                 ? limits.refuseIfAloneOverLimit(request)
                 : batchLineRefusal(refusal, payment, earlierMinor);
@@ -310,9 +303,7 @@ public final class RefundIntake {
                 payment, amountMinor, () -> transactions.read(sql -> PaymentTables.minorWithoutApproval(sql, payment)));
     }
 
-    /**
-     * The refusal of a batch line. Unlike {@link #balanceRefusal}, it is never stored and replayed, so its message can name the balance.
-     */
+    /** Unlike {@link #balanceRefusal}, this refusal is never stored and replayed, so its message can name the current balance. */
     private static Refused batchLineRefusal(RefusalCode code, PaymentsRecord payment, long earlierMinor) {
         var left = new Money(
                 Math.max(0, StoredPayment.of(payment).refundableMinor() - earlierMinor), payment.getCurrency());
@@ -379,7 +370,7 @@ public final class RefundIntake {
 
     /**
      * Why the payment cannot take the amount; null if it can. A refusal is final only if the amount would not fit even without the money
-     * that awaits an approval or is reported but not confirmed.
+     * that awaits an approval, or that a webhook, file or operator reported as gone and the provider has not confirmed.
      */
     private static @Nullable RefusalCode balanceOrDisputeRefusal(
             PaymentsRecord row, long amountMinor, LongSupplier undecided) {
@@ -395,7 +386,7 @@ public final class RefundIntake {
                 : RefusalCode.EXCEEDS_REFUNDABLE;
     }
 
-    private static long undecidedMinor(DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
+    private static long provisionallyDeductedMinor(DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
         return PaymentTables.minorAwaitingApproval(sql, payment) + books.sums().reported();
     }
 
@@ -434,7 +425,7 @@ public final class RefundIntake {
             return refuseWithoutStoring(sql, request, new Refused(RefusalCode.PAYMENT_CONFLICT, message));
         }
         RefusalCode refusal = balanceOrDisputeRefusal(
-                payment.row, request.amount().minor(), () -> undecidedMinor(sql, payment.row, payment.books()));
+                payment.row, request.amount().minor(), () -> provisionallyDeductedMinor(sql, payment.row, payment.books()));
         boolean mayBeLost =
                 refusal != null && mayBeLostRequest(payment, request.amount().minor(), operator, batch);
         if (mayBeLost) {
@@ -451,7 +442,7 @@ public final class RefundIntake {
                 ? null
                 : batch == null
                         ? limits.refuseIfAloneOverLimit(request)
-                        : batch.allowance().tryAdd(request);
+                        : batch.dailyTally().tryAdd(request);
         if (tooLarge != null) {
             return refuseWithoutStoring(sql, request, tooLarge);
         }
@@ -515,7 +506,7 @@ public final class RefundIntake {
         }
     }
 
-    /** Returns the stored answer or the key conflict, if there is one, and only otherwise the refusal. */
+    /** If the key is stored already, returns that refund's answer or the key conflict instead of the refusal. */
     private static TransactionResult<AcceptAnswer> refuseWithoutStoring(
             DSLContext sql, ValidRefundRequest request, Refused refusal) {
         return TransactionResult.rollBack(Objects.requireNonNullElse(replayIfStored(sql, request), refusal));

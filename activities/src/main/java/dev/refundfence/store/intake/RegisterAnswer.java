@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 /** The result of registering or correcting a payment. */
 public sealed interface RegisterAnswer {
 
-    /** The payment is new. */
     record Registered(StoredPayment payment) implements RegisterAnswer {}
 
     /** The payment was already registered, and has been updated with whatever was new in the request. */
@@ -28,7 +27,6 @@ public sealed interface RegisterAnswer {
         }
     }
 
-    /** What {@code registration} returns, or the refusal that it throws. */
     static RegisterAnswer catchingRefusal(Supplier<RegisterAnswer> registration) {
         try {
             return registration.get();

@@ -39,7 +39,7 @@ final class RequestValidation {
         return amount == null ? null : new Refused(RefusalCode.AMOUNT_INVALID, amount);
     }
 
-    /** A message that says what is wrong with the amount; null if it is valid. {@code captured} is in minor units. */
+    /** Null if the amount is valid. {@code captured} is in minor units. */
     private static @Nullable String amountError(Money amount, long captured, ProviderContract contract) {
         if (amount.minor() <= 0) {
             return "amount_minor must be more than zero, not " + amount.minor();

@@ -39,9 +39,7 @@ public final class Cases {
         return Sha256.hex(open.reason() + " " + open.refundId() + " " + open.outflowId() + " " + open.fingerprint());
     }
 
-    /**
-     * Reopens the payment's accepted cases after a won dispute, because operators may have assumed that the chargeback paid the customer.
-     */
+    /** Call it after a won dispute: operators may have closed a case because they assumed that the chargeback had paid the customer. */
     static void reopenAccepted(DSLContext sql, PaymentsRecord payment) {
         sql.update(CASES)
                 .set(CASES.ACCEPTED, false)
@@ -75,7 +73,7 @@ public final class Cases {
         }
     }
 
-    /** Inserts the new cases and deletes the stored ones that no longer hold. The payment must be locked. */
+    /** Makes the payment's stored questions for operators equal to {@code cases}. The payment must be locked. */
     static void synchronize(DSLContext sql, PaymentsRecord payment, List<PaymentBooks.Case> cases) {
         Map<String, PaymentBooks.Case> missing = new LinkedHashMap<>();
         cases.forEach(open -> missing.put(digest(open), open));

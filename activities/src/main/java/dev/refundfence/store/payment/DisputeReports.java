@@ -32,10 +32,7 @@ public final class DisputeReports {
 
     private DisputeReports() {}
 
-    /**
-     * The dates of the newest webhook events of the payment's disputes, one for each stored status. Fetching the disputes from the provider
-     * changes none of these dates.
-     */
+    /** The date of the newest webhook for each dispute and status of the payment. Fetching disputes from the provider changes none. */
     public static List<Instant> eventDates(DSLContext sql, PaymentsRecord payment) {
         return sql.select(DISPUTE_REPORTS.EVENT_AT)
                 .from(DISPUTE_REPORTS)
@@ -137,7 +134,6 @@ public final class DisputeReports {
         return sql.fetch(DISPUTE_REPORTS, ofDispute(payment, disputeId));
     }
 
-    /** The reports of each of the payment's disputes. */
     static Collection<Result<DisputeReportsRecord>> byDispute(DSLContext sql, PaymentsRecord payment) {
         return sql.fetch(DISPUTE_REPORTS, PaymentTables.isPayment(DISPUTE_REPORTS, PaymentTables.providerRef(payment)))
                 .intoGroups(DISPUTE_REPORTS.DISPUTE_ID)
@@ -167,14 +163,11 @@ public final class DisputeReports {
                 .toList();
     }
 
-    /** The disputed amount; null if the report has none. */
     public static @Nullable Money amount(DisputeReportsRecord report) {
         return report.getAmountMinor() == null ? null : new Money(report.getAmountMinor(), report.getCurrency());
     }
 
-    /**
-     * A dispute is open if its report "open" is newer than its reports "won" and "lost". Otherwise {@link #decidingReport} has the status.
-     */
+    /** Open if the report "open" is newer than the reports "won" and "lost"; otherwise the status of the {@link #decidingReport}. */
     static Status currentStatus(List<DisputeReportsRecord> reports) {
         DisputeReportsRecord open = find(reports, Status.OPEN);
         boolean isNewest = open != null
@@ -194,8 +187,8 @@ public final class DisputeReports {
     }
 
     /**
-     * Whether we must ask the provider how the dispute ended. That is so if the result has the same date as the report "open" (Stripe dates
-     * events to the second, so either may be the later), or if less was won than was disputed.
+     * Whether we must ask the provider how the dispute ended. That is so if its win or loss has the same date as the report "open" (Stripe
+     * dates events to the second, so either may be the later), or if less was won than was disputed.
      */
     static boolean isResultAmbiguous(List<DisputeReportsRecord> reports) {
         DisputeReportsRecord result = decidingReport(reports);

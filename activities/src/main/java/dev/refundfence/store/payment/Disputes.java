@@ -49,7 +49,7 @@ public final class Disputes {
     }
 
     /**
-     * Stores a dispute's report under one provider id of a payment. Idempotent. Returns whether it was new for a registered payment.
+     * Stores a dispute's report under one provider id of a payment. Idempotent. Returns whether a registered payment was updated.
      *
      * @param fromRead true if the report comes from reading the payment at the provider; false for a webhook
      */
@@ -58,8 +58,8 @@ public final class Disputes {
         boolean isSaved = DisputeReports.save(sql, at, dispute, fromRead, earlier);
         // Look for the payment after saving, because a concurrent registration may have missed this report.
         LockedPayment payment = LockedPayment.lock(sql, at);
-        // Two losses name different amounts, but only the newest is stored. So have the payment read once it is
-        // registered.
+        // Two reports of this loss name different amounts, but only the newest is stored. So ask the provider once the
+        // payment is registered.
         if (payment == null && isLossOfAnotherAmount(dispute, earlier)) {
             PaymentReads.requestOnceRegistered(sql, at);
         }
@@ -83,8 +83,8 @@ public final class Disputes {
     }
 
     /**
-     * Applies the webhook of a loss for which a newer report is stored, as when a read showed the loss first. The webhook may still be
-     * news: another amount causes a read, and a new event date may be a second loss, which lowers the balance even if operators dismissed
+     * Applies the webhook of a loss for which a newer report is stored, as when we fetched the loss first. If the webhook has another
+     * amount, the provider is asked. If it has a new date, it may be a second loss, which lowers the balance even if operators dismissed
      * the first.
      */
     private static boolean applyLateLossEvent(
@@ -114,8 +114,7 @@ public final class Disputes {
      */
     public static boolean storeCallerReportedLoss(LockedPayment payment, String disputeId, Money lost) {
         PaymentsRecord row = payment.row;
-        // A caller's dispute ids are unique only within a payment. Providers' ids have no colon, so they cannot
-        // collide.
+        // A caller's dispute ids are unique only within a payment. The colon keeps them apart from providers' ids.
         String reference = "caller:" + disputeId + "@" + row.getCaller() + "/" + row.getPaymentId();
         Origin origin = payment.origin(Outflow.Source.CALLER, Origin.Grade.LATEST_PROOF, false);
         LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.DISPUTE, reference);
@@ -125,7 +124,7 @@ public final class Disputes {
                     reference, List.of(row.getProviderPaymentId()), lost, Status.LOST.toOutflowStatus());
             outflow.applyReport(loss, origin, null);
             outflow.save();
-            if (hasResultFromProviderOrFile(payment.sql, row)) {
+            if (hasWinOrLossFromProviderOrFile(payment.sql, row)) {
                 Outflows.flagCallerReportedLosses(payment);
             }
             return true;
@@ -142,10 +141,9 @@ public final class Disputes {
         return isHigher;
     }
 
-    /** Sets or clears the caller's own statement that the payment is disputed. */
     public static void setDisputedByCaller(LockedPayment payment, boolean disputed) {
         if (payment.row.getMarkedDisputed() && !disputed) {
-            // A read that is under way may have begun before the caller's dispute, so it must not allow a send.
+            // A call that is fetching the payment now may predate the dispute, so its answer must not allow a send.
             PaymentReads.invalidateRunningReads(payment);
         }
         payment.row.setMarkedDisputed(disputed);
@@ -177,10 +175,7 @@ public final class Disputes {
         PaymentReads.requestForOtherNamedPayments(sql, outflow.row(), line.providerPaymentIds());
     }
 
-    /**
-     * Compares the payment ids that the provider gave with those of a settlement line. A payment has at most two ids, so a third id means
-     * another payment, even if one id matches.
-     */
+    /** A payment has at most two ids at its provider, so a third id in a settlement line means another payment, even if one id matches. */
     private static boolean nameDifferentPayments(List<String> providerIds, List<String> lineIds) {
         return Collections.disjoint(providerIds, lineIds)
                 || (providerIds.size() == 2 && !providerIds.containsAll(lineIds));
@@ -215,9 +210,7 @@ public final class Disputes {
         return true;
     }
 
-    /**
-     * Moves a chargeback that the provider had not confirmed off the payment that a settlement file named, if the provider names another.
-     */
+    /** Moves a chargeback that the provider had not confirmed, if the provider now names another payment than a settlement file did. */
     private static void moveOutflowOffWrongPayment(DSLContext sql, Payment.ProviderRef at, Dispute dispute) {
         OutflowsRecord row = sql.fetchOne(
                 OUTFLOWS,
@@ -251,18 +244,18 @@ public final class Disputes {
 
         boolean moved = false;
         if (hasStatus(decidingReport(reports), dispute.status())) {
-            // Operators may have confirmed a loss although the provider reported a win. So a read that shows a win is
-            // news even if the stored status is "won" already.
-            boolean isNews = dispute.status() != Status.OPEN && (changed || !fromRead || status == Status.WON);
-            moved = updateOutflow(payment, reports, isNews);
+            // Operators may have confirmed a loss although the provider reported a win. So a fetched win is applied
+            // again, even if the stored status is "won" already.
+            boolean isFreshReport = dispute.status() != Status.OPEN && (changed || !fromRead || status == Status.WON);
+            moved = updateOutflow(payment, reports, isFreshReport);
         }
         boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !fromRead));
         if (isWin) {
             Cases.reopenAccepted(payment.sql, payment.row);
             Outflows.flagCallerReportedLosses(payment);
         }
-        // A changed result is checked by a read, because the order of reports is uncertain: events and reads are dated
-        // by different clocks, and a slow read can be older than an event that came meanwhile.
+        // If a win or a loss has changed, ask the provider again, because the order of reports is uncertain: webhooks
+        // and our calls are dated by different clocks, and a slow reply can be older than a webhook.
         boolean changesResult = (changed || moved)
                 && !earlier.isEmpty()
                 && (fromRead || !hasStatus(decidingReport(earlier), Status.OPEN));
@@ -276,8 +269,7 @@ public final class Disputes {
         }
     }
 
-    /** Whether the provider or a settlement file has reported a won or lost dispute of this payment. */
-    private static boolean hasResultFromProviderOrFile(DSLContext sql, PaymentsRecord payment) {
+    private static boolean hasWinOrLossFromProviderOrFile(DSLContext sql, PaymentsRecord payment) {
         return DisputeReports.byDispute(sql, payment).stream().anyMatch(reports -> currentStatus(reports) == Status.WON)
                 || sql.fetchExists(
                         OUTFLOWS,
@@ -299,8 +291,7 @@ public final class Disputes {
                 boolean raisesBalance =
                         updateOutflow(payment, reports, false) && hasStatus(decidingReport(reports), Status.WON);
                 boolean changesResult = find(reports, Status.WON) != null && find(reports, Status.LOST) != null;
-                // An uncertain result stops sends until the payment is read. Any other result is read in the
-                // background.
+                // Ask the provider about every win or loss. If it is uncertain, sends stop until the answer has come.
                 if (raisesBalance || changesResult || DisputeReports.isResultAmbiguous(reports)) {
                     PaymentReads.request(payment);
                 } else if (!hasStatus(decidingReport(reports), Status.OPEN)) {
@@ -320,10 +311,10 @@ public final class Disputes {
      * Confirms the dispute's outflow if the dispute is lost, and reverses it if it is won. A dispute that was never lost has an outflow
      * only if a settlement file shows a chargeback. Returns whether the outflow has changed.
      *
-     * @param isNews whether a result has just been reported. A loss then overrides any decision of operators about the outflow, and a win
-     *     overrides a decision that is older than the win
+     * @param isFreshReport whether the win or loss has just been reported. A loss then overrides any decision of operators about the
+     *     outflow, and a win overrides a decision that is older than the win
      */
-    private static boolean updateOutflow(LockedPayment locked, List<DisputeReportsRecord> reports, boolean isNews) {
+    private static boolean updateOutflow(LockedPayment locked, List<DisputeReportsRecord> reports, boolean isFreshReport) {
         DSLContext sql = locked.sql;
         PaymentsRecord payment = locked.row;
         DisputeReportsRecord deciding = decidingReport(reports);
@@ -342,7 +333,7 @@ public final class Disputes {
         boolean isLater = decidedAt != null && latestTime(deciding).isAfter(decidedAt);
         boolean isOtherAmount = amount != null && !amount.equals(was.amount());
         if (was.status().overruled()
-                && (hasStatus(deciding, Status.LOST) ? isNews || isOtherAmount : isNews && isLater)) {
+                && (hasStatus(deciding, Status.LOST) ? isFreshReport || isOtherAmount : isFreshReport && isLater)) {
             outflow.setStatus(new OutflowStatus(
                     was.state(), was.status().proven(), false, was.status().openHint()));
         }

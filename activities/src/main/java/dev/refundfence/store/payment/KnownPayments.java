@@ -6,9 +6,8 @@ import java.util.Optional;
 
 /** Finds registered payments. While an uploaded file is validated, it also finds the payments that its earlier lines will register. */
 public interface KnownPayments {
-    /** The payment with this id at the provider, of whichever caller; empty if there is none. */
+    /** The payment may be any caller's. */
     Optional<StoredPayment> find(Payment.ProviderRef at);
 
-    /** The payment with its current balance; empty if this caller has no such payment. */
     Optional<StoredPayment> find(Caller caller, String paymentId);
 }

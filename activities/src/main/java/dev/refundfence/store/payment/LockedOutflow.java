@@ -23,21 +23,21 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The row of an outflow (a refund, chargeback or transfer that took money from a payment), locked for one transaction after its {@link
- * LockedPayment}. Change it, then {@link #save} it. Not thread-safe.
+ * The row of an outflow (a refund, chargeback or transfer that took money from a payment), locked for one transaction after its
+ * {@link LockedPayment}. Change it, then {@link #save} it. Not thread-safe.
  *
- * <p>An outflow <em>counts</em> while it lowers the payment's balance. A <em>proof</em> is a report that we trust, such as the reply to our
- * own call. A <em>hint</em>, such as most webhooks or a settlement file's line, must be checked by a look-up at the provider.
+ * <p>A <em>proof</em> is a report that we trust, such as the reply to our own call. A <em>hint</em>, such as most webhooks or a settlement
+ * file's line, must be checked by a look-up at the provider.
  */
 public final class LockedOutflow {
 
-    private static final String LOCK =
+    private static final String SELECT_WHERE =
             "SELECT " + PlainSql.columns(OUTFLOWS) + ", UTC_TIMESTAMP(6) FROM outflows WHERE ";
 
     private final DSLContext sql;
     private final OutflowsRecord row;
     private final Instant now;
-    private final OutflowsRecord before;
+    private final OutflowsRecord rowAsLocked;
 
     private boolean needsNewLookUp;
 
@@ -45,7 +45,7 @@ public final class LockedOutflow {
         this.sql = sql;
         this.row = PlainSql.fill(sql.newRecord(OUTFLOWS), selected, 0);
         this.now = selected.getTimestamp(row.size() + 1).toInstant();
-        this.before = row.original();
+        this.rowAsLocked = row.original();
     }
 
     /** Locks by an id that was read from this database, so the row exists. */
@@ -54,9 +54,7 @@ public final class LockedOutflow {
         return Objects.requireNonNull(lock(sql, "id = ?", id));
     }
 
-    /**
-     * Locks the outflow with this reference, or inserts it as one that does not count yet. First lock the payment that it should belong to.
-     */
+    /** Locks the outflow, or inserts it as one that does not lower the balance yet. First lock the payment that it should belong to. */
     public static LockedOutflow lockOrAdd(DSLContext sql, Origin origin, Outflow.Kind kind, String reference) {
         String which = "provider = ? AND provider_account = ? AND kind = ? AND reference = ?";
         LockedOutflow known = lock(sql, which, origin.provider(), origin.account(), kind.word(), reference);
@@ -79,7 +77,7 @@ public final class LockedOutflow {
     private static @Nullable LockedOutflow lock(DSLContext sql, String which, Object... values) {
         LockedPayment.noteLockAndMayWait(sql);
         LockedOutflow outflow =
-                PlainSql.query(sql, LOCK + which + " FOR UPDATE", rows -> new LockedOutflow(sql, rows), values);
+                PlainSql.query(sql, SELECT_WHERE + which + " FOR UPDATE", rows -> new LockedOutflow(sql, rows), values);
         if (outflow != null) {
             lockPayment(sql, outflow.row);
         }
@@ -165,9 +163,9 @@ public final class LockedOutflow {
                 PaymentReads.requestForOtherNamedPayments(
                         sql, row, refutable ? report.providerPaymentIds() : List.of());
             }
-            // If the hint changes the payment or the amount that operators decided on, the hint's "succeeded" does not
-            // confirm their decision. The hint is stored as "unknown", which causes a look-up.
-            boolean differs = !paymentKey(before).equals(paymentKey(row))
+            // An unchecked "succeeded" with another payment or amount than operators decided on does not back their
+            // decision. It is stored as "unknown", which causes a look-up.
+            boolean differs = !paymentKey(rowAsLocked).equals(paymentKey(row))
                     || !Objects.equals(stored, outflow().amount());
             Status hintedStatus = status.overruled() && differs && report.status() == Status.SUCCEEDED
                     ? Status.UNKNOWN
@@ -180,8 +178,8 @@ public final class LockedOutflow {
         if (report.amount() != null) {
             setAmount(report.amount());
         }
-        // If operators have dismissed a refund and a webhook then reports its success, the refund counts again. Where
-        // webhooks are proofs, a repeated proof would leave the dismissal standing, so apply it as a hint too.
+        // If operators have dismissed a refund and a webhook then says that it succeeded, it must lower the balance
+        // again. afterProof ignores a success that the provider has confirmed before, so call afterHint first.
         if (origin.source() == Outflow.Source.EVENT
                 && outflow().kind() == Outflow.Kind.REFUND
                 && status.overruled()
@@ -191,7 +189,7 @@ public final class LockedOutflow {
         }
         setStatus(status.afterProof(
                 report.status(), origin.grade() == Origin.Grade.LATEST_PROOF, origin.failureIsFinal(), now));
-        // The reply to our call may be older than the stored proof. If one says "pending" and the other "succeeded",
+        // The reply to our call may be older than the stored status. If one says "pending" and the other "succeeded",
         // only a new look-up tells which is current.
         boolean mayBeOutdated = origin.source() == Outflow.Source.SEND
                 || (origin.source() == Outflow.Source.LOOKUP && origin.grade() != Origin.Grade.LATEST_PROOF);
@@ -204,15 +202,15 @@ public final class LockedOutflow {
         return true;
     }
 
-    /** Makes one more look-up due, because the last proof may be out of date. */
+    /** Has the provider asked about the outflow once more, because its last answer may be out of date. */
     public void requestLookUp(Origin origin) {
         setStatusAfterHint(outflow().status().afterHint(Status.PENDING, false, origin.failureIsFinal(), now));
     }
 
     /**
-     * Takes the payment and the amount from a hint. A hint fills in what is unknown, and may raise the amount. The provider's hint also
-     * replaces what a settlement file or an operator said: for example, a file has 30.00 and the webhook 25.00, so 25.00 count. A file's
-     * hint changes nothing that two operators have decided, and sets no amount that the provider has left unknown.
+     * Takes the payment and the amount from an unchecked report, which fills in what is unknown and may raise the amount. The provider's
+     * report also replaces what a settlement file or an operator said: if a file has 30.00 and the webhook 25.00, the amount is 25.00. A
+     * file's line changes nothing that two operators have decided, and sets no amount that the provider has left unknown.
      */
     private void applyHintDetails(ReportedRefund report, Origin origin, @Nullable RefundJobsRecord job) {
         boolean fromProvider = !origin.source().isRefutable();
@@ -240,7 +238,7 @@ public final class LockedOutflow {
             linkToPayment(report.providerPaymentIds(), job, idsDecide);
         }
         boolean correctsOperators = fromProvider && row.getOverruled();
-        corrects |= correctsOperators && !paymentKey(before).equals(paymentKey(row));
+        corrects |= correctsOperators && !paymentKey(rowAsLocked).equals(paymentKey(row));
         Money stored = outflow().amount();
         Money amount = report.amount();
         boolean mayChange = fromProvider || onlyFromFileOrOperator || (stored != null && !row.getOverruled());
@@ -258,8 +256,8 @@ public final class LockedOutflow {
     }
 
     /**
-     * Whether the provider's hint may change the outflow's payment. An outflow that operators have confirmed moves only to another
-     * registered payment: they may have entered the id of that other payment's refund, which must then count there and stop its sends.
+     * Whether an unchecked webhook or list may change the outflow's payment. An outflow that operators have confirmed moves only to another
+     * registered payment: they may have entered the id of that payment's refund, which must then lower its balance and stop its sends.
      */
     private boolean providerMaySetPayment(ReportedRefund report) {
         return !row.getOverruled()
@@ -269,8 +267,8 @@ public final class LockedOutflow {
     }
 
     /**
-     * Whether a settlement line may change the outflow's payment. A line never moves an outflow that counts away from a registered payment.
-     * The line of a failed refund does not move such an outflow away from an unregistered payment either.
+     * Whether a settlement line may change the outflow's payment. A line never takes an outflow off a registered payment whose balance it
+     * lowers. The line of a failed refund does not take such an outflow off an unregistered payment either.
      */
     private boolean fileMaySetPayment(ReportedRefund report, boolean onlyFromFileOrOperator) {
         boolean mayMove = onlyFromFileOrOperator
@@ -304,7 +302,7 @@ public final class LockedOutflow {
             List<LockedPayment> named =
                     LockedPayment.lock(sql, row.getProvider(), row.getProviderAccount(), paymentIds);
             setPayment(named.isEmpty() ? null : named.getFirst().row);
-            if (!Outflows.isRefundLinkTrusted(before)) {
+            if (!Outflows.isRefundLinkTrusted(rowAsLocked)) {
                 unlinkFromRefund();
             }
         }
@@ -322,10 +320,7 @@ public final class LockedOutflow {
         }
     }
 
-    /**
-     * Detaches the outflow from its payment, whose provider id is being corrected. If the old id is registered again, that payment gets the
-     * outflow.
-     */
+    /** For a payment whose provider id is being corrected. Whichever payment is later registered under the old id gets the outflow. */
     void detachFromPayment(String providerPaymentId) {
         if (row.getProviderPaymentId() == null) {
             row.setProviderPaymentId(providerPaymentId);
@@ -350,7 +345,7 @@ public final class LockedOutflow {
         row.setCountedAt(now);
     }
 
-    /** Records that this outflow is the money of that refund, which must be locked. */
+    /** Records that this outflow is the money paid for {@code job}, which must be locked. */
     public void linkToRefund(RefundJobsRecord job) {
         if (paysAnotherRefund(job)) {
             unlinkFromRefund();
@@ -384,13 +379,13 @@ public final class LockedOutflow {
         row.setCurrency(amount == null ? null : amount.currency());
     }
 
-    /** Sets the status that results from a hint. If the hint contradicts our records, {@link #save} makes a look-up due. */
+    /** Sets the status after an unchecked report. If that report contradicts our records, {@link #save} makes a look-up due. */
     public void setStatusAfterHint(OutflowStatus status) {
         needsNewLookUp |= status.hasContradictingHint();
         setStatus(status);
     }
 
-    /** Makes the outflow be looked up periodically from now on, even after a proof. */
+    /** Has the provider asked about the outflow periodically from now on, even after it has confirmed the outflow. */
     public void startPolling() {
         row.setWatched(true);
         needsNewLookUp |= row.getNextLookUpAt() == null;
@@ -427,16 +422,16 @@ public final class LockedOutflow {
      * which the balance, a question for operators or an operator's decision depends.
      */
     public boolean save() {
-        Outflow was = Outflows.toOutflow(before);
-        // An outflow may begin to count long after we first heard of it, so keep the earliest time at which it existed.
+        Outflow was = Outflows.toOutflow(rowAsLocked);
+        // An outflow may lower the balance only long after we heard of it, so keep the earliest time it existed.
         if (was.kind() == Outflow.Kind.REFUND) {
-            keepEarliestCreationTime(before.getHintedAt());
+            keepEarliestCreationTime(rowAsLocked.getHintedAt());
             keepEarliestCreationTime(was.countedAt() == null ? Outflows.unexplainedSince(sql, row) : was.countedAt());
         } else if (was.kind() == Outflow.Kind.TRANSFER) {
             keepEarliestCreationTime(was.countedAt());
         }
         Outflow is = outflow();
-        boolean moved = !paymentKey(before).equals(paymentKey(row));
+        boolean moved = !paymentKey(rowAsLocked).equals(paymentKey(row));
         boolean changed = moved
                 || !was.fingerprint().equals(is.fingerprint())
                 || was.isReversedButContradicted() != is.isReversedButContradicted()
@@ -444,7 +439,7 @@ public final class LockedOutflow {
                 || (hasEarlierCreationTime(was, is)
                         && (row.getBookedAt() == null
                                 || !Objects.requireNonNull(payment()).row.getPlain()))
-                || !Objects.equals(before.getBookedAt(), row.getBookedAt());
+                || !Objects.equals(rowAsLocked.getBookedAt(), row.getBookedAt());
         // An outflow that has moved or changed its amount is treated as a new one, so that operators' earlier decisions
         // about it no longer apply.
         boolean isNew = moved
@@ -466,7 +461,7 @@ public final class LockedOutflow {
         if (was.isHistory() && was.lowersBalance() && (!is.lowersBalance() || isNew)) {
             row.setSource(Outflow.Source.CALLER.word());
         }
-        boolean wasIdle = before.getNextLookUpAt() == null && !was.status().isOverdue();
+        boolean wasIdle = rowAsLocked.getNextLookUpAt() == null && !was.status().isOverdue();
         if (!is.needsLookUp() || !mayBelongToRegisteredPayment()) {
             row.setNextLookUpAt(null);
         } else if (needsNewLookUp || moved || (wasIdle && (changed || !was.needsLookUp()))) {
@@ -476,16 +471,16 @@ public final class LockedOutflow {
         if (changed || needsNewLookUp) {
             row.setAttempt(row.getAttempt() + 1);
         }
-        if (!row.equals(before)) {
+        if (!row.equals(rowAsLocked)) {
             updatePayments(changed, moved);
             row.update();
         }
-        OutsideEvents.publish(sql, before, row, moved, now);
+        OutsideEvents.publish(sql, rowAsLocked, row, moved, now);
         return changed;
     }
 
     private void updatePayments(boolean changed, boolean moved) {
-        LockedPayment left = lockPayment(sql, before);
+        LockedPayment left = lockPayment(sql, rowAsLocked);
         if (left != null && moved) {
             left.markForRecount();
         }
@@ -496,7 +491,7 @@ public final class LockedOutflow {
         Long pays = row.getJobId();
         if (!changed) {
             payment.invalidateBooks();
-        } else if (pays != null && (left == null || pays.equals(before.getJobId()))) {
+        } else if (pays != null && (left == null || pays.equals(rowAsLocked.getJobId()))) {
             payment.applyRefundChange(pays, books -> books.with(outflow()));
         } else {
             payment.markForRecount();
@@ -516,15 +511,14 @@ public final class LockedOutflow {
 
     /** Whether {@link #save} has left {@code attempt} as it was, so that the report changed no fact and caused no look-up. */
     public boolean isUnchanged() {
-        return row.getAttempt().equals(before.getAttempt());
+        return row.getAttempt().equals(rowAsLocked.getAttempt());
     }
 
-    /** Whether the outflow was confirmed when it was locked, and is reversed now. */
     public boolean isNewlyReversed() {
-        return Outflows.toOutflow(before).isConfirmed() && !outflow().lowersBalance();
+        return Outflows.toOutflow(rowAsLocked).isConfirmed() && !outflow().lowersBalance();
     }
 
-    /** The outflow's locked payment; null if that is unknown or not registered. */
+    /** Null if the outflow's payment is unknown or not registered. */
     public @Nullable LockedPayment payment() {
         return lockPayment(sql, row);
     }

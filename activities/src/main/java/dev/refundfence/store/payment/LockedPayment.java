@@ -66,27 +66,26 @@ public final class LockedPayment {
         this.lockedAt = lockedAt;
     }
 
-    /** The payments that one transaction has locked. */
-    private static final class Locks {
+    private static final class TransactionLocks {
         final Map<Payment.ProviderRef, LockedPayment> held = new HashMap<>();
-        boolean isFirst = true;
+        boolean isFirstLock = true;
 
-        static Locks of(DSLContext sql) {
-            return (Locks) sql.data().computeIfAbsent(Locks.class, key -> new Locks());
+        static TransactionLocks of(DSLContext sql) {
+            return (TransactionLocks) sql.data().computeIfAbsent(TransactionLocks.class, key -> new TransactionLocks());
         }
     }
 
     /** Call it before taking a row lock. Returns true for the transaction's first lock, which is the only one that it may wait for. */
     public static boolean noteLockAndMayWait(DSLContext sql) {
-        Locks locks = Locks.of(sql);
-        boolean isFirst = locks.isFirst;
-        locks.isFirst = false;
-        return isFirst;
+        TransactionLocks locks = TransactionLocks.of(sql);
+        boolean isFirstLock = locks.isFirstLock;
+        locks.isFirstLock = false;
+        return isFirstLock;
     }
 
     /** Locks the payment; null if this caller has no such payment. */
     public static @Nullable LockedPayment lock(DSLContext sql, String caller, String paymentId) {
-        for (LockedPayment held : Locks.of(sql).held.values()) {
+        for (LockedPayment held : TransactionLocks.of(sql).held.values()) {
             if (held.row.getCaller().equals(caller) && held.row.getPaymentId().equals(paymentId)) {
                 return held;
             }
@@ -127,7 +126,7 @@ public final class LockedPayment {
     /** Locks those of an account's payments that are registered. An uncommitted registration counts as a lock held by others. */
     public static List<LockedPayment> lock(
             DSLContext sql, String provider, String account, Collection<String> providerPaymentIds) {
-        Map<Payment.ProviderRef, LockedPayment> held = Locks.of(sql).held;
+        Map<Payment.ProviderRef, LockedPayment> held = TransactionLocks.of(sql).held;
         List<Payment.ProviderRef> named = providerPaymentIds.stream()
                 .distinct()
                 .sorted()
@@ -161,7 +160,7 @@ public final class LockedPayment {
             }
             // All payments of one transaction belong to the same provider account.
             List<Payment.ProviderRef> all = Stream.concat(
-                            lockOnRestart.get().stream(), Locks.of(sql).held.keySet().stream())
+                            lockOnRestart.get().stream(), TransactionLocks.of(sql).held.keySet().stream())
                     .toList();
             List<String> ids =
                     all.stream().map(Payment.ProviderRef::providerPaymentId).toList();
@@ -176,7 +175,7 @@ public final class LockedPayment {
     public static LockedPayment fromLockedRow(DSLContext sql, ResultSet selected) throws SQLException {
         PaymentsRecord row = PlainSql.fill(new PaymentsRecord(), selected, 0);
         Instant now = selected.getTimestamp(row.size() + 1).toInstant();
-        return Locks.of(sql).held.computeIfAbsent(PaymentTables.providerRef(row), at -> {
+        return TransactionLocks.of(sql).held.computeIfAbsent(PaymentTables.providerRef(row), at -> {
             var payment = new LockedPayment(sql, row, now);
             Transactions.beforeCommit(sql, payment::flush);
             return payment;
@@ -272,8 +271,8 @@ public final class LockedPayment {
             row.setIdCorrectedAt(DatabaseClock.read(sql));
             // We may be fetching the old id's refunds from the provider right now. That answer must not allow a send.
             PaymentReads.invalidateRunningReads(this);
-            Locks.of(sql).held.remove(providerRef());
-            Locks.of(sql).held.put(payment.providerRef(), this);
+            TransactionLocks.of(sql).held.remove(providerRef());
+            TransactionLocks.of(sql).held.put(payment.providerRef(), this);
         }
         setRegistration(row, payment);
         markForRecount();
@@ -293,12 +292,11 @@ public final class LockedPayment {
         return PaymentTables.providerRef(row);
     }
 
-    /** Describes a report as coming from this payment's provider and merchant account. */
     public Origin origin(Outflow.Source source, Origin.Grade grade, boolean failureIsFinal) {
         return new Origin(row.getProvider(), row.getProviderAccount(), source, grade, failureIsFinal);
     }
 
-    /** The payment's current books. For a {@linkplain PaymentBooks#isPlain plain} payment they have most refunds only as a sum. */
+    /** The payment's refunds and outflows. For a {@linkplain PaymentBooks#isPlain plain} payment, most refunds are only given as a sum. */
     public PaymentBooks books() {
         return books == null ? loadBooks(null) : books;
     }
@@ -322,14 +320,13 @@ public final class LockedPayment {
         return row.getPlain() && !needsRecount;
     }
 
-    /** Caches books that hold only this refund, so that {@link #books} needs no query. Use it only if the books need no other row. */
+    /** Saves {@link #books} its query. Use it only if the payment has no other refund and no outflow. */
     public void preloadOnlyRefund(PaymentBooks.Refund stored) {
         if (books == null && canUseSummedBooks()) {
             books = PaymentTables.summedBooks(row, List.of(stored), List.of());
         }
     }
 
-    /** Takes a new refund's amount from the balance. */
     public void reserve(long amountMinor) {
         row.setReservedMinor(row.getReservedMinor() + amountMinor);
         books = null;
@@ -349,7 +346,7 @@ public final class LockedPayment {
         }
     }
 
-    /** Has the balance and cases recomputed from all rows before the commit. Use it for changes that {@link #applyRefundChange} does not cover. */
+    /** Has the balance and cases recomputed from all rows before the commit, for changes beyond {@link #applyRefundChange}. */
     public void markForRecount() {
         needsRecount = true;
         books = null;
@@ -371,7 +368,7 @@ public final class LockedPayment {
                 sql, caller, pending.stream().map(payment -> payment.row).toList());
         for (LockedPayment payment : pending) {
             PaymentBooks books = Objects.requireNonNull(all.get(payment.row.getPaymentId()));
-            // A plain payment has no stored case, so its cases need storing only if a new one has appeared.
+            // Skip the query if the payment had no question for operators (it was plain), and has none now.
             if (!payment.row.getPlain() || !books.cases().isEmpty()) {
                 Cases.synchronize(sql, payment.row, books.cases());
             }

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds, converts and adds rows of {@code outflows}, in the current transaction. An outflow is money that went from a payment back to its
- * customer, such as a refund or a chargeback. It <em>counts</em> while it lowers the payment's refundable balance. An <em>unexplained</em>
- * outflow is an amount that the provider reports as gone, without naming a refund or dispute. To <em>read</em> a payment is to fetch its
- * refunds and disputes from the provider. Rows are changed through {@link LockedOutflow}.
+ * customer, such as a refund or a chargeback. An <em>unexplained</em> outflow is an amount that the provider reports as gone, without
+ * naming a refund or dispute. To <em>read</em> a payment is to fetch its refunds and disputes from the provider. Rows are changed through
+ * {@link LockedOutflow}.
  */
 public final class Outflows {
 
@@ -100,7 +100,6 @@ public final class Outflows {
                 || !toOutflow(row).source().isRefutable();
     }
 
-    /** Whether the report names a registered payment of the outflow's account other than this one. */
     static boolean namesAnotherPayment(
             DSLContext sql, OutflowsRecord row, ReportedRefund report, String caller, String paymentId) {
         return sql.fetchExists(
@@ -123,9 +122,7 @@ public final class Outflows {
                                 .and(OUTFLOWS.AMOUNT_MINOR.isNotNull()));
     }
 
-    /**
-     * Whether a settlement line has only one of the two ids that a provider may have for a payment. It may be registered under the other.
-     */
+    /** A provider may have two ids for a payment. If a settlement line gives only one, the payment may be registered under the other. */
     static boolean mayLackSecondPaymentId(Outflow.Source source, List<String> providerPaymentIds) {
         return source == Outflow.Source.SETTLEMENT && providerPaymentIds.size() == 1;
     }
@@ -178,7 +175,7 @@ public final class Outflows {
         row.setOverdue(hint != null && hint.overdue());
     }
 
-    /** Clears {@code booked_at} on the outflows of this refund, which must be locked. */
+    /** Removes the mark that an outflow is the money by which this refund succeeded. The refund must be locked. */
     public static void clearBookedAt(DSLContext sql, RefundJobsRecord job) {
         sql.update(OUTFLOWS)
                 .setNull(OUTFLOWS.BOOKED_AT)
@@ -188,8 +185,8 @@ public final class Outflows {
     }
 
     /**
-     * Marks as contradicted the lost disputes that only the caller has reported. For example, the caller reports a loss of 40.00, and then
-     * so does the provider. That may be one dispute or two. The provider cannot tell us, so operators end up being asked.
+     * Marks as doubtful the lost disputes that only the caller has reported. For example, the caller reports a loss of 40.00, and then so
+     * does the provider. That may be one dispute or two. The provider cannot tell us, so operators end up being asked.
      */
     public static void flagCallerReportedLosses(LockedPayment payment) {
         for (Outflow loss : payment.books().outflows()) {
@@ -204,8 +201,8 @@ public final class Outflows {
 
     /**
      * Applies a report that money has left the payment, which names no refund. For example, the provider's refunded total is 50.00 and our
-     * records have 30.00, so 20.00 become an unexplained outflow. If nothing is unexplained, sends stop until the payment is read. Returns
-     * false if the total only repeats what we know, which causes at most a background read.
+     * records have 30.00, so 20.00 become an unexplained outflow. If our records cover the total, sends stop until the provider is asked.
+     * Returns false, and stops nothing, if the total only repeats refunds that the provider has confirmed.
      */
     public static boolean applyPaymentHint(LockedPayment locked, Origin origin, PaymentHint hint) {
         PaymentsRecord payment = locked.row;
@@ -219,7 +216,7 @@ public final class Outflows {
                     Math.min(locked.books().unexplainedMinor(total.minor()), Money.MAX_MINOR), total.currency());
         }
         // Our records cover the provider's total, but a refund may have come back: the total is then lower than ours,
-        // or a new refund has made up the difference. Only a read can tell.
+        // or a new refund has made up the difference. Only its list of refunds can tell.
         if (unexplained != null && unexplained.minor() == 0) {
             PaymentReads.request(locked);
             return true;
@@ -321,7 +318,7 @@ public final class Outflows {
             outflow.setAmount(unexplained);
         }
         // All reports with this reference share one row. If operators dismissed an earlier report, this one must still
-        // count.
+        // lower the balance.
         OutflowStatus status = was.lowersBalance() ? was.status() : OutflowStatus.NONE;
         outflow.setStatusAfterHint(status.afterHint(Status.UNKNOWN, false, true, outflow.now()));
         outflow.save();

@@ -12,7 +12,7 @@ final class OutsideEvents {
 
     private OutsideEvents() {}
 
-    /** Publishes the events that a change of an outflow's row calls for. {@code moved}: whether it has moved to another payment. */
+    /** {@code moved}: whether the outflow (a refund, chargeback or transfer) now belongs to another payment than before. */
     static void publish(DSLContext sql, OutflowsRecord before, OutflowsRecord after, boolean moved, Instant now) {
         if (Outflows.toOutflow(after).isHistory()) {
             // The caller declared this earlier refund itself, so it needs no event.

@@ -25,7 +25,7 @@ public record Payment(Caller caller, String paymentId, ProviderRef providerRef, 
      */
     public record ProviderRef(String provider, String account, String providerPaymentId) {}
 
-    /** The query for reading this payment at its provider. {@link PaymentQuery} explains the parameters. */
+    /** The query for fetching this payment from its provider. {@link PaymentQuery} explains the parameters. */
     public PaymentQuery query(long amountMinor, @Nullable ProviderKey key, @Nullable Long knownRefundedMinor) {
         var amount = new Money(amountMinor, captured.currency());
         return new PaymentQuery(

@@ -82,7 +82,7 @@ public final class PaymentReads {
         }
     }
 
-    /** Applies a request that came before this transaction registered the payment. Returns whether there is one. */
+    /** Applies a {@link #requestOnceRegistered} to the payment that this transaction has registered. Returns whether there was one. */
     static boolean applyEarlierRequest(DSLContext sql, Payment.ProviderRef at) {
         // FOR UPDATE waits for a request that another transaction is storing.
         boolean isRequested = sql.selectOne()
@@ -115,7 +115,7 @@ public final class PaymentReads {
         }
     }
 
-    /** Deletes the payment's read request, so that its refunds can be sent again. */
+    /** Undoes {@link #request}, so that the payment's refunds can be sent again. */
     public static void endRequest(LockedPayment payment) {
         if (payment.sql
                         .deleteFrom(READ_REQUESTS)
@@ -126,7 +126,6 @@ public final class PaymentReads {
         }
     }
 
-    /** Whether the payment has an open read request, and whether that is overdue. */
     static PaymentBooks.ReadState requestState(DSLContext sql, PaymentsRecord payment) {
         // Every request raises read_version, so a payment with version 0 needs no query.
         Boolean overdue = payment.getReadVersion() == 0
@@ -143,9 +142,7 @@ public final class PaymentReads {
     /** A read that is under way. {@code version} and {@code leaseUntil} are the payment's read version and due time as the claim left them. */
     public record Claim(Payment payment, long version, Instant leaseUntil) {}
 
-    /**
-     * Claims a due read. Empty if it is no longer due, or if the provider cannot be read; an open request then goes to operators at once.
-     */
+    /** Empty if the read is no longer due, or if the provider offers no such call; operators are then asked about an open request. */
     public Optional<Claim> claim(String caller, String paymentId, ProviderContract contract) {
         return transactions.write(sql -> {
             LockedPayment payment = LockedPayment.lockExisting(sql, caller, paymentId);
@@ -159,7 +156,7 @@ public final class PaymentReads {
             if (!contract.capabilities().readsPayment()
                     && (!contract.showsOutflows() || requestState(sql, row) == PaymentBooks.ReadState.NOT_NEEDED)) {
                 row.setReadDueAt(null);
-                markOverdue(payment);
+                markRequestOverdue(payment);
                 return Optional.empty();
             }
             row.setReadDueAt(now.plus(Collections.max(List.of(lease, contract.longestCall()))));
@@ -187,7 +184,7 @@ public final class PaymentReads {
                     PaymentTables.isPayment(READ_REQUESTS, claim.payment().providerRef()));
             if (requestedAt != null
                     && !now.isBefore(requestedAt.plus(contract.timeLimits().unknownFor()))) {
-                markOverdue(payment);
+                markRequestOverdue(payment);
             }
             // If the due time has changed since our claim, a newer report or claim has set it, and it stays.
             if (claim.leaseUntil().equals(payment.row.getReadDueAt())) {
@@ -250,7 +247,7 @@ public final class PaymentReads {
         return Stream.concat(sends, transfers).max(Comparator.naturalOrder()).orElse(null);
     }
 
-    private static void markOverdue(LockedPayment payment) {
+    private static void markRequestOverdue(LockedPayment payment) {
         int marked = payment.sql
                 .update(READ_REQUESTS)
                 .set(READ_REQUESTS.OVERDUE, true)

@@ -39,7 +39,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PaymentTables {
 
-    /** Selects the rows in which an operator has approved that a refund is sent. */
     public static final Condition IS_APPROVED_SEND =
             REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.SEND_WORD).and(REVIEW_RESOLUTIONS.APPROVED_BY.isNotNull());
 
@@ -130,7 +129,6 @@ public final class PaymentTables {
                 payment.getProvider(), payment.getProviderAccount(), payment.getProviderPaymentId());
     }
 
-    /** Selects the payment's rows in {@code refund_jobs}. */
     public static Condition refundsOf(PaymentsRecord payment) {
         return REFUND_JOBS.CALLER.eq(payment.getCaller()).and(REFUND_JOBS.PAYMENT_ID.eq(payment.getPaymentId()));
     }
@@ -176,7 +174,7 @@ public final class PaymentTables {
                 payment.getPaymentId()));
     }
 
-    /** Copies the sums of the books into the payment's balance columns. Does not write the row. */
+    /** Changes the row only in memory. */
     public static void setBalance(PaymentsRecord payment, PaymentBooks books) {
         PaymentBooks.Sums sums = books.sums();
         payment.setReservedMinor(sums.reserved());
@@ -239,7 +237,7 @@ public final class PaymentTables {
                 readBooks(sql, payment.getCaller(), List.of(payment)).get(payment.getPaymentId()));
     }
 
-    /** Reads the books of several payments of one caller. Returns them by payment id. */
+    /** Returns the books by payment id. */
     public static Map<String, PaymentBooks> readBooks(DSLContext sql, String caller, List<PaymentsRecord> payments) {
         List<String> ids = payments.stream().map(PaymentsRecord::getPaymentId).toList();
         // Outflows are read before refunds, so that even without the lock every outflow finds the refund that it pays.

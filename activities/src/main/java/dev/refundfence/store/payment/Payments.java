@@ -43,7 +43,6 @@ public final class Payments implements KnownPayments {
             return payment.captured().minor() + excessMinor - reservedMinor - refundedMinor - outsideMinor;
         }
 
-        /** The payment and its balance as that row has them. */
         public static StoredPayment of(PaymentsRecord row) {
             return new StoredPayment(
                     PaymentTables.toPayment(row),
@@ -68,7 +67,7 @@ public final class Payments implements KnownPayments {
         return Optional.ofNullable(row).map(StoredPayment::of);
     }
 
-    /** The newest money that left the payment other than by the caller's refunds, such as chargebacks. Empty for an unknown payment. */
+    /** Chargebacks and other money that left other than by the caller's refunds, the newest first. Empty for an unknown payment. */
     public List<PaymentBooks.OutflowEntry> outsideMoney(Caller caller, String paymentId, int limit) {
         return transactions.read(sql -> {
             PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);
