@@ -48,7 +48,7 @@ public final class OutflowCalls {
         this.reader = new PaymentReader(providers, controls, inbox);
     }
 
-    /** Fetches the payment from its provider, unless that is no longer due. Returns a pause, as {@link #lookUp(String, long)} does. */
+    /** Fetches the payment from its provider, if that is still due. Returns how long the provider's other look-ups should pause. */
     public Duration readPayment(String provider, String caller, String paymentId) {
         ProviderContract contract = providers.get(provider).contract();
         PaymentReads reads = lookUps.paymentReads();
@@ -81,7 +81,7 @@ public final class OutflowCalls {
                     ? lookUpByReadingPayment(claim, payment)
                     : endWithoutFinding(claim, LOOKUP_UNSUPPORTED);
         }
-        ProviderResult result = findAtProvider(gateway, claim);
+        ProviderResult result = findRefundAtProvider(gateway, claim);
         if (payment != null) {
             inbox.storeListed(
                     payment.providerRef().provider(),
@@ -155,7 +155,7 @@ public final class OutflowCalls {
         return isLockedOut ? PAUSE_AFTER_REFUSAL : Backoff.atLeastRetryAfter(PAUSE_AFTER_REFUSAL, notSent);
     }
 
-    private static ProviderResult findAtProvider(ProviderGateway gateway, Claim claim) {
+    private static ProviderResult findRefundAtProvider(ProviderGateway gateway, Claim claim) {
         List<LookupWay> ways = gateway.contract().lookup().ways();
         String id = claim.outflow().reference();
         Payment payment = claim.payment();

@@ -24,14 +24,13 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
     private static final Logger LOG = LoggerFactory.getLogger(PaymentReader.class);
 
     /**
-     * Reads the payment just before a refund or a bank transfer is paid. The payment may never be read again, so two discrepancies are
-     * stored for a later check: the provider's refunded total exceeds the refunds that it lists, or its list lacks a refund that we know.
+     * Fetches the payment just before a refund or a bank transfer is paid. It may never be fetched again, so two discrepancies are stored
+     * for a later check: the provider's refunded total exceeds the refunds that it lists, or its list lacks a refund in our records.
      */
     public PaymentRead readBeforePaying(PaymentQuery query) {
         return storeWithDiscrepancies(fetch(query, List.of()));
     }
 
-    /** As {@link #readBeforePaying}, for an answer that {@link #fetch} has already fetched. */
     PaymentRead storeWithDiscrepancies(Fetched fetched) {
         PaymentQuery query = fetched.query();
         PaymentResult result = store(fetched);
@@ -96,8 +95,8 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
     }
 
     /**
-     * Stores the refunds and disputes of the answer. If the provider shows only a refunded total and no single refunds, an unexplained
-     * excess over our records is stored as refunded elsewhere, and the result says EXPLAINED once the two agree.
+     * Stores the refunds and disputes of the answer. Some providers show only a refunded total: what it has beyond our records is then
+     * stored as refunded elsewhere, and the result says EXPLAINED once total and records agree.
      */
     PaymentResult store(Fetched fetched) {
         PaymentQuery query = fetched.query();
@@ -116,8 +115,8 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
                             PaymentRead.Split.NONE))
                     : result;
         }
-        // Take the listed refunds as confirmed only if the whole read succeeded. A list from a read that failed midway
-        // may hold an entry that is no refund, so the next statement stores it without confirming it.
+        // Only a read that succeeded as a whole is trusted as proof that the listed refunds exist. If it failed midway,
+        // the list may hold an entry that is no refund, so the next statement stores the entries as unverified.
         if (result.read() instanceof PaymentRead.Described) {
             inbox.confirmListed(query, contract, result.refunds());
         }

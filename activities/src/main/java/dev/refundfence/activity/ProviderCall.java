@@ -49,7 +49,7 @@ public final class ProviderCall {
     private final ProviderControls controls;
     private final EvidenceInbox inbox;
     private final LongSupplier nanoClock;
-    private final Map<Fence, Runnable> pendingStores = new ConcurrentHashMap<>();
+    private final Map<Fence, Runnable> unstoredResults = new ConcurrentHashMap<>();
 
     /** {@code nanoClock}: monotonic, as {@link System#nanoTime}. */
     public ProviderCall(
@@ -65,7 +65,7 @@ public final class ProviderCall {
         this.nanoClock = nanoClock;
     }
 
-    /** Makes the call and returns its outcome; null if the claim was superseded. If begin-call throws, no call is made. */
+    /** Makes the call and returns its outcome; null if a newer claim has replaced this one. If begin-call throws, no call is made. */
     @Nullable
     ProviderOutcome make(Fence fence, NextAction kind) {
         long started = nanoClock.getAsLong();
@@ -85,7 +85,7 @@ public final class ProviderCall {
             case Begun(SendRequest send, SendContext sending) -> {
                 ProviderResult result = callProvider(fence, send, kind == NextAction.SEND ? sending : null, started);
                 LOG.info("{} of attempt {} returned {}", kind.word(), fence.attempt(), result.outcome());
-                pendingStores.put(fence, () -> store(send, fence, kind, result));
+                unstoredResults.put(fence, () -> store(send, fence, kind, result));
                 if (!tryToStore(fence)) {
                     Thread.ofVirtual().name("store-call-result").start(() -> retryUntilStored(fence));
                 }
@@ -94,18 +94,18 @@ public final class ProviderCall {
         };
     }
 
-    /** Stores this claim's result unless that is already done. Throws while the database is unavailable. */
+    /** Stores the result of the provider call made under this claim, unless that is done. Throws while the database is unavailable. */
     void storeResult(Fence fence) {
-        Runnable store = pendingStores.get(fence);
+        Runnable store = unstoredResults.get(fence);
         if (store != null) {
             store.run();
-            pendingStores.remove(fence);
+            unstoredResults.remove(fence);
         }
     }
 
     /** How many call results are waiting for the database. They are lost if the process ends now. */
     public int unstoredResultCount() {
-        return pendingStores.size();
+        return unstoredResults.size();
     }
 
     private PaymentRead readPayment(PaymentQuery query) {
@@ -168,9 +168,8 @@ public final class ProviderCall {
                 calls.evaluateRefundedTotal(fence, shown.captured().minor(), Objects.requireNonNull(shown.total()))
                         .map(judged -> new ProviderResult(judged.outcome(), judged.reply()))
                         .orElse(superseded);
-            // The provider did not show the payment. A failure that would put a send into manual review only makes this
-            // look-up's outcome unknown. The result omits any lock-out of our account, because PaymentReader has stored
-            // it.
+            // A failure that would put a send into manual review only makes this look-up's outcome unknown. The result
+            // omits any lock-out of our account, because PaymentReader has already stored it.
             case PaymentRead.NoAnswer(NotSent notSent, var hint) ->
                 new ProviderResult(
                         SendRules.consequence(notSent.reason()).effect() == SendRules.Effect.REVIEW

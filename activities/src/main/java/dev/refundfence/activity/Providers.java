@@ -19,12 +19,10 @@ public final class Providers {
         this.byName = Map.copyOf(byName);
     }
 
-    /** The names of all configured providers. */
     public Set<String> names() {
         return byName.keySet();
     }
 
-    /** The provider of that name; null if this process has none. */
     public @Nullable ProviderGateway find(String name) {
         return byName.get(name);
     }

@@ -97,8 +97,7 @@ public record RefundActivitiesImpl(
             if (outcome == null) {
                 return new CallReport(Verdict.SUPERSEDED, "nothing: the claim was superseded");
             }
-            // A successful send, the common case, always leads to the step "complete", so skip the query for the next
-            // step.
+            // A successful send, the common case, always leads to the step "complete", so do not query the next step.
             boolean paid = kind == NextAction.SEND && outcome instanceof ProviderOutcome.Succeeded;
             return new CallReport(
                     paid ? Verdict.COMPLETE : writes.preview(fence), OperatorText.oneLine(outcome.text()));

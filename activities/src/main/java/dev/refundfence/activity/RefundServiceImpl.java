@@ -56,7 +56,7 @@ public record RefundServiceImpl(
 
     @OperationImpl
     public OperationHandler<StatusRequest, String> await() {
-        // The workflow id is made of Nexus's request id, which stays the same in retries, so a retry starts no second
+        // Nexus's request id stays the same in retries, so with it in the workflow id a retry starts no second
         // workflow.
         OperationHandler<StatusRequest, String> workflow =
                 WorkflowRunOperation.fromWorkflowMethod((context, details, request) -> Nexus.getOperationContext()

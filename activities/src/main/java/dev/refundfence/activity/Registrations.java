@@ -111,7 +111,7 @@ public final class Registrations {
                 : registerWithEarlierRefunds(payment, request.earlierRefunds());
     }
 
-    /** The payment with the ids under which it is or will be stored. {@code stored}: its row, if already found. */
+    /** The payment with the ids under which it is or will be stored. {@code stored}: its row, or null if none was found yet. */
     private Payment paymentToStore(
             KnownPayments known,
             ValidPaymentRequest request,
@@ -130,7 +130,7 @@ public final class Registrations {
                 named.captured());
     }
 
-    /** A dry run of {@link #findOrRegister} against the {@code known} payments. Earlier refunds are not supported. */
+    /** A dry run of {@link #findOrRegister} against the {@code known} payments. The request must have no {@code earlierRefunds}. */
     RegisterAnswer preview(ValidPaymentRequest request, KnownPayments known) {
         return RegisterAnswer.catchingRefusal(() -> {
             StoredPayment stored =
@@ -187,7 +187,6 @@ public final class Registrations {
                         .sum();
     }
 
-    /** The caller's stored payment that the request refers to; null if it is new. */
     private @Nullable StoredPayment findStored(
             KnownPayments known, ValidPaymentRequest request, String providersId, boolean matchByProviderId) {
         StoredPayment stored = known.find(request.caller(), request.paymentId()).orElse(null);
@@ -206,23 +205,23 @@ public final class Registrations {
         return !request.paymentId().equals(request.providerRef().providerPaymentId());
     }
 
-    // A request without an account matches the stored account, whatever is configured now.
+    // If the request names no merchant account, it matches the stored one, even if another account is configured now.
     private boolean isAlreadyStored(ValidPaymentRequest request, Payment stored) {
         ValidPaymentRequest.ProviderRef at = request.providerRef();
         String account =
                 Objects.requireNonNullElse(at.account(), stored.providerRef().account());
         return new Payment.ProviderRef(at.provider(), account, at.providerPaymentId()).equals(stored.providerRef())
-                && (request.captured() == null || covers(stored.captured(), request.captured()))
+                && (request.captured() == null || isAtLeast(stored.captured(), request.captured()))
                 && intake.hasEarlierRefunds(stored, request.earlierRefunds());
     }
 
-    private static boolean covers(Money captured, Money part) {
+    private static boolean isAtLeast(Money captured, Money part) {
         return captured.currency().equals(part.currency()) && captured.minor() >= part.minor();
     }
 
     private static void requireAmountCaptured(ValidPaymentRequest request, Payment shown) {
         Money given = request.captured();
-        if (given != null && !covers(shown.captured(), given)) {
+        if (given != null && !isAtLeast(shown.captured(), given)) {
             boolean isCurrency = !given.currency().equals(shown.captured().currency());
             throw new RefusedException(
                     isCurrency ? RefusalCode.CURRENCY_MISMATCH : RefusalCode.AMOUNT_INVALID,
@@ -313,7 +312,7 @@ public final class Registrations {
 
     /** A copy with the {@code captured} amount if that is higher. A lower amount or another currency is left for the caller to correct. */
     private static Payment withHigherCapture(Payment known, Money captured) {
-        return covers(captured, known.captured())
+        return isAtLeast(captured, known.captured())
                 ? new Payment(known.caller(), known.paymentId(), known.providerRef(), captured)
                 : known;
     }
@@ -340,7 +339,7 @@ public final class Registrations {
                 : new RegisterAnswer.Registered(stored);
     }
 
-    /** Replaces a registration that was wrong. See {@link PaymentIntake#correct}. The request's earlier refunds are ignored. */
+    /** Replaces a registration that was wrong: see {@link PaymentIntake#correct}. The request's {@code earlierRefunds} are ignored. */
     public RegisterAnswer correct(ValidPaymentRequest request) {
         return RegisterAnswer.catchingRefusal(() -> {
             Payment corrected = resolvePayment(request);
@@ -380,7 +379,7 @@ public final class Registrations {
         Money captured = request.captured();
         try {
             if (captured == null || gateway.isOtherFormOfId(id)) {
-                FoundPayment found = findCaptured(name, gateway, id);
+                FoundPayment found = fetchCapturedPayment(name, gateway, id);
                 id = found.providerPaymentId();
                 captured = found.captured();
             }
@@ -427,7 +426,7 @@ public final class Registrations {
         }
     }
 
-    private FoundPayment findCaptured(String name, ProviderGateway gateway, String id) {
+    private FoundPayment fetchCapturedPayment(String name, ProviderGateway gateway, String id) {
         FoundPayment found = gateway.contract().capabilities().readsPayment()
                 ? withinReadQuota(name, 1, () -> Optional.ofNullable(findAtProvider(name, gateway, id)))
                         .orElse(null)

@@ -27,12 +27,7 @@ public final class RequestVerifier {
     private final Map<String, List<RequestSigner>> signers;
     private final boolean allowUnsigned;
 
-    /**
-     * Creates a verifier for these callers.
-     *
-     * @param signers by the caller's name, one signer for each of the caller's secrets
-     * @param allowUnsigned whether a request without a signature is accepted; one with a wrong signature never is
-     */
+    /** {@code signers}: by the caller's name, one for each of its secrets. A wrong signature is refused even with {@code allowUnsigned}. */
     public RequestVerifier(Map<String, List<RequestSigner>> signers, boolean allowUnsigned) {
         this.signers = Map.copyOf(signers);
         this.allowUnsigned = allowUnsigned;
@@ -54,7 +49,6 @@ public final class RequestVerifier {
                 : new Refused(RefusalCode.SIGNATURE_INVALID, "signature: it does not match this request" + fix);
     }
 
-    /** Tries each of the caller's secrets, and returns the signer whose signature matches; null if none does. */
     @Nullable
     RequestSigner matchingSigner(Caller caller, String signature, Function<RequestSigner, String> expected) {
         byte[] given = signature.getBytes(StandardCharsets.UTF_8);

@@ -18,8 +18,8 @@ public record SignedRequestHandler(RequestVerifier verifier, RefundRequests requ
     private static final Logger LOG = LoggerFactory.getLogger(SignedRequestHandler.class);
 
     /**
-     * Accepts a request from inside the refund's workflow, so it starts no workflow. Repeating a stored request needs no signature: it
-     * changes nothing, and any user of the Temporal namespace can read the result anyway.
+     * Accepts a refund request from inside the refund's workflow, so it starts no workflow. Repeating a stored request needs no signature:
+     * it changes nothing, and any user of the Temporal namespace can read the result anyway.
      */
     AcceptAnswer accept(RefundRequest request) {
         return accept(request, requests.withoutWorkflowStart(), requests.intake()::refuseUnlessStored);

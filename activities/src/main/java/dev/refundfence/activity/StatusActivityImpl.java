@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 /** Answers a caller that asks through Temporal where its refund stands. Thread-safe. */
 public record StatusActivityImpl(RequestVerifier verifier, RefundRenderer renderer) implements StatusActivity {
 
-    /** Renders refunds as JSON. */
     public interface RefundRenderer {
         /**
          * The refund as the HTTP API shows it, or "" if there is none. {@code withText} includes reason and metadata.
@@ -53,7 +52,6 @@ public record StatusActivityImpl(RequestVerifier verifier, RefundRenderer render
         return verify(request) != null;
     }
 
-    /** Null if the request is malformed, or its signature is wrong. */
     private @Nullable VerifiedRequest verify(StatusRequest request) {
         String caller = Objects.toString(request.caller(), "");
         String operationKey = Objects.toString(request.operationKey(), "");

@@ -16,7 +16,7 @@ public final class Backoff {
     /** The longest Retry-After that is obeyed, so that a provider cannot delay a refund indefinitely. */
     private static final Duration LONGEST_RETRY_AFTER = Duration.ofHours(1);
 
-    // 2^9 seconds already exceed LONGEST; more doublings could overflow.
+    // 2^9 seconds already exceed MAX_WAIT; more doublings could overflow.
     private static final int MAX_DOUBLINGS = 9;
 
     private Backoff() {}
@@ -40,7 +40,6 @@ public final class Backoff {
         return a.compareTo(b) <= 0 ? a : b;
     }
 
-    /** The longer of {@code wait} and the provider's Retry-After in {@code outcome}, which may be null. */
     public static Duration atLeastRetryAfter(Duration wait, @Nullable ProviderOutcome outcome) {
         return longer(wait, retryAfter(outcome));
     }

@@ -14,13 +14,12 @@ public sealed interface BeginAnswer {
     /** The call may be made now, with the data that was read from the refund's locked row. */
     record Begun(SendRequest send, SendContext sending) implements BeginAnswer {}
 
-    /** No rule stops the refund so far. Fetch the payment from its provider, and repeat the transaction with the answer. */
+    /** No rule has stopped the call so far. The worker must fetch the payment from its provider, and repeat begin-call with the answer. */
     record ReadFirst(PaymentQuery query, long readVersion) implements BeginAnswer {}
 
     /** {@link SendRules} stops the call. {@code note} is for people, and no decision reads it. */
     record Refused(StopReason reason, String note) implements BeginAnswer {
 
-        /** Uses the reason's code as the note. */
         public Refused(StopReason reason) {
             this(reason, reason.word());
         }

@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key the refund; not its row id, which can belong to another refund after a database restore
  * @param fence the fencing token of the worker that made the call
- * @param kind a send or a look-up
- * @param outcome what the provider's adapter concluded from the reply
  * @param reply the provider's reply; null if there was none, as after a time-out
  */
 public record CallResult(

@@ -18,13 +18,13 @@ public enum CaseReason implements LowerCaseEnum {
     /** More money has gone back to the customer than the payment has captured. */
     EXCEEDS_CAPTURED,
     /**
-     * A webhook or a file has reported an outflow, and the provider has neither confirmed nor refuted it in time. Or the provider's reply
-     * to our refund request has shown a higher refunded total than our records.
+     * A webhook or a file says that money has gone back to the customer, and the provider has neither confirmed nor denied that in time. Or
+     * the provider's reply to our refund request has shown a higher refunded total than our records.
      */
     HINT_UNPROVEN,
     /** An operator has recorded a bank transfer, and no second operator has confirmed it. */
     TRANSFER_UNAPPROVED,
-    /** A report contradicts our records of the payment, and fetching it from the provider has not explained that in time. */
+    /** A webhook or other report contradicts our records of the payment, and fetching the payment has not explained that in time. */
     PAYMENT_UNREAD;
 
     /**

@@ -55,9 +55,8 @@ record CaseRules(PaymentBooks books) {
     }
 
     /**
-     * A text that changes whenever the confirmed money changes that may have paid what the refund asks for. A case that operators have
-     * accepted opens again when its fingerprint changes. For example, they accept two payouts for one refund while one is pending, and that
-     * one then arrives.
+     * A text that changes with the confirmed outflows that may have paid this refund. A case that operators have closed by accepting it
+     * opens again when this text changes. For example, they accept two payouts for one refund while one is pending, and that one arrives.
      */
     private String payoutsFingerprint(@Nullable Refund refund) {
         return Stream.of(
@@ -190,7 +189,6 @@ record CaseRules(PaymentBooks books) {
                                 && !other.source().isRefutable());
     }
 
-    /** Whether the outflow's amount is known, and covers all the refunds that it is said to have paid. */
     private boolean coversItsRefunds(Outflow outflow) {
         return books.hasKnownAmount(outflow) && books.countedMinor(outflow) >= sumOfRefundsPaidBy(outflow);
     }
@@ -204,7 +202,6 @@ record CaseRules(PaymentBooks books) {
                 .sum();
     }
 
-    /** The sum of the refunds that this outflow is said to have paid. */
     private long sumOfRefundsPaidBy(Outflow outflow) {
         long declaredPaidMinor = books.sameDebtAnswers().stream()
                 .filter(answer -> answer.isSameDebt() && Objects.equals(answer.outflowId(), outflow.id()))
@@ -218,8 +215,8 @@ record CaseRules(PaymentBooks books) {
                 || !(outflow.kind() == Kind.TRANSFER ? own.isReportedAsPaid() : books.isBookedPayout(outflow))) {
             return declaredPaidMinor;
         }
-        // The outflow has also paid the refund that it belongs to. Add that refund's amount, unless operators said that
-        // it is a duplicate of the refund which they declared paid by this outflow.
+        // The outflow has also paid the refund that it belongs to ("own"), so add that amount. Do not if operators have
+        // said that "own" and the refund that they declared paid by this outflow ask for the same money.
         boolean isOwedSeparately =
                 (outflow.kind() == Kind.REFUND && !own.matchesOwnSend(outflow, books.countedMinor(outflow)))
                         || books.sameDebtAnswers().stream()

@@ -34,7 +34,7 @@ public record DatabaseTrust(
         FAILED
     }
 
-    /** Whether the database may lack commits, and no operator has accepted it as it is. */
+    /** Whether a failover or restore may have lost commits, and no operator has yet accepted the database as it is. */
     public boolean mayLackCommits() {
         return check == LossCheck.RESTARTED || check == LossCheck.FAILED;
     }
@@ -44,7 +44,7 @@ public record DatabaseTrust(
         return mayLackCommits() || doubt != null;
     }
 
-    /** Whether a refund without a recorded send may be reported as cancelled. */
+    /** Whether a refund without a recorded send may be cancelled: no lost send can have paid it. */
     public boolean allowsCancel() {
         return check == LossCheck.PASSED && doubt == null;
     }
@@ -86,9 +86,9 @@ public record DatabaseTrust(
                 Instant oldest = oldestSentAt != null && oldestSentAt.isBefore(lossFrom) ? oldestSentAt : lossFrom;
                 return !now.isBefore(oldest.plus(keyLife));
             }
-            // The first recorded send came after the lost keys had expired. If it came after the loss too, operators
-            // have checked the refund at the provider before it, so no lost key matters. Otherwise its own key can
-            // expire.
+            // Any key of a lost send had expired before the first recorded send. If that send came after the loss too,
+            // operators had checked the refund at the provider first, so no lost key matters. Otherwise that send's key
+            // can expire.
             return firstSentAt.isBefore(lossUntil) && !now.isBefore(firstSentAt.plus(keyLife));
         }
     }

@@ -37,27 +37,15 @@ public sealed interface Decision {
     /** Record the refund as paid, under the provider's id. */
     record Complete(String providerRefundId) implements Decision {}
 
-    /**
-     * Release the refund's lease and call the provider again later.
-     *
-     * @param next whether the next call sends the refund or looks it up
-     * @param after how long to wait, by the database's clock
-     * @param why the reason, for operators
-     */
+    /** Release the refund's lease, and send or look it up ({@code next}) once {@code after} has passed on the database's clock. */
     record Reschedule(NextAction next, Duration after, Explanation why) implements Decision {}
 
     /** No money moved and none will: record the failure and release the reserved amount. {@code code} is the provider's. */
     record Fail(String code) implements Decision {}
 
-    /** Put the refund into manual review, where an operator decides. */
     record ManualReview(ReviewReason reason, Explanation why) implements Decision {}
 
-    /**
-     * The explanation of a reschedule or a review.
-     *
-     * @param text for operators
-     * @param providerRefundId the id from a pending reply, to be stored with the refund; null if none
-     */
+    /** Why a refund is rescheduled or reviewed, for operators. {@code providerRefundId}: from a pending reply, to be stored; else null. */
     record Explanation(String text, @Nullable String providerRefundId) {
 
         public static Explanation because(String text) {

@@ -23,7 +23,7 @@ public final class DifferenceRules {
 
     private DifferenceRules() {}
 
-    /** The refunded total that the provider should show: the sum of all confirmed refunds in our records. */
+    /** The refunded total that the provider should show: the sum of the refunds that we know to be paid or on their way. */
     public static long expectedTotal(PaymentBooks books) {
         return books.summedRefunds().refunded() + books.sum(DifferenceRules::isConfirmedRefund);
     }
@@ -58,7 +58,7 @@ public final class DifferenceRules {
                                 || outflow.source().isRefutable());
     }
 
-    /** Whether a person has ended a refund of the payment as unpaid whose request the provider never refused. */
+    /** Whether an operator has closed a refund of the payment as unpaid, although the provider never refused our request to pay it. */
     private static boolean mayUnpaidSendStillArrive(PaymentBooks books) {
         return books.refunds().stream()
                 .anyMatch(refund -> refund.endedUnpaid() && refund.sent() && !refund.noSendExecuted());
@@ -104,7 +104,7 @@ public final class DifferenceRules {
         }
     }
 
-    /** Infers the send's outcome from the payment's total. No outcome, not even a not-found, leads to a resend. */
+    /** Infers the outcome of our refund request from the payment's refunded total. No outcome, not even "not found", leads to a resend. */
     public static ProviderOutcome inferOutcome(Send send, PaymentAfterSend read) {
         RefundedTotal total = read.total();
         String providerRefundId =

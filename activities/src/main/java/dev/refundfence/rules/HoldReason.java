@@ -7,9 +7,7 @@ import dev.refundfence.core.LowerCaseEnum;
  * cause is gone.
  */
 public enum HoldReason implements LowerCaseEnum {
-    /** The payment is disputed. */
     DISPUTED("the payment is disputed; it is sent if the dispute is won, and fails if it is lost"),
-    /** An operator must approve the refund. */
     APPROVAL("it is sent when an operator has approved it"),
     /** Another refund of the payment is in flight, and the provider has no idempotency keys to tell two refunds apart. */
     TURN("it is sent when the payment's other refund has ended, because this provider cannot tell two apart"),

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param watched whether we keep polling the provider for it even after its confirmation. Set when operators have decided on it or relied
  *     on it, when the provider's list of refunds has lacked it, or when its success was inferred from a refunded total
  * @param createdNoLaterThan a time by which the provider had made it, rounded down to its precision; null if unknown
- * @param countedAt since when it lowers the balance by this amount; null if it never did
- * @param confirmedAt when it was last confirmed, or {@linkplain #isNewlySucceeded arrived}; null if never
+ * @param countedAt since when it is deducted from what is refundable; null if it never did
+ * @param confirmedAt when it last became {@code CONFIRMED}, or {@linkplain #isNewlySucceeded succeeded}; null if never
  */
 public record Outflow(
         long id,
@@ -37,8 +37,8 @@ public record Outflow(
         @Nullable Instant confirmedAt) {
 
     /**
-     * A refund that we hear of late is older than a request only if the provider dates it this much earlier. The margin allows for clock
-     * differences, and for a customer who asks the shop and its support on the same day.
+     * A refund that we hear of only after a request is taken as older than that request if the provider dates it this much earlier. The
+     * margin allows for clock differences, and for a customer who asks the shop and its support on the same day.
      */
     private static final Duration PROVIDER_DATE_MARGIN = Duration.ofDays(1);
 
@@ -54,9 +54,7 @@ public record Outflow(
         return source == Source.UNCOLLECTED ? reference.substring(reference.indexOf(' ') + 1) : null;
     }
 
-    /** How the money left. */
     public enum Kind implements LowerCaseEnum {
-        /** A refund at the provider, ours or not. */
         REFUND,
         /** A chargeback. */
         DISPUTE,
@@ -68,11 +66,11 @@ public record Outflow(
 
     /** What is known about the money. */
     public enum State implements LowerCaseEnum {
-        /** Unconfirmed: only a webhook, a file or one operator says so. It already lowers the balance. */
+        /** Only a webhook, a file or one operator says that the money is gone. It already lowers what is refundable. */
         REPORTED,
-        /** The provider or two operators have confirmed that the money is gone or on its way. It lowers the balance. */
+        /** The provider or two operators have confirmed that the money is gone or on its way. It lowers what is refundable. */
         CONFIRMED,
-        /** The money failed, came back, was refuted or was dismissed. It no longer lowers the balance. */
+        /** The money failed or came back, look-ups found none, or operators dismissed it. It no longer lowers what is refundable. */
         REVERSED
     }
 
@@ -90,7 +88,7 @@ public record Outflow(
         /** A webhook that says that the payment was never collected. */
         UNCOLLECTED,
         SETTLEMENT,
-        /** The caller has reported a lost dispute, or a refund that does not qualify as {@link #HISTORY}. */
+        /** The caller has told us of a lost dispute, or of a refund made elsewhere that {@link #isHistory} does not apply to. */
         CALLER,
         /** The caller has declared it with the payment, as a refund by another system. See {@link #isHistory}. */
         HISTORY,
@@ -116,7 +114,7 @@ public record Outflow(
         return kind == Kind.DISPUTE && source == Source.CALLER;
     }
 
-    /** Whether it is only known as a rise of the refunded total, large enough to hide a refund of this amount. */
+    /** Whether we know it only as a rise of the provider's refunded total that exceeds this amount, and so may contain such a refund. */
     boolean mayIncludeRefundOf(long minor) {
         return source == Source.TOTAL && amount != null && amount.minor() > minor;
     }
@@ -124,7 +122,7 @@ public record Outflow(
     /** The start of the {@code reference} of every bank transfer. */
     public static final String TRANSFER_PREFIX = "resolution-";
 
-    /** The reference of the bank transfer that an operator has recorded, from the id of that proposed decision. */
+    /** The {@code reference} of a bank transfer. {@code proposalId}: the id of the operator's decision that recorded it. */
     public static String transferReference(long proposalId) {
         return TRANSFER_PREFIX + proposalId;
     }
@@ -133,7 +131,6 @@ public record Outflow(
         return status.state();
     }
 
-    /** Whether it lowers the payment's balance. */
     public boolean lowersBalance() {
         return state() != State.REVERSED;
     }
@@ -162,7 +159,7 @@ public record Outflow(
                 || (kind == Kind.REFUND && isBefore(createdNoLaterThan, request.minus(PROVIDER_DATE_MARGIN)));
     }
 
-    /** Whether we had heard of it, or the provider had made it, before that time. */
+    /** Whether we had heard of this money, or the provider had paid it, before that time. */
     public boolean leftBefore(Instant time) {
         return isBefore(countedAt, time) || isBefore(createdNoLaterThan, time);
     }
@@ -173,7 +170,7 @@ public record Outflow(
         return !lowersBalance() && hint != null && !hint.refutable() && status.hasContradictingHint();
     }
 
-    /** Whether it is confirmed, but a report that no look-up has checked yet gives another status than "succeeded". */
+    /** Whether we took it as paid, but an unchecked webhook or other report gives another status than "succeeded". */
     public boolean mayHaveComeBack() {
         OutflowStatus.OpenHint hint = status.openHint();
         return isConfirmed() && hint != null && hint.reportedStatus() != ReportedRefund.Status.SUCCEEDED;
@@ -189,8 +186,8 @@ public record Outflow(
     }
 
     /**
-     * Whether the provider confirms success now, but did not in {@code before}, an earlier version of this outflow. That version was
-     * pending, or was a refund that the provider had not confirmed or had contradicted by a webhook.
+     * Whether the provider shows it as succeeded now, while {@code before}, an earlier version of this outflow, was pending, or was a
+     * refund that the provider had not confirmed or had contradicted by a webhook.
      */
     public boolean isNewlySucceeded(Outflow before) {
         OutflowStatus.OpenHint hint = before.status.openHint();
@@ -221,7 +218,6 @@ public record Outflow(
         return moneyFingerprint() + " " + status.hasContradictingHint();
     }
 
-    /** A text that changes when the outflow's state, amount, refund or proven status changes. */
     public String moneyFingerprint() {
         return id + " " + state() + " " + amount + " " + paysRefundId + " " + status.proven();
     }

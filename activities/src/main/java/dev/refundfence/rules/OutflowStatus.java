@@ -47,8 +47,8 @@ public record OutflowStatus(
             if (reportedStatus == Status.FAILED && newStatus != Status.FAILED) {
                 return this;
             }
-            // Keep the earlier hint's status. If it became "succeeded", even a proof of success that is older than the
-            // earlier hint would end the checking.
+            // Keep the earlier hint's status. If the merged hint said "succeeded", a proof of success that is older
+            // than the earlier hint would settle it, and the earlier hint would never be checked.
             if (newStatus == Status.SUCCEEDED) {
                 return new OpenHint(reportedStatus, newIsRefutable && refutable, since, 0, overdue);
             }
@@ -75,28 +75,27 @@ public record OutflowStatus(
     }
 
     /**
-     * Whether an open hint contradicts our records. A hint of a failure does not contradict a reversed outflow. It is
-     * kept all the same, because an older report of the success may still arrive.
+     * Whether an unchecked report (hint) contradicts our records. One of a failure does not if the outflow is already reversed. That hint
+     * is kept all the same, because an older report of the success may still arrive.
      */
     public boolean hasContradictingHint() {
         return openHint != null && !(state == State.REVERSED && openHint.reportedStatus() == Status.FAILED);
     }
 
-    /** Whether a contradicting hint has stayed unsettled for so long that operators must decide. */
+    /** Whether an unchecked report that contradicts our records has waited so long for a look-up's answer that operators must decide. */
     public boolean isOverdue() {
         return openHint != null && openHint.overdue() && hasContradictingHint();
     }
 
-    /** Whether the outflow must be looked up, because a hint contradicts our records or the outflow is pending. */
     public boolean needsLookUp() {
         return hasContradictingHint() || proven == Status.PENDING;
     }
 
     /**
-     * The status after a hint. A hint can make an outflow lower the balance, but can never reverse it.
+     * The status after an unverified report (hint), which can make an outflow lower the refundable balance, but can never reverse it.
      *
-     * <p>The provider's own webhook even makes an outflow that operators have dismissed lower the balance again, if there was no proof
-     * before, or it now reports a success. The money may have come back, and left again.
+     * <p>The provider's own webhook even undoes a dismissal by operators, if there was no proof before, or it now reports a success. The
+     * money may have come back, and left again.
      *
      * @param failureIsFinal false if the provider may execute a failed refund again
      */
@@ -111,15 +110,15 @@ public record OutflowStatus(
         if (agrees) {
             return this;
         }
-        boolean isNews = proven == null || (proven != Status.FAILED && reported == Status.SUCCEEDED);
-        boolean revives = state == State.REVERSED
+        boolean mayOutdateDismissal = proven == null || (proven != Status.FAILED && reported == Status.SUCCEEDED);
+        boolean lowersBalanceAgain = state == State.REVERSED
                 && reported != Status.FAILED
-                && (!overruled || (isNews && !refutable))
+                && (!overruled || (mayOutdateDismissal && !refutable))
                 && (proven != Status.FAILED || (!failureIsFinal && reported != Status.UNKNOWN));
         return new OutflowStatus(
-                revives ? State.REPORTED : state,
+                lowersBalanceAgain ? State.REPORTED : state,
                 proven,
-                overruled && !revives,
+                overruled && !lowersBalanceAgain,
                 openHint == null
                         ? new OpenHint(reported, refutable, now, 0, false)
                         : openHint.mergedWith(reported, refutable));
@@ -136,7 +135,7 @@ public record OutflowStatus(
     }
 
     /**
-     * The status after a proof. A proven failure overrides a proven success, whichever arrives first, unless the provider retries failed
+     * The status after a trusted report (proof). A failure overrides a success, whichever arrives first, unless the provider retries failed
      * refunds.
      *
      * @param isNewest whether this proof is known to be newer than all others
@@ -251,7 +250,7 @@ public record OutflowStatus(
         if (now.isBefore(openHint.since().plus(contract.timeLimits().unknownFor()))) {
             return this;
         }
-        // Keep checking an id that only operators or a file gave. When the provider answers again, it can show a typo.
+        // Keep looking up a refund id that only operators or a file gave: a later answer may show that it is mistyped.
         if (state == State.CONFIRMED
                 && proven == null
                 && openHint.refutable()
@@ -283,7 +282,7 @@ public record OutflowStatus(
         return proven == Status.FAILED && (state == State.REPORTED || isOverdue()) ? null : proven;
     }
 
-    /** The status after operators have named this outflow as a refund's payout. If it was unconfirmed, a hint has its id looked up. */
+    /** The status after operators have named this outflow as the money that paid a refund. Unless it was confirmed, its id is looked up. */
     public OutflowStatus afterOperatorBooking(Instant now) {
         if (state == State.CONFIRMED) {
             return new OutflowStatus(state, proven, true, openHint);
@@ -296,7 +295,7 @@ public record OutflowStatus(
                 mayHaveFailed ? openHint : new OpenHint(Status.SUCCEEDED, true, now, 0, false));
     }
 
-    /** Drops a proof of "pending", when operators have seen an outcome that no look-up could confirm. */
+    /** Forgets that the provider showed "pending", for when operators have seen an outcome that no look-up could confirm. */
     public OutflowStatus withoutPendingProof() {
         return proven == Status.PENDING ? new OutflowStatus(state, null, overruled, openHint) : this;
     }
@@ -311,12 +310,12 @@ public record OutflowStatus(
             return Backoff.longer(contract.sendVisibleWithin(), age);
         }
         LookupPromise promise = contract.lookup();
-        Duration betweenDenials =
+        Duration betweenContradictingLookUps =
                 openHint == null || openHint.denials() == 0 || openHint.denials() >= promise.notFoundTimes()
                         ? Duration.ZERO
                         : promise.notFoundSpan().dividedBy(promise.notFoundTimes() - 1L);
         return Backoff.longer(
-                Backoff.longer(limits.polling().getFirst(), betweenDenials),
+                Backoff.longer(limits.polling().getFirst(), betweenContradictingLookUps),
                 Collections.min(List.of(age, limits.polling().getLast())));
     }
 

@@ -21,10 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One payment's refunds and outflows (the money that has gone back to the customer), and what follows from them: its balance, the questions
- * that operators must decide (cases), and the money that may already have paid a refund's debt (docs/explanation/outflows.md). A
- * <em>debt</em> is what the customer is owed, such as 30.00 for returned goods; several requests may be for one debt. The <em>caller</em>
- * is the service that requests refunds, such as a shop. A refund is <em>booked</em> when we record it as paid. Pure and immutable. Amounts
- * are minor units of the payment's currency.
+ * that operators must decide (cases), and possible duplicates (docs/explanation/outflows.md). The <em>caller</em> is the service that
+ * requests refunds, such as a shop. Pure and immutable. Amounts are minor units of the payment's currency.
  *
  * <p>To load fewer rows, a payment {@linkplain #isPlain() with only ordinary refunds} may have some of them only as a sum. For example, of
  * 2,000 succeeded refunds of 1.00 and one that is being sent, only that one is loaded, and 2,000.00 are {@link SummedRefunds}.
@@ -37,7 +35,7 @@ public final class PaymentBooks {
      * @param newestIdShownToApprover the id of the payment's newest other refund that its approver was shown, or 0; null if nobody has
      *     approved it
      * @param byOperator whether an operator asked for it, so that its caller may not know of it
-     * @param sent whether a send was begun
+     * @param sent whether we have begun to send it to the provider
      * @param noSendExecuted whether each of its sends is known not to have been carried out; false if there was none
      * @param wasSentWithoutKey whether it was sent to a provider that takes no idempotency keys
      * @param lastUnansweredAt when its latest send began that has got no answer; null if there is none
@@ -73,7 +71,6 @@ public final class PaymentBooks {
             return batch != null && batch.equals(other.batch());
         }
 
-        /** Whether we last told the caller that the customer has the money. */
         public boolean isReportedAsPaid() {
             return state == RefundState.SUCCEEDED || paidAnotherWay;
         }
@@ -125,11 +122,10 @@ public final class PaymentBooks {
     public record Booking(String providerRefundId, Money moved, Instant at) {}
 
     /**
-     * Two operators' answer to the question whether an outflow, or another refund, is for the same debt as this refund.
+     * Two operators' answer to whether an outflow, or another refund, is for the same thing as this refund, such as one returned item.
      *
-     * @param otherRefundId the other refund that the answer is about, or that the operators took for the same debt;
-     *     null if none
-     * @param isSameDebt false for "they are two debts"; true for "they are one debt, and that outflow has paid it"
+     * @param otherRefundId the other refund that the answer is about, or that the operators took for the same thing; null if none
+     * @param isSameDebt true for "that outflow has paid this refund"; false for "the customer is owed both"
      */
     public record SameDebtAnswer(
             long refundId,
@@ -151,9 +147,9 @@ public final class PaymentBooks {
      * The payment's balance.
      *
      * @param reserved the requested amounts of its open refunds
-     * @param refunded the confirmed money that its succeeded refunds have paid
+     * @param refunded what its succeeded refunds have paid, as confirmed by the provider or by operators
      * @param outside all other money that lowers the balance, such as dashboard refunds and chargebacks
-     * @param reported the part of {@code outside} that is only reported, and not confirmed
+     * @param reported the part of {@code outside} for which we have only the word of a webhook, a file or one operator
      * @param excess by how much reserved, refunded and outside together exceed the captured amount
      */
     public record Sums(long reserved, long refunded, long outside, long reported, long excess) {}
@@ -161,7 +157,6 @@ public final class PaymentBooks {
     /** The sums of the refunds that were not loaded: those that await their first send, and the succeeded ones. */
     public record SummedRefunds(long reserved, long refunded) {
 
-        /** For books that have every refund. */
         public static final SummedRefunds NONE = new SummedRefunds(0, 0);
     }
 
@@ -182,17 +177,16 @@ public final class PaymentBooks {
     public record OutflowEntry(
             Outflow outflow, long countedMinor, @Nullable String operationKey) {
 
-        /** The outflow's id, by which an operator's decision names it. */
         public long id() {
             return outflow.id();
         }
     }
 
-    /** Whether a report contradicts our records, so that no money may leave until we have fetched the payment from its provider. */
+    /** Whether a webhook or other report contradicts our records, so that nothing is paid until we have fetched the payment. */
     public enum ReadState {
         NOT_NEEDED,
         AWAITED,
-        /** The provider cannot be asked, or has not answered in time. Operators must look. */
+        /** The payment cannot be fetched, or the provider has not answered in time, so operators must check it. */
         OVERDUE
     }
 
@@ -234,7 +228,6 @@ public final class PaymentBooks {
         }
     }
 
-    /** A copy in which this refund is new or changed. */
     public PaymentBooks with(Refund refund) {
         Map<Long, Refund> changed = new LinkedHashMap<>(refunds);
         changed.put(refund.id(), refund);
@@ -242,7 +235,6 @@ public final class PaymentBooks {
                 captured, firstRefusedAt, changed.values(), outflows, sameDebtAnswers, summedRefunds, readState);
     }
 
-    /** A copy in which this outflow is new or changed. */
     public PaymentBooks with(Outflow outflow) {
         List<Outflow> changed = Stream.concat(
                         outflows.stream().filter(other -> other.id() != outflow.id()), Stream.of(outflow))
@@ -252,7 +244,7 @@ public final class PaymentBooks {
                 captured, firstRefusedAt, refunds(), changed, sameDebtAnswers, summedRefunds, readState);
     }
 
-    /** A copy whose {@link SummedRefunds} are these stored totals of the payment, less the refunds that are loaded. */
+    /** A copy whose {@link SummedRefunds} are the payment row's {@code reserved} and {@code refunded}, less the refunds that are loaded. */
     public PaymentBooks withStoredBalance(long reserved, long refunded) {
         Sums own = sums();
         var rest = new SummedRefunds(reserved - own.reserved(), refunded - own.refunded());
@@ -304,12 +296,10 @@ public final class PaymentBooks {
                 .anyMatch(answer -> !answer.isSameDebt() && answer.refundId() == refund.id() && about.test(answer));
     }
 
-    /** The refund with this row id; null if it is only part of {@link SummedRefunds}, or of another payment. */
     public @Nullable Refund find(long id) {
         return refunds.get(id);
     }
 
-    /** The outflows that belong to this refund and are not reversed. */
     public List<Outflow> outflowsOf(Refund refund) {
         return List.copyOf(unreversedOutflowsByRefundId.getOrDefault(refund.id(), List.of()));
     }
@@ -330,7 +320,7 @@ public final class PaymentBooks {
         return outflow.amount() != null && outflow.amount().currency().equals(captured.currency());
     }
 
-    /** Whether the outflow is exactly what we sent for a refund, is that refund's only outflow, and replaces no unpaid request. */
+    /** Whether the outflow is exactly what we sent for a refund, which has no other outflow and cannot be replacing an unpaid request. */
     private boolean isOrdinarySend(Outflow outflow) {
         Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null
@@ -351,12 +341,12 @@ public final class PaymentBooks {
                                 .anyMatch(other -> other.id() != refund.id() && other.mayBeReplacedByNewRequest()));
     }
 
-    /** Whether any request for the payment is unpaid, so that somebody may pay the customer in another way. */
+    /** Whether any refund request for the payment was refused or ended unpaid, so that somebody may pay the customer in another way. */
     public boolean hasUnpaidRequest() {
         return firstRefusedAt != null || refunds.values().stream().anyMatch(Refund::mayBeReplacedByNewRequest);
     }
 
-    /** Whether the refund may be the retry of an earlier request. */
+    /** Whether an earlier request for the payment was refused or ended unpaid, so that this refund may be its retry. */
     boolean followsUnpaidRequest(Refund refund) {
         return Outflow.isBefore(firstRefusedAt, refund.acceptedAt())
                 || refunds.values().stream()
@@ -433,7 +423,6 @@ public final class PaymentBooks {
         return refunds.values().stream().anyMatch(refund -> refund.sent() && !isDeclared(refund));
     }
 
-    /** Whether another system has made this refund, and the caller has only declared it. */
     private boolean isDeclared(Refund refund) {
         return outflowsOf(refund).stream().anyMatch(Outflow::isHistory);
     }
@@ -477,8 +466,8 @@ public final class PaymentBooks {
     }
 
     /**
-     * Whether we treat the outflow as paid although the provider has not confirmed it, or a report contradicts it. False for an outflow
-     * that is only reported, because a webhook often overtakes the reply to our send.
+     * Whether we treat the outflow as paid although the provider has not confirmed it, or an unchecked report contradicts it. False while
+     * we know it only from such a report, because a webhook often overtakes the reply to our send.
      */
     private boolean isUnprovenOrContradicted(Outflow outflow) {
         OutflowStatus status = outflow.status();
@@ -493,8 +482,8 @@ public final class PaymentBooks {
                         .sum();
     }
 
-    // The part of the refund's amount that its own outflows do not cover. Money that was paid outside and assigned to
-    // the refund frees no reservation, because our own send may have been executed too.
+    // The part of the refund's amount that its own outflows do not cover. Money that was paid elsewhere and then
+    // assigned to the refund frees no reservation, because our own request may have been executed too.
     private long remainingReservation(Refund refund, Predicate<Outflow> which) {
         return Math.max(
                 0,
@@ -517,13 +506,13 @@ public final class PaymentBooks {
                         && !outflow.status().hasContradictingHint());
     }
 
-    /** Whether the provider's refunds may be about to change: one was reported, or one of ours is open. */
+    /** Whether the provider's refunded total may be about to change: we have an unverified report of a refund, or one of ours is open. */
     public boolean mayRefundedTotalChange() {
         return outflows.stream().anyMatch(outflow -> outflow.kind() == Kind.REFUND && outflow.state() == State.REPORTED)
                 || sums().reserved() > 0;
     }
 
-    /** The part of a provider's refunded total that no outflow and no open send explains. */
+    /** The part of the provider's refunded total that neither a known refund nor one that we are sending explains. */
     public long unexplainedMinor(long totalMinor) {
         long sends = openRefunds()
                 .filter(Refund::sent)
@@ -576,24 +565,19 @@ public final class PaymentBooks {
         return new CaseRules(this).cases();
     }
 
-    /**
-     * How a closed refund's confirmed outflows differ from what we told its caller; null if they agree, or it is open.
-     */
+    /** How the money really paid for a closed refund differs from what we told its caller; null if it agrees, or the refund is open. */
     public @Nullable CaseReason closedRefundMismatch(Refund refund) {
         return new CaseRules(this).closedRefundMismatch(refund);
     }
 
-    /**
-     * How much of the amount that we reported as paid is not covered by the refund's confirmed outflows and the
-     * confirmed ones among {@code others}; at least 0.
-     */
+    /** How much of the amount that we told the caller was paid is not covered by confirmed money: the refund's own, and {@code others}. */
     public long shortfall(Refund refund, List<Outflow> others) {
         return new CaseRules(this).shortfall(refund, others);
     }
 
     /**
-     * The outflows whose change makes operators decide an accepted case again: all that are not reversed, except the caller's ordinary
-     * refunds that are no longer polled.
+     * The outflows whose change reopens a case that operators have accepted: all that are not reversed, except what we sent for the
+     * caller's own refunds and no longer poll.
      */
     Stream<Outflow> outflowsForFingerprint() {
         return outflows.stream()

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 record Payouts(PaymentBooks books) {
 
     /**
-     * A confirmed outflow, with the refunds that it is said to have paid.
+     * A confirmed outflow (money that went back to the customer).
      *
      * @param refunds the refund that it pays, and those that operators have declared paid by it; the oldest first
      */
@@ -34,16 +34,15 @@ record Payouts(PaymentBooks books) {
      */
     List<DoublePayment> findDoublePayments(List<Payout> payouts) {
         List<Payout> ordered = payouts.stream()
-                .sorted(Comparator.comparing((Payout payout) -> !isOurSend(payout))
+                .sorted(Comparator.comparing((Payout payout) -> !wasSentByUs(payout))
                         .thenComparing(payout -> payout.refunds().isEmpty())
                         .thenComparingLong(payout -> payout.outflow().id()))
                 .toList();
         List<DoublePayment> repeats = new ArrayList<>();
         for (int i = 0; i < ordered.size(); i++) {
             Payout payout = ordered.get(i);
-            // Two refunds that we sent are never a double payment: SendRules checked each for duplicates before it
-            // left.
-            if (!isOurSend(payout)) {
+            // Two refunds that we sent are never a double payment: SendRules checked each for duplicates first.
+            if (!wasSentByUs(payout)) {
                 // Skip two payouts for the same refund, because CaseRules already reports those to operators.
                 List<Payout> of = ordered.subList(0, i).stream()
                         .filter(other -> Collections.disjoint(payout.refunds(), other.refunds()))
@@ -61,8 +60,8 @@ record Payouts(PaymentBooks books) {
         if (operatorsSaidBothOwed(payout, other) || operatorsSaidBothOwed(other, payout)) {
             return true;
         }
-        if (isOurSend(other)) {
-            return wasKnownToRequester(payout, other)
+        if (wasSentByUs(other)) {
+            return predatesRefundRequest(payout, other)
                     || (leftAfterSendSucceeded(payout, other) && looksDeliberate(payout, other));
         }
         Kind kind = payout.outflow().kind();
@@ -74,7 +73,7 @@ record Payouts(PaymentBooks books) {
     }
 
     /** Whether we sent the payout for a refund, with the requested amount, and that refund never ended unpaid. */
-    private boolean isOurSend(Payout payout) {
+    private boolean wasSentByUs(Payout payout) {
         Outflow outflow = payout.outflow();
         return books.isBookedPayout(outflow) && refundOf(payout).isOrdinaryPayout(outflow, books.countedMinor(outflow));
     }
@@ -96,7 +95,7 @@ record Payouts(PaymentBooks books) {
      * Whether all the payout's money is for refunds that pass the test. Money beyond their amounts may be for anything.
      */
     private boolean paysOnlyRefundsMatching(Payout payout, Predicate<Refund> test) {
-        List<Refund> refunds = isOurSend(payout) ? List.of(refundOf(payout)) : payout.refunds();
+        List<Refund> refunds = wasSentByUs(payout) ? List.of(refundOf(payout)) : payout.refunds();
         return !refunds.isEmpty()
                 && books.countedMinor(payout.outflow())
                         <= refunds.stream().mapToLong(Refund::amountMinor).sum()
@@ -106,7 +105,7 @@ record Payouts(PaymentBooks books) {
     /**
      * Whether {@code payout} is older than any request for the money that we paid by {@code send}, so that the requester could know of it.
      */
-    private boolean wasKnownToRequester(Payout payout, Payout send) {
+    private boolean predatesRefundRequest(Payout payout, Payout send) {
         Refund sent = refundOf(send);
         Instant firstAsked = books.firstRequestedAt(sent);
         Outflow outflow = payout.outflow();
@@ -122,7 +121,7 @@ record Payouts(PaymentBooks books) {
                         .allMatch(booking -> booking != null && booking.at().isBefore(sent.acceptedAt()));
     }
 
-    /** Whether the payout was made after our send had succeeded, so that whoever made it could see our refund. */
+    /** Whether {@code payout} was made after our own refund ({@code send}) had succeeded, so that whoever made it could see that refund. */
     private boolean leftAfterSendSucceeded(Payout payout, Payout send) {
         Outflow outflow = payout.outflow();
         return send.outflow().status().proven() == ReportedRefund.Status.SUCCEEDED

@@ -41,7 +41,6 @@ public record RefundFacts(
         calls = List.copyOf(calls);
     }
 
-    /** Null unless a database failover may have lost the record of a send of this refund. */
     public @Nullable FailoverDoubt failoverDoubt() {
         return trust.doubt();
     }
@@ -62,7 +61,7 @@ public record RefundFacts(
                 .toList();
     }
 
-    /** Whether a send was declined, and no later check has found a cause, such as a missing capture, or has sent the refund to review. */
+    /** Whether the provider declined a send, and no later attempt has found a cause, such as a missing capture, or led to a review. */
     public boolean isRefusalUnexplained() {
         List<Call> since = latestCallsWhile(call -> !call.isDeclined());
         return since.size() < calls.size()
@@ -80,7 +79,7 @@ public record RefundFacts(
         return calls.stream().filter(Call::isOpenSend).toList();
     }
 
-    /** The open sends that the provider has not declined, oldest first. */
+    /** The sends that may have reached the provider, and that it has not declined, oldest first. */
     public List<Call> undeclinedSends() {
         return calls.stream().filter(Call::isUndeclinedSend).toList();
     }
@@ -120,7 +119,7 @@ public record RefundFacts(
                 && openSends().isEmpty();
     }
 
-    /** Whether the current claim's look-up has found that the provider offers none for this payment. */
+    /** Whether the current claim's look-up was not made, because the provider offers none for this payment. */
     boolean isLookUpUnsupported() {
         return !calls.isEmpty() && calls.getLast().stopReason() == StopReason.NO_LOOK_UP;
     }
@@ -164,12 +163,11 @@ public record RefundFacts(
                 .toList();
     }
 
-    /** Whether the provider declined any send of this refund. */
     public boolean hasDeclinedSend() {
         return begunSends().anyMatch(Call::isDeclined);
     }
 
-    /** How many of the newest open sends the provider has declined in a row. */
+    /** How many of the newest sends that may have reached the provider it has declined in a row. */
     long refusalsInARow() {
         return openSends().reversed().stream().takeWhile(Call::isDeclined).count();
     }
@@ -179,7 +177,7 @@ public record RefundFacts(
         return begunSends().anyMatch(Call::isAccepted);
     }
 
-    /** Whether there are open sends and all were declined, so that no money moved or will move. */
+    /** Whether the provider declined a send, and every other that may have reached it, so that no money moved or will move. */
     public boolean everySendWasDeclined() {
         return hasDeclinedSend() && undeclinedSends().isEmpty();
     }
@@ -200,7 +198,7 @@ public record RefundFacts(
         return undeclinedSends().size() > 1 && !calls.getLast().isLookUpWithOutcome(Call.SUCCEEDED);
     }
 
-    /** Whether a send at {@code now} could be a second refund, because the key may have expired when it arrives. */
+    /** Whether a send at {@code now} could pay twice, because the provider may have forgotten our idempotency key by its arrival. */
     public boolean isKeyTooOld(ProviderContract contract, Instant now) {
         return maySendHaveMovedMoney(contract)
                 && firstSentAt != null
@@ -266,7 +264,6 @@ public record RefundFacts(
     /**
      * One claim and its call.
      *
-     * @param kind a send or a look-up
      * @param calledAt when its call began; null if it did not
      * @param outcome the outcome's {@link ProviderOutcome#word}; null if no call result was stored
      * @param stopReason why it did not reach the provider; null if it did, or if that is unknown
@@ -288,12 +285,10 @@ public record RefundFacts(
         private static final String UNKNOWN = new ProviderOutcome.Unknown("").word();
         private static final Set<String> INCONCLUSIVE = Set.of(UNKNOWN, NOT_FOUND, NOT_SENT);
 
-        /** Whether this is an open send that the provider has not declined, and so may have carried out. */
         public boolean isUndeclinedSend() {
             return isOpenSend() && !isDeclined();
         }
 
-        /** Whether this is a send that may have reached the provider. */
         public boolean isOpenSend() {
             return kind == NextAction.SEND && !isUnsent();
         }
@@ -319,7 +314,6 @@ public record RefundFacts(
             return outcome == null || INCONCLUSIVE.contains(outcome);
         }
 
-        /** When the call began, or else when it was claimed. */
         Instant begunAt() {
             return calledAt == null ? claimedAt : calledAt;
         }

@@ -51,21 +51,20 @@ public final class RefundPolicy {
     }
 
     /**
-     * Decides on {@code outcome}. Never throws.
+     * Decides the refund's next step. Never throws; {@code now} is database time.
      *
      * @param facts the refund's calls so far, including the current one
      * @param outcome the combined result of all that the provider has reported about the refund
-     * @param now database time
      */
     public static Decision decide(RefundFacts facts, ProviderOutcome outcome, ProviderContract contract, Instant now) {
         RefundPolicy policy = new RefundPolicy(facts, contract, now);
-        Decision decision = policy.decideOn(outcome);
+        Decision decision = policy.decideOnOutcome(outcome);
         return decision instanceof ManualReview review ? policy.postponeReviewForLastLookUp(review) : decision;
     }
 
     /**
-     * After a database failover: whether look-ups have ruled out a send that the database lost, and the refund is too new for a cancel or
-     * an operator's decision to be lost.
+     * After a database failover: whether look-ups have ruled out a send that the database lost, and the refund is so new that no cancel or
+     * operator's decision can have been lost.
      */
     public static boolean areLostCommitsRuledOut(RefundFacts facts, ProviderContract contract) {
         FailoverDoubt doubt = facts.failoverDoubt();
@@ -79,7 +78,7 @@ public final class RefundPolicy {
                 || facts.isFailureReportedAfter(facts.sendsVisibleFrom(contract));
     }
 
-    private Decision decideOn(ProviderOutcome outcome) {
+    private Decision decideOnOutcome(ProviderOutcome outcome) {
         return switch (outcome) {
             // A success that matches the request is final, even if other sends are still unanswered.
             case Succeeded succeeded -> new Complete(succeeded.providerRefundId());
@@ -163,7 +162,7 @@ public final class RefundPolicy {
             return mayResendToLearnOutcome(declined)
                             && resend(text + ", and another send got no answer") instanceof Reschedule again
                     ? again
-                    : onDeclinedAfterUnknown(text);
+                    : onDeclinedButMayBePaid(text);
         }
         ReviewReason reason = declined.reviewReason();
         if (reason == null) {
@@ -208,8 +207,8 @@ public final class RefundPolicy {
                     ReviewReason.LOST_COMMITS, text + "; the database may have lost a cancel, a decision or a send");
         }
         String why = text + "; a send that the database has lost may not show yet";
-        // Measure the time limit from the first failing look-up. The refund's outcome may remain an old decline while
-        // every look-up fails.
+        // Measure the time limit from the first look-up that failed. A refusal that is weeks old can remain the
+        // refund's outcome while every look-up fails.
         Optional<Instant> lookUpsFailingSince = facts.latestInconclusiveLookUps().stream()
                 .map(RefundFacts.Call::claimedAt)
                 .filter(doubt.lostSendVisibleFrom(contract)::isBefore)
@@ -232,7 +231,7 @@ public final class RefundPolicy {
                 && facts.refusalsInARow() < 2;
     }
 
-    private Decision onDeclinedAfterUnknown(String refusal) {
+    private Decision onDeclinedButMayBePaid(String refusal) {
         String text = refusal + ", but another send may have been carried out";
         // Look-ups that find nothing do not prove that nothing was paid, so this ends in review, never in failure.
         if (absence.isConfirmed() || isUnknownForTooLong()) {
@@ -267,8 +266,8 @@ public final class RefundPolicy {
         // have come meanwhile, so the outage gets its own time for retries.
         Duration grace =
                 reason == wait.cause() ? Duration.ZERO : contract.timeLimits().unknownFor();
-        // Webhooks that a failover may have lost never send a refund to review: operators accept that risk once, for
-        // all refunds.
+        // A refund that waits because a database failover may have lost webhooks never goes to review: operators accept
+        // that risk once, for all refunds.
         if (reason != StopReason.WEBHOOK_GAP
                 && !timeUntilReview(wait).plus(grace).isPositive()
                 && !isFirstStopForNewCause(reason, wait)) {
@@ -349,11 +348,11 @@ public final class RefundPolicy {
     private Decision onInconclusiveLookUp(String text) {
         if (!contract.lookup().findsWithoutId() && facts.openSends().isEmpty()) {
             // No send can have reached the provider, and it has no look-up that could confirm that, so send now.
-            return sendNow();
+            return sendUnsentRefund();
         }
         if (facts.hasDeclinedSend()) {
-            // An earlier refusal still applies until a look-up finds the refund.
-            return onDeclinedAfterUnknown(text);
+            // The provider declined an earlier send, and that stands until a look-up finds the refund.
+            return onDeclinedButMayBePaid(text);
         }
         if (isUnknownForTooLong()) {
             return review(ReviewReason.OUTCOME_UNKNOWN, text);
@@ -380,14 +379,14 @@ public final class RefundPolicy {
             return afterLostCommits;
         }
         if (facts.openSends().isEmpty()) {
-            return sendNow();
+            return sendUnsentRefund();
         }
         if (!contract.lookup().findsWithoutId()) {
             // Without a look-up that can find this refund, a not-found means nothing.
             return onInconclusiveLookUp(text);
         }
         if (facts.hasDeclinedSend()) {
-            return onDeclinedAfterUnknown("declined");
+            return onDeclinedButMayBePaid("declined");
         }
         if (!absence.isConfirmed()) {
             // The refund may not be visible yet, and a resend now could pay twice.
@@ -426,10 +425,10 @@ public final class RefundPolicy {
     }
 
     /** Sends a refund of which no send can have reached the provider. The fencing token keeps workers with older claims from sending. */
-    private Decision sendNow() {
+    private Decision sendUnsentRefund() {
         String text = "no send can have reached the provider";
-        // If a worker stops before its call, another takes the refund over, looks it up and ends here. If that repeats,
-        // it needs backoff and a time limit, or it would loop unnoticed.
+        // If a worker stops before its call, another takes the refund over, looks it up and arrives here. That can
+        // repeat, so it needs backoff and a time limit, or it would loop unnoticed.
         Wait waiting = facts.currentWait();
         if (waiting != null && countStopsAfterTimeLimit(waiting) > 0) {
             return reviewAfterTimeLimit(waiting, Explanation.because(text + "; retried until the time limit"));
@@ -449,8 +448,7 @@ public final class RefundPolicy {
         if (wasLastResend) {
             return review(ReviewReason.OUTCOME_UNKNOWN, text + "; resent until the time limit");
         }
-        // The first resend replaces a lost request. Later ones wait longer, because the provider may replay the same
-        // reply.
+        // The first resend replaces a lost request. Later ones wait longer, as the provider may replay the same reply.
         Duration wait =
                 facts.undeclinedSends().size() == 1 ? Backoff.MIN_WAIT : Backoff.equalToElapsed(sinceFirstSend());
         // If the key would be too old by the time of the resend, go to review now.

@@ -17,14 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The state machine: every allowed transition, as an immutable table. {@code docs/reference/state-machine.md} is generated from it. */
 public final class RefundTransitions {
 
-    /**
-     * One allowed change.
-     *
-     * @param from the state before; null for a refund that was not stored yet
-     * @param cause what triggers the change
-     * @param to the state after
-     * @param event the type of the outgoing event; null for none
-     */
+    /** One allowed change of state. {@code from} is null for a new refund. {@code event}: the type of the outgoing event; null for none. */
     public record Row(
             @Nullable RefundState from,
             TransitionCause cause,
@@ -77,7 +70,6 @@ public final class RefundTransitions {
 
     private RefundTransitions() {}
 
-    /** All rows, in the order of a refund's life. */
     public static List<Row> rows() {
         return ROWS;
     }

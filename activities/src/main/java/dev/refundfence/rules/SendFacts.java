@@ -40,7 +40,7 @@ public record SendFacts(
      * @param lacksApproval whether it needs an approval and has none
      * @param neededOperator whether it needed an approval, has been in review, or had to be checked after a database failover
      * @param overruled the reasons for which it was in review, and despite which operators have ordered it to be sent
-     * @param justDeclined whether its last send was declined for an unclear reason, and nothing has explained that since
+     * @param justDeclined whether the provider declined its last send for an unclear reason, and nothing has explained that since
      */
     public record Refund(
             long id,
@@ -69,7 +69,7 @@ public record SendFacts(
     /** Whether the provider has reported a refund without naming its payment, so that it may be of this payment. */
     public enum RefundWithoutPayment {
         NONE,
-        /** There is such a refund, and fetching this payment from the provider would list it if it belongs here. */
+        /** There is such a refund, but the send need not wait: fetching this payment would list the refund if it belongs here. */
         LISTED,
         /** There is such a refund, and the send must wait until a look-up of that refund names its payment. */
         AWAITED

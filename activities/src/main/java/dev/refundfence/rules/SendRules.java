@@ -101,7 +101,7 @@ public final class SendRules {
         send(BATCH_CANCELLED,             SendRules::isCancelledAfterSend,    "its batch was cancelled"),
         send(DATABASE_IN_DOUBT,           SendRules::isCancelRequested,       "it or its batch was cancelled"),
 
-        // What the provider shows of the payment, where that makes the checks of our own records pointless.
+        // What the fetched payment shows, as far as it makes the checks of our own records below pointless.
         onRead(PAYMENT_CURRENCY_DIFFERS,  SendRules::otherCurrencyNote),
         onRead(LOOK_UP_FIRST,             SendRules::listsThisRefund,         "the provider already lists a refund with this key"),
 
@@ -162,7 +162,7 @@ public final class SendRules {
             case TOTAL_DIFFERS -> Effect.RETRY.then(ReviewReason.TOTAL_DIFFERS);
 
             case LOCKED_OUT, DAILY_BATCH, TURN_TAKEN -> Effect.WAIT.then(ReviewReason.PROVIDER_UNREACHABLE);
-            // The refund waits without a time limit until operators accept the loss of webhooks, so this review never
+            // Such a refund waits without a time limit for operators to accept the lost webhooks, so this review never
             // happens.
             case WEBHOOK_GAP -> Effect.WAIT.then(ReviewReason.LOST_COMMITS);
             case NOT_CAPTURED -> Effect.WAIT.then(ReviewReason.NOT_CAPTURED);
@@ -187,10 +187,9 @@ public final class SendRules {
         };
     }
 
-    /** What to do about a stop, and the reason of the review that follows at once or when its {@link Wait} runs out. */
+    /** What to do about a stopped call, and the reason for the manual review that follows at once, or when the {@link Wait} runs out. */
     public record Consequence(Effect effect, ReviewReason review) {}
 
-    /** What {@link RefundPolicy} does about a stopped call. */
     public enum Effect {
         /** Treat the outcome as unknown, so that a look-up comes next. */
         LOOK_UP,
@@ -198,7 +197,6 @@ public final class SendRules {
         RETRY,
         /** Wait longer: three days for a capture, and otherwise until the provider's time limit for pending refunds. */
         WAIT,
-        /** Go to manual review now. */
         REVIEW,
         /** Go to manual review now, but retry instead if an earlier send may have been executed. */
         REVIEW_UNLESS_SENT,
@@ -229,7 +227,6 @@ public final class SendRules {
         this.refund = books.refund(facts.refund().id());
     }
 
-    /** Why the call may not begin; null if it may. */
     public static @Nullable Refused findStop(SendFacts facts) {
         SendRules rules = new SendRules(facts);
         return TABLE.stream()
@@ -281,8 +278,8 @@ public final class SendRules {
         return contract.showsOutflows() && waited.compareTo(READ_PAYMENT_AFTER) > 0 ? REQUESTS_AFTER_A_LONG_WAIT : 1;
     }
 
-    // The table's conditions, in its order. One that returns text applies if that is not null, and the text is the
-    // note.
+    // The conditions of TABLE, in its order. A method named ...Note returns the note, or null if its row does not
+    // apply.
 
     private boolean hasUnreadEvidence() {
         return facts.claim().hasUnreadEvidence();
@@ -318,9 +315,8 @@ public final class SendRules {
         return trust.check() != DatabaseTrust.LossCheck.PASSED;
     }
 
-    // A failover that loses webhooks can also lose a declared operation key. For example, a shop declares a refund of
-    // 30.00 by its old system, and later adds that refund's key. If the key is lost, a request under it would pay
-    // again.
+    // A failover that loses webhooks can also lose an operation key. For example, a shop tells us of a refund of 30.00
+    // by its old system, and later adds that refund's key. If the key is lost, a request under it would pay again.
     private boolean isBlockedByWebhookGap() {
         return trust.isBlockedByWebhookGap(contract())
                 || (trust.hasWebhookGap() && books.suspects(refund).mayRepeatDeclaredRefund());
@@ -357,7 +353,7 @@ public final class SendRules {
         if (!doubt.isSafeToSend(contract(), facts.now())) {
             return "a cancel, a decision or a send may be lost";
         }
-        // Without a look-up, only the reply to a resend could tell whether the lost send has paid.
+        // No look-up can tell whether the lost send has paid. Only a resend could, and these causes forbid one.
         return isCancelRequested() || hasLostDispute() || lacksApproval() || isDisputed()
                 ? "a send may be lost, and no other may be made"
                 : null;
@@ -426,9 +422,9 @@ public final class SendRules {
         return books.sums().excess() > 0;
     }
 
-    // Suspects has the exact rule. In short: confirmed money that left in another way may have paid what this refund
-    // asks for if it has the same amount, or if we learnt of it only after the request. Goodwill of 5.00 does not stop
-    // a refund of 25.00 if we knew of it before, or if the provider dates it more than a day before the request. A lost
+    // In short (Suspects has the exact rule): confirmed money that reached the customer in another way stops this
+    // refund if it has the same amount, or if we learnt of it only after the request. Goodwill of 5.00 does not stop a
+    // refund of 25.00 if we knew of it before, or if the provider dates it more than a day before the request. A lost
     // dispute stops the refund at any age, and so does all such money once a refund of the payment has ended unpaid.
     private @Nullable String possibleDuplicateNote() {
         Suspects suspects = books.suspects(refund);
@@ -533,7 +529,7 @@ public final class SendRules {
         return facts.now().isAfter(facts.claim().beginBy().plus(timeForRead));
     }
 
-    // Unless this provider's payments are read before every send, read only if somebody may have refunded by hand.
+    // Some providers' payments are fetched before every send; the others' only if somebody may have refunded by hand.
     private boolean mustReadPaymentFirst() {
         return facts.payment().read().equals(PaymentRead.NOT_READ)
                 && (contract().capabilities().readsPayment() || (contract().showsOutflows() && mayBePaidByHand()));
@@ -601,7 +597,6 @@ public final class SendRules {
         return send(reason, rules -> applies.test(rules) ? note : null);
     }
 
-    /** A row that applies only after the payment has been read at its provider. */
     private static Row onRead(StopReason reason, Note note) {
         return row(rules -> rules.facts.payment().read() instanceof Described, reason, note);
     }
@@ -610,7 +605,6 @@ public final class SendRules {
         return onRead(reason, rules -> applies.test(rules) ? note : null);
     }
 
-    /** A row that applies only after a read of the payment that has a {@link RefundedTotal}. */
     private static Row onTotal(StopReason reason, Note note) {
         return onRead(reason, rules -> rules.read().total() == null ? null : note.of(rules));
     }

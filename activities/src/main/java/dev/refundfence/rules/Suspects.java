@@ -16,12 +16,11 @@ public record Suspects(PaymentBooks books, Refund refund) {
 
     /** The outflows that may already have paid what this refund asks for, so that an operator must look before it is sent. */
     public List<Outflow> outflowsBlockingSend() {
-        // After a refund has ended unpaid, this one may be the caller's second request, for any amount.
+        // After a refund of the payment has ended unpaid, this one may be its retry, even with another amount.
         boolean mayRetryUnpaidRefund = books.refunds().stream().anyMatch(Refund::endedUnpaid);
         // Compare dates with the first request for this money, which may be an earlier one that was refused or unpaid.
         Instant firstAsked = books.firstRequestedAt(refund);
-        // A dispute stops the send whatever its amount, because the bank may convert the amount or take back only a
-        // part.
+        // A dispute stops the send whatever its amount, as the bank may convert the amount or take back only a part.
         return outflowsBlockingTransfer().stream()
                 // Ignore this refund's own outflow that operators have dismissed. As long as it may have been paid, a
                 // resend keeps the same idempotency key, so the provider would not pay again.
@@ -77,14 +76,13 @@ public record Suspects(PaymentBooks books, Refund refund) {
                         && !Outflow.isBefore(outflow.confirmedAt(), refund.acceptedAt()));
     }
 
-    /** The outflows that operators have dismissed, although the provider last showed them as paid or pending. */
     public List<Outflow> dismissedOutflows() {
         return outflowsBlockingTransfer().stream()
                 .filter(Outflow::isDismissedButShownPaid)
                 .toList();
     }
 
-    /** The other open or paid refunds that may be for the same thing: newer ones, and any if an operator requested it or this refund. */
+    /** The other open or paid refunds that may be for the same thing: newer ones, and older ones if an operator requested either refund. */
     public List<Refund> possibleDuplicates() {
         return books.refunds().stream()
                 .filter(refund::mayBeRepeatedBy)
@@ -185,7 +183,6 @@ public record Suspects(PaymentBooks books, Refund refund) {
         return shown != null && shown < other.id() && (mayBePaid || !otherGivesWay);
     }
 
-    /** Whether the other refund is open, or succeeded only after this refund's money may first have been requested. */
     private boolean isOpenOrPaidAfterRequest(Refund other) {
         PaymentBooks.Booking booking = other.booking();
         return !other.state().isClosed() || (booking != null && booking.at().isAfter(books.firstRequestedAt(refund)));

@@ -14,8 +14,7 @@ import java.time.temporal.ChronoUnit;
  */
 public record TokenBucket(double perSecond, double permits) {
 
-    // The bucket holds at most this many seconds of permits, so none is wasted if the loop that starts calls runs this
-    // late.
+    // The bucket holds this many seconds of permits, so none is wasted if the loop that starts calls is this late.
     private static final double BURST_SECONDS = 0.3;
 
     // The debt is capped, which bounds the wait after operators have raised a very low limit or the clock was set back.

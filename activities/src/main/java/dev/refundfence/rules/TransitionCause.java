@@ -10,9 +10,7 @@ public enum TransitionCause implements LowerCaseEnum {
     REFUSED,
     /** The requesting service declared that another system has already made this refund. */
     DECLARED,
-    /** A worker claimed a refund that was due. */
     CLAIMED,
-    /** A worker took over a refund whose lease had expired. */
     TAKEN_OVER,
     /** The provider confirmed the refund, and we recorded it as paid. */
     COMPLETED,
@@ -26,7 +24,6 @@ public enum TransitionCause implements LowerCaseEnum {
     CANCELLED,
     /** During a review the provider reported something new, or the payment's registration was changed, so the refund is looked up again. */
     REOPENED,
-    /** An operator requested another look-up. */
     LOOK_UP_AGAIN,
     /** An operator requested another send, by deciding a review or by reporting a top-up of the balance at the provider. */
     SEND_AGAIN,
@@ -40,6 +37,6 @@ public enum TransitionCause implements LowerCaseEnum {
     ALREADY_PAID,
     /** Two operators said that a suspected duplicate, such as a dashboard refund, was for something else, so the refund is sent. */
     BOTH_OWED,
-    /** The money came back after the refund had succeeded. */
+    /** The refund had succeeded, but the money came back to the merchant. */
     RETURNED
 }

@@ -2,7 +2,6 @@ package dev.refundfence.refund;
 
 import java.time.Duration;
 
-/** The result of cancelling a refund. */
 public sealed interface CancelAnswer {
 
     /** Nothing was sent or will be, and the amount is refundable again. A repeated cancel gets this result too. */

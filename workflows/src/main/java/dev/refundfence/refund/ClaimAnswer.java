@@ -16,11 +16,9 @@ public record ClaimAnswer(
         @Nullable Fence fence,
         @Nullable Permits permits) {
 
-    /** Whether the refund was claimed, or why not. */
     public enum Result implements LowerCaseEnum {
-        /** This claim holds the refund. */
         CLAIMED,
-        /** A retry of a claim that has already ended: its claim id cannot be used again. */
+        /** This is a retry of a claim that has already ended, and its claim id cannot be used again. */
         SPENT,
         /** Another claim holds the refund. */
         BUSY,
@@ -36,7 +34,6 @@ public record ClaimAnswer(
         HELD,
         /** An operator must decide. */
         IN_REVIEW,
-        /** The refund has ended. */
         CLOSED,
         /** This database has no such refund. */
         NOT_FOUND

@@ -1,9 +1,4 @@
 package dev.refundfence.refund;
 
-/**
- * The HTTP requests that were reserved from a provider's rate limit for one send or look-up.
- *
- * @param provider the provider's configured name
- * @param count how many requests; zero if none is expected
- */
+/** How many HTTP requests were reserved from the named provider's rate limit for one send or look-up; zero if none is expected. */
 public record Permits(String provider, int count) {}

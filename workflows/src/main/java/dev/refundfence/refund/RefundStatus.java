@@ -28,7 +28,6 @@ public record RefundStatus(
         @Nullable String providerRefundId,
         @Nullable Long batchId) {
 
-    /** A copy with that reason. */
     public RefundStatus withReason(String why) {
         return new RefundStatus(
                 jobId, provider, paymentId, amount, state, nextAction, attempt, dueIn, why, providerRefundId, batchId);

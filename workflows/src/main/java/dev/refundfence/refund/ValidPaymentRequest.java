@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param caller the service that registers the payment, such as a web shop
  * @param paymentId the caller's own id; same form as an operation key
- * @param providerRef the provider, account and provider's id of the payment
  * @param captured the captured amount: more than zero, at most {@link Money#MAX_MINOR}; null if the provider is to be asked
  * @param earlierRefunds refunds of this payment that other systems have already made; no two have the same key or id
  */
@@ -26,15 +25,13 @@ public record ValidPaymentRequest(
         earlierRefunds = List.copyOf(earlierRefunds);
     }
 
-    /** For a payment without earlier refunds. */
     public ValidPaymentRequest(Caller caller, String paymentId, ProviderRef at, @Nullable Money captured) {
         this(caller, paymentId, at, captured, List.of());
     }
 
     /**
-     * The payment at its provider.
+     * The payment at its provider, which is named as in the settings.
      *
-     * @param provider the provider's name, as configured
      * @param account the merchant account, mode and region that it was taken with; null for the configured one
      * @param providerPaymentId the provider's id of it, in any form that we accept for that provider, such as Stripe's pi_ or ch_
      */

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key the caller and its idempotency key (operation key) for this refund
  * @param paymentId the payment to be refunded, by the caller's own id; same form as an operation key
- * @param amount what to refund
  * @param extras fields outside {@link #hash}; the first request's values are kept
  * @param payment the payment as the request carries it, to be registered first; null if it carries none. Once that is done,
  *     {@code paymentId} is the id under which the payment is stored
@@ -38,7 +37,6 @@ public record ValidRefundRequest(
      */
     public record Extras(@Nullable String reason, Map<String, String> metadata, boolean bulk) {
 
-        /** No reason, no metadata, and not bulk. */
         public static final Extras NONE = new Extras(null, Map.of(), false);
 
         public Extras {

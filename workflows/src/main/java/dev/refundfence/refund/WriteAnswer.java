@@ -11,13 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param decision the decision as text, for operators
  */
 public record WriteAnswer(Result result, @Nullable RefundStatus refund, String decision) {
-    /** The claim is no longer the newest. */
     public static final WriteAnswer SUPERSEDED =
             new WriteAnswer(Result.SUPERSEDED, null, "nothing: the claim was superseded");
 
-    /** Whether the decision was written. */
     public enum Result implements LowerCaseEnum {
-        /** The decision was written. */
         APPLIED,
         /** The decision was already written by an earlier try of this step. */
         ALREADY_APPLIED,

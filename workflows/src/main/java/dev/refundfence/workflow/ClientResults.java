@@ -80,7 +80,6 @@ public final class ClientResults {
         return answer instanceof CancelAnswer.Closed closed ? closed.status() : null;
     }
 
-    /** Whether the requested refund has a row. */
     static boolean isStored(AcceptAnswer answer) {
         return answer instanceof AcceptAnswer.Refused refused
                 ? refused.code().isStored()
@@ -95,7 +94,7 @@ public final class ClientResults {
         return answer instanceof AcceptAnswer.AlreadyAccepted before ? before.refund() : null;
     }
 
-    /** The workflow's result if it ends right after this answer, usually because the request was refused or conflicts with another. */
+    /** The workflow's result if it ends right after accepting, usually because the request was refused or conflicts with another. */
     static RefundResult resultWithoutProcessing(AcceptAnswer answer) {
         if (answer instanceof AcceptAnswer.Refused refused) {
             String state = Objects.requireNonNullElse(stateAfterRefusal(refused.code()), RefundResult.REFUSED);

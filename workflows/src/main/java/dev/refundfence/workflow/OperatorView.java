@@ -33,7 +33,7 @@ final class OperatorView {
 
     private RefundView current = new RefundView(RefundView.UNACCEPTED, null, 0, null, null);
     private @Nullable RefundStatus refund;
-    private @Nullable RefundView writtenAttributes;
+    private @Nullable RefundView viewInSearchAttributes;
 
     private String title;
     private boolean cancelRefused;
@@ -85,7 +85,6 @@ final class OperatorView {
         }
     }
 
-    /** Shows what the refund waits for. */
     void showWait(RefundStatus status) {
         Duration due = status.dueIn();
         if (due == null) {
@@ -165,8 +164,8 @@ final class OperatorView {
     }
 
     private void upsertAttributesAndMemo() {
-        if (!current.equals(writtenAttributes)) {
-            writtenAttributes = current;
+        if (!current.equals(viewInSearchAttributes)) {
+            viewInSearchAttributes = current;
             boolean inReview = current.state().equals(RefundState.MANUAL_REVIEW.word());
             List<SearchAttributeUpdate<?>> updates = new ArrayList<>(List.of(
                     RefundSearchAttributes.STATE.valueSet(current.state()),

@@ -15,7 +15,7 @@ import java.util.function.Function;
 /** Creates the activity stubs of the workflows, with their time-outs. {@code summary} is the label in Temporal's UI. */
 final class RefundSteps {
     // A database step's time-out: longer than a wait for a row lock plus a reconnect.
-    private static final Duration STEP_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration DATABASE_STEP_TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * The time-out of a step that may read a payment at its provider, in several requests that each have their own
@@ -48,7 +48,7 @@ final class RefundSteps {
     }
 
     static LocalActivityOptions localStepOptions(String summary) {
-        return localOptions(summary, STEP_TIMEOUT, RETRY_FOREVER);
+        return localOptions(summary, DATABASE_STEP_TIMEOUT, RETRY_FOREVER);
     }
 
     /** Like {@link #localStep}, but a regular activity, so that the current workflow task ends before it runs. */
@@ -70,10 +70,9 @@ final class RefundSteps {
         }
     }
 
-    /** The options of a regular (not local) activity for a database step, retried without limit. */
     static ActivityOptions.Builder regularStepOptions(String summary) {
         return ActivityOptions.newBuilder()
-                .setStartToCloseTimeout(STEP_TIMEOUT)
+                .setStartToCloseTimeout(DATABASE_STEP_TIMEOUT)
                 .setRetryOptions(RETRY_FOREVER)
                 .setSummary(OperatorText.oneLine(summary));
     }

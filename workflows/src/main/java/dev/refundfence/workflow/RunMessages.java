@@ -23,14 +23,13 @@ final class RunMessages {
 
     private final RefundRequest input;
     private final OperatorView view;
-    // The result of accepting the run's input. Null if that input is only the key of a stored refund.
+    // The result of storing the request that started this run. Null if the run got only the key of a stored refund.
     private final @Nullable CompletablePromise<AcceptAnswer> inputAcceptance;
 
     private boolean woken;
     private boolean callerAwaitsResponse;
-    // Several updates may wait for the input's result. Only the first is told "accepted", the others "already
-    // accepted".
-    private boolean acceptedReported;
+    // Several updates may wait for inputAcceptance. Only the first is told "accepted", the others "already accepted".
+    private boolean isAcceptedAnswerGiven;
     private int acceptsInProgress;
 
     RunMessages(RefundRequest input, OperatorView view) {
@@ -46,7 +45,6 @@ final class RunMessages {
         return Objects.requireNonNullElse(request, UNREADABLE_REQUEST);
     }
 
-    /** A request that has only the key of this run's refund. */
     RefundRequest keyOnlyRequest() {
         return RefundRequest.keyOnly(input.caller(), input.operationKey());
     }
@@ -58,8 +56,8 @@ final class RunMessages {
             return null;
         }
         inputAcceptance.complete(store(input));
-        // Go on even if the input was refused, when an update or an HTTP request has stored another request under this
-        // key meanwhile.
+        // Even if this run's request was refused, go on when an update or an HTTP request has stored another request
+        // under this key meanwhile.
         return isUnchangedSinceClaim() || RefundRequestValidator.keyIfKeyOnly(keyOnlyRequest()) == null
                 ? ClientResults.resultWithoutProcessing(inputAcceptance.get())
                 : null;
@@ -76,10 +74,10 @@ final class RunMessages {
     }
 
     private AcceptAnswer reportAcceptedOnlyOnce(AcceptAnswer answer) {
-        if (acceptedReported && answer instanceof AcceptAnswer.Accepted first) {
+        if (isAcceptedAnswerGiven && answer instanceof AcceptAnswer.Accepted first) {
             return new AcceptAnswer.AlreadyAccepted(first.refund());
         }
-        acceptedReported = true;
+        isAcceptedAnswerGiven = true;
         return answer;
     }
 

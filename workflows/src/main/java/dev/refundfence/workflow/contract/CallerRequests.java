@@ -123,7 +123,6 @@ final class CallerRequests {
                 .map(Refund::fromJson);
     }
 
-    /** Returns a refusal's code, or throws if the refusal is about the signature. */
     private String codeUnlessBadSignature(@Nullable String code) {
         String word = String.valueOf(code);
         if (word.startsWith("signature_")) {

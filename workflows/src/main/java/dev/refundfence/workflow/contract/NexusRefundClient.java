@@ -123,8 +123,7 @@ public final class NexusRefundClient implements RefundClient {
     private Optional<Refund> readVerifiedStatus(StatusRequest request, Supplier<@Nullable String> operation) {
         for (int tries = 0; tries < MAX_STATUS_TRIES; tries++) {
             String summary = callService(operation);
-            // Workflow.sideEffect records the check's result, so that a replay with a newer secret takes the same
-            // branch.
+            // sideEffect records the check's result, so that a replay with a newer secret takes the same branch.
             if (summary == null
                     || Workflow.sideEffect(Boolean.class, () -> requests.hasValidSignature(summary, request))) {
                 return requests.parseStatus(summary, RequestSigner::jsonOfSignedAnswer);

@@ -30,7 +30,6 @@ public final class PaymentRequestValidator {
 
     private PaymentRequestValidator() {}
 
-    /** The result of {@link #parse}. */
     public sealed interface ParseResult {}
 
     /** Well formed. The store still checks that the provider is configured and the id is free. */
@@ -137,7 +136,6 @@ public final class PaymentRequestValidator {
         return null;
     }
 
-    /** The entry's error, or null. Adds its key and id to the sets, to find duplicates among the entries. */
     private static @Nullable String checkEarlierRefund(EarlierRefund refund, Set<String> keys, Set<String> ids) {
         String key = refund.operationKey();
         String id = refund.providerRefundId();
@@ -150,8 +148,7 @@ public final class PaymentRequestValidator {
         if (key != null && !OperationKey.isValid(key)) {
             return ".operation_key must be " + OperationKey.FORMAT_DESCRIPTION + ", or be left out";
         }
-        // Refuse a colon: no provider's refund id has one, and we use it in the ids that we make up for refunds without
-        // one.
+        // No provider's refund id has a colon. It is reserved for the ids that we make up for refunds without one.
         if (id != null && (!PROVIDER_ID_PATTERN.matcher(id).matches() || id.contains(":"))) {
             return ".provider_refund_id must be 1 to 255 visible ASCII characters without a colon, or be left out";
         }

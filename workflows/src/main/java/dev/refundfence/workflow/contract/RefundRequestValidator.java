@@ -20,7 +20,6 @@ public final class RefundRequestValidator {
 
     private RefundRequestValidator() {}
 
-    /** The result of {@link #parse}. */
     public sealed interface ParseResult {}
 
     /** Well formed. Whether it fits its payment is checked later, when it is stored. */

@@ -43,7 +43,6 @@ final class RefundRuns {
     private final WorkflowClient client;
     private final Duration timeout;
 
-    /** {@code timeout}: the total time for one request, retries included. */
     RefundRuns(WorkflowClient client, Duration timeout) {
         this.client = client;
         this.timeout = timeout;
@@ -119,7 +118,7 @@ final class RefundRuns {
 
     private <R> R startAndAwait(WorkflowStub run, Object request, Class<R> type, Deadline deadline)
             throws TimeoutException {
-        var unused = whenConnected(deadline, () -> run.start(request));
+        var unused = callOnceConnected(deadline, () -> run.start(request));
         return run.getResult(deadline.leftNanos(), TimeUnit.NANOSECONDS, type);
     }
 
@@ -130,7 +129,7 @@ final class RefundRuns {
             // the database.
             String id = UUID.randomUUID().toString();
             try {
-                return whenConnected(
+                return callOnceConnected(
                         deadline, () -> request.apply(id).getResult(deadline.leftNanos(), TimeUnit.NANOSECONDS));
             } catch (WorkflowException e) {
                 if (tries == MAX_UPDATE_TRIES || !hitClosingRun(e)) {
@@ -143,7 +142,7 @@ final class RefundRuns {
         }
     }
 
-    private <R> R whenConnected(Deadline deadline, Supplier<R> request) throws TimeoutException {
+    private <R> R callOnceConnected(Deadline deadline, Supplier<R> request) throws TimeoutException {
         return deadline.run(() -> {
             while (!deadline.isOver() && isUnreachable()) {
                 deadline.pause(RECONNECT_PAUSE);
@@ -221,8 +220,7 @@ final class RefundRuns {
             Context.CancellableContext context = Context.current().withCancellation();
             CompletableFuture<Object> done = new CompletableFuture<>();
             var unused = done.orTimeout(Math.max(0, leftNanos()), TimeUnit.NANOSECONDS)
-                    // Cancel without a cause. The SDK would take a TimeoutException for one request's time-out, and
-                    // retry.
+                    // Cancel without a cause: the SDK would retry after a TimeoutException.
                     .whenComplete((nothing, late) -> context.cancel(null));
             Context before = context.attach();
             try {
@@ -245,7 +243,6 @@ final class RefundRuns {
             return timeout;
         }
 
-        /** Sleeps for {@code time}, or until the deadline. */
         void pause(Duration time) {
             try {
                 TimeUnit.NANOSECONDS.sleep(Math.min(time.toNanos(), leftNanos()));

@@ -116,7 +116,6 @@ public final class RefundStarts {
         return "REFUND " + RefundRequestValidator.describe(request);
     }
 
-    /** The memo: the refund's label and its current status. */
     public static Map<String, Object> memo(String summary, String now) {
         return Map.of(MEMO_KEY_LABEL, summary, MEMO_KEY_STATUS, now);
     }

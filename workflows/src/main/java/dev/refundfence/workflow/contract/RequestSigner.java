@@ -79,7 +79,6 @@ public final class RequestSigner {
         return summary.substring(summary.indexOf(':') + 1);
     }
 
-    /** The request as it is sent through Temporal: signed, with reason and metadata encrypted. */
     RefundRequest signAndEncrypt(RefundRequest request) {
         String signature = signRefund(request);
         RefundRequest signed = request.signed(signature);

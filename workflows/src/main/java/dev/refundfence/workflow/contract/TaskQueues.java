@@ -3,7 +3,7 @@ package dev.refundfence.workflow.contract;
 /** The name of the task queue that the refund workers serve. */
 public final class TaskQueues {
 
-    /** The one task queue of all refund workflows and activities. */
+    /** The one Temporal task queue of all refund workflows and activities. */
     public static final String REFUNDS = "refunds";
 
     private TaskQueues() {}

@@ -89,7 +89,7 @@ public final class TemporalRefundClient implements RefundClient {
         return requests.cancel(key, runs::cancel);
     }
 
-    // Temporal admits ten updates at a time for one run, so identical requests that overlap share one.
+    // Temporal allows ten updates at a time for one run, so identical requests that overlap share one update.
     private AcceptResult acceptOrJoinIdentical(RefundRequest refundRequest, ValidRefundRequest request) {
         // The signature covers every field, so only identical requests have the same one.
         String signature = Objects.requireNonNull(refundRequest.signature());

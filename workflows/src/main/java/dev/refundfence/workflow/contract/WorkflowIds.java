@@ -33,7 +33,6 @@ public final class WorkflowIds {
         return "payment/" + payment.caller() + "/" + payment.paymentId() + "/" + UUID.randomUUID();
     }
 
-    /** The id of the workflow that answers one status request. */
     static String forStatus(RefundKey key, String nonce) {
         return "status/" + key.caller() + "/" + key.operationKey() + "/" + nonce;
     }
