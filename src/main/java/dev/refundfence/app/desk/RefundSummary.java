@@ -34,11 +34,16 @@ record RefundSummary(RefundStatus status, String where, String when, String next
         // paid in another way,
         // so for such a refund the status decides the next step.
         boolean hasAdvice = cause != null && !cause.equals(WaitingRefunds.RETURNED);
+        String nextStep = message(hasAdvice ? "advice." + cause : status.nextStep);
+        // A review reason's advice, such as "end the refund as failed", does not know whether a reply was lost.
+        if (status == RefundStatus.IN_REVIEW_UNKNOWN && view.isInReview()) {
+            nextStep = Messages.joinSentences(nextStep, message("next.may_be_paid"));
+        }
         return new RefundSummary(
                 status,
                 where,
                 Messages.joinSentences(message("when." + status.word()), timeOrReferenceText(status, view, user)),
-                message(hasAdvice ? "advice." + cause : status.nextStep));
+                nextStep);
     }
 
     /** The time or the reference that the customer can use; empty if there is none. */

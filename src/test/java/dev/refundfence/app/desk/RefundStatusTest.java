@@ -37,6 +37,14 @@ class RefundStatusTest {
     }
 
     @Test
+    void after_a_lost_reply_every_review_warns_against_ending_the_refund() {
+        String warning = "never end it as failed";
+
+        assertThat(inReview(ReviewReason.CAPTURED_LESS).summary().nextStep()).doesNotContain(warning);
+        assertThat(inReview(ReviewReason.CAPTURED_LESS).sent("unknown").summary().nextStep()).contains(warning);
+    }
+
+    @Test
     void the_customer_hears_the_amount_that_the_provider_has_paid() {
         RefundSummary summary = inReview(ReviewReason.AMOUNT_MISMATCH)
                 .answered("mismatch", 1501)
