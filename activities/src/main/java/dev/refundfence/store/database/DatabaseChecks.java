@@ -16,9 +16,8 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks at start-up, through the application's own pool, the database settings that the fence depends on. The fence is the check that only
- * the worker which holds a refund may send it or write its result. A proxy or a server default can break each of them silently
- * (docs/reference/sql.md, MySQL rules).
+ * Checks at start-up, through the application's own pool, the database settings which ensure that only the worker that holds a refund can
+ * send it or store its outcome. A proxy or a server default can break each of them silently (docs/reference/sql.md, MySQL rules).
  */
 public final class DatabaseChecks {
 
@@ -46,9 +45,8 @@ public final class DatabaseChecks {
     }
 
     /**
-     * Runs all checks.
+     * Runs all checks, and returns warnings for the operator, one line each.
      *
-     * @return warnings for the operator, one line each; may be empty
      * @throws IllegalStateException if a required setting or feature is missing; lists all such errors, each with its fix
      */
     public List<String> run() {

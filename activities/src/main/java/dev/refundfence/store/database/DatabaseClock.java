@@ -20,7 +20,6 @@ public final class DatabaseClock {
 
     private DatabaseClock() {}
 
-    /** {@code delay} from now, computed by the database. */
     public static Field<Instant> nowPlus(Duration delay) {
         return DSL.field(
                 "UTC_TIMESTAMP(6) + INTERVAL ? MICROSECOND",

@@ -16,10 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Databases {
 
-    /** The number of connections in {@link #forReadRequests}. */
     public static final int READ_CONNECTIONS = 8;
 
-    /** The number of connections in {@link #forWriteRequests}. */
     public static final int WRITE_CONNECTIONS = 15;
 
     /** Seconds that a statement waits for a lock; {@link DatabaseChecks} refuses a session outside 1 to 3. */
@@ -31,12 +29,10 @@ public final class Databases {
      */
     static final int IDLE_TIMEOUT_SECONDS = 60;
 
-    // Keeps healthy idle connections open.
     private static final Duration KEEPALIVE = Duration.ofSeconds(30);
 
     /** These override the JDBC URL, because other values would falsify an update's row count or a stored time. */
     private static final Map<String, String> FORCED_SETTINGS = Map.ofEntries(
-            // Sessions in UTC, so that no time zone shifts a time.
             entry("connectionTimeZone", "UTC"),
             entry("forceConnectionTimeZoneToSession", "true"),
             entry("preserveInstants", "true"),
@@ -100,12 +96,7 @@ public final class Databases {
 
     private Databases() {}
 
-    /**
-     * Creates a pool, which the caller must close. Connects at once, so an unreachable database fails here.
-     *
-     * @param name for logs and metrics
-     * @param size the maximum number of connections
-     */
+    /** Creates a pool, which the caller must close. Connects at once, so an unreachable database fails here. */
     public static HikariDataSource pool(DatabaseLogin login, String name, int size) {
         return open(config(login, name, size));
     }

@@ -22,13 +22,12 @@ public final class OperatorActions {
 
     /** The values of {@code operator_actions.action}. */
     public enum Kind implements LowerCaseEnum {
-        /** An operator requested a refund. */
         REQUEST_REFUND,
         /** A caller corrected a payment's registration. The log names that caller in place of an operator. */
         CORRECT_PAYMENT,
         /** An operator found a payment at its provider, and registered it for a caller. */
         REGISTER_PAYMENT,
-        /** An operator had the provider asked again about a registered payment. */
+        /** An operator had a registered payment fetched from its provider again. */
         READ_PAYMENT,
         /** An operator erased the text of a payment's records that may be personal. */
         ERASE_PAYMENT,
@@ -57,15 +56,12 @@ public final class OperatorActions {
         EXPLAIN_DIFFERENCE,
         /** An operator retried an outgoing event whose delivery had been given up. */
         REDRIVE,
-        /** An operator restarted a refund's workflow. */
         RESTART_WORKFLOW,
         /** An operator accepted a database that may have lost commits in a failover or a restore. */
         ADOPT_DATABASE,
         /** An operator confirmed that the database was not restored from a backup while no instance was running. */
         CONFIRM_NOT_RESTORED,
-        /** An operator downloaded a list. */
         EXPORT,
-        /** An operator logged in to the operators' web application. */
         LOG_IN
     }
 
@@ -114,7 +110,7 @@ public final class OperatorActions {
         transactions.write(sql -> record(sql, action));
     }
 
-    /** Records an action in the action's own transaction. Returns 1. */
+    /** Records an action in the transaction that carries it out. Returns 1, the number of inserted rows. */
     public static int record(DSLContext sql, Action action) {
         ActionTarget about = action.about();
         Money amount = about == null ? null : about.amount();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The last row of a page, in a list that is ordered by a time and then by id. */
 public record PageCursor(Instant since, long id) {
 
-    /** Reads a {@link #text}. Throws {@link IllegalArgumentException} for anything else. */
+    /** Parses what {@link #text} has produced. Throws {@link IllegalArgumentException} for anything else. */
     public static PageCursor parse(String text) {
         if (!text.matches("\\d{1,17}-\\d{1,18}")) {
             throw new IllegalArgumentException("not a cursor");

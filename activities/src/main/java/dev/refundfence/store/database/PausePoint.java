@@ -17,14 +17,13 @@ public enum PausePoint {
     COMMITTED,
     /** The database has allowed the provider call, and the worker has not yet checked that the deadline for starting it has not passed. */
     CALL_BEGUN,
-    /** All checks have passed; the request is sent next. */
+    /** All checks have passed; the request to the provider is sent next. */
     BEFORE_REQUEST,
     /** The provider's reply is read and not yet stored. */
     REPLY_RECEIVED;
 
     private static volatile Consumer<PausePoint> hookOfTest = point -> {};
 
-    /** Runs the test's hook, if one is armed. */
     public void reach() {
         hookOfTest.accept(this);
     }
@@ -34,7 +33,6 @@ public enum PausePoint {
         hookOfTest = hook;
     }
 
-    /** For tests: all points do nothing again. */
     static void disarm() {
         hookOfTest = point -> {};
     }

@@ -31,9 +31,8 @@ import org.jspecify.annotations.Nullable;
 public final class PlainSql {
     private PlainSql() {}
 
-    /** Reads a result set that is positioned on its first row. */
     public interface RowReader<T> {
-        /** May call {@code rows.next()} to read further rows. */
+        /** {@code rows} is positioned on its first row. May call {@code rows.next()} to read further rows. */
         T read(ResultSet rows) throws SQLException;
     }
 
@@ -63,7 +62,6 @@ public final class PlainSql {
         return all;
     }
 
-    /** {@code count} question marks, separated by commas, for an IN or VALUES list. */
     public static String placeholders(int count) {
         return String.join(", ", Collections.nCopies(count, "?"));
     }
@@ -88,7 +86,6 @@ public final class PlainSql {
                         .toArray());
     }
 
-    /** The rows to insert just before the commit, by table. */
     private record DeferredInserts(Map<Table<?>, List<TableRecord<?>>> rows) {}
 
     /** From now on, {@link #insertOrDefer} gathers the rows of this transaction, and inserts each table's together before the commit. */

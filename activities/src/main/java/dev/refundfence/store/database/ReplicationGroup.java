@@ -22,7 +22,6 @@ public record ReplicationGroup(
             + MEMBER_STATS_TABLE + " WHERE member_id = @@server_uuid AND view_id <> ''";
     private static final ReplicationGroup NONE = new ReplicationGroup(null, null);
 
-    /** Reads the server's group settings in the transaction of {@code sql}. */
     public static ReplicationGroup read(DSLContext sql) {
         Map<String, String> settings = sql.fetch(
                         "SHOW VARIABLES WHERE Variable_name IN ('group_replication_group_name',"

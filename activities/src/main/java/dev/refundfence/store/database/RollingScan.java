@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RollingScan {
 
-    /** How many rows one call examines. */
     public static final int WINDOW = 500;
 
     private static final String IS_WANTED_COLUMN = "found";

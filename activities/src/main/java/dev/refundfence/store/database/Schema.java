@@ -94,7 +94,6 @@ public final class Schema {
                 .cleanDisabled(true);
     }
 
-    /** The schema's name in a JDBC address. */
     static String schemaNameIn(String url) {
         String path = url.substring(url.indexOf('/', url.indexOf("//") + 2) + 1);
         int query = path.indexOf('?');

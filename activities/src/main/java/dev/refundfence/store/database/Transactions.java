@@ -67,7 +67,6 @@ public final class Transactions extends TransactionRunner {
         return witnesses;
     }
 
-    /** The {@code Transactions} object that runs the transaction of {@code sql}. */
     public static Transactions of(DSLContext sql) {
         return (Transactions) Objects.requireNonNull(sql.data(Transactions.class));
     }
@@ -88,7 +87,6 @@ public final class Transactions extends TransactionRunner {
         });
     }
 
-    /** Reports the event if the transaction of {@code sql} commits. */
     public static void reportAfterCommit(DSLContext sql, MetricEvent event) {
         Transactions transactions = of(sql);
         afterCommit(sql, () -> transactions.report(event));

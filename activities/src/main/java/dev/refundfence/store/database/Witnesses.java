@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Witnesses {
 
-    // Several sends are remembered, because the last one that a thread reports need not be the last one committed.
+    // Several sends are remembered, because the last one that a thread hands to this class need not be the last one committed.
     private static final int REMEMBERED_SENDS = 4;
 
     /** The name of the server in SQL. MariaDB has no UUID and skips the versioned comment. */
     public static final String SERVER_NAME_SQL =
             "COALESCE(/*!80000 @@server_uuid, */ CONCAT('server_id ', @@server_id))";
 
-    /** When the server started, in seconds since 1970. Both engines build this number from it, and reading it needs no grant. */
+    /** When the server started, in seconds since 1970. MySQL and MariaDB build UUID_SHORT from that time, and calling it needs no grant. */
     public static final String SERVER_START_SQL = "((UUID_SHORT() >> 24) & 0xFFFFFFFF)";
 
     /**
@@ -117,7 +117,7 @@ public final class Witnesses {
         }
     }
 
-    // A new epoch forgets all witnesses, because they may be among the lost commits that an operator has accepted.
+    // A new epoch means that an operator has accepted a loss, which may include the remembered commits. So they are forgotten.
     private void advanceEpoch(long seen) {
         if (seen > epoch) {
             epoch = seen;
@@ -132,12 +132,11 @@ public final class Witnesses {
         return instance;
     }
 
-    /** The newest epoch in which this process has committed. */
+    /** The newest epoch (the count of losses of commits that operators have accepted) in which this process has committed. */
     public synchronized long epoch() {
         return epoch;
     }
 
-    /** The parameters of {@link #NO_COMMIT_LOST_SQL}. */
     public synchronized List<Object> noCommitLostParameters() {
         List<Object> values = new ArrayList<>(List.of(epoch, epoch, instance, confirmedBeat));
         Stream.concat(sendClaimIds.stream(), Stream.generate(() -> ""))
@@ -198,7 +197,7 @@ public final class Witnesses {
         Transactions.afterCommit(sql, () -> rememberBeat(stored.epoch, next));
     }
 
-    // A command such as `verify` runs no periodic checks, so it need not remember witnesses.
+    // A command such as `verify` never checks for lost commits, so it need not remember its own.
     private boolean hasStartedChecking() {
         return lastIssuedBeat > 0;
     }
@@ -215,7 +214,7 @@ public final class Witnesses {
 
     /** Whether the server has restarted since {@link #markRestartChecked}, so that another instance may yet find one of its commits missing. */
     public synchronized boolean hasUncheckedRestart(long serverStart) {
-        // One second of tolerance, because SERVER_START rises by one after every sixteen million calls of UUID_SHORT.
+        // One second of tolerance, because SERVER_START_SQL rises by one after every sixteen million calls of UUID_SHORT.
         return serverStart - 1 > checkedServerStart;
     }
 

@@ -7,10 +7,9 @@ import org.jspecify.annotations.Nullable;
  * One stored report from a provider about a refund, such as a reply or a webhook.
  *
  * @param id grows in the order of storing, which need not be the order of events
- * @param kind {@code send}, {@code lookup}, {@code event} or {@code settlement}
+ * @param kind {@code send}, {@code lookup}, {@code event} (a webhook) or {@code settlement}
  * @param attempt the number of the refund's attempt whose provider call got this reply; null if it is not a reply
- * @param outcome what the report says happened to the refund
- * @param providerRefundId the provider's refund that it is about; null if it names none
+ * @param providerRefundId null if the report names no refund id
  * @param isProof true if it can decide the refund's outcome; false if a query to the provider must confirm it first
  */
 public record Observation(

@@ -6,14 +6,11 @@ import dev.refundfence.rules.Outflow;
 /**
  * Where a report about a refund, a dispute or other money that left a payment comes from, and how much it proves.
  *
- * @param provider the provider's configured name
- * @param account the merchant account
  * @param failureIsFinal whether a refund that has failed can never be paid under the same id ({@link ProviderContract#isFailureFinal}).
  *     Pass true where the provider's contract is not at hand; the provider is then asked anyway
  */
 public record Origin(String provider, String account, Outflow.Source source, Grade grade, boolean failureIsFinal) {
 
-    /** How much a report proves. */
     public enum Grade {
         /**
          * Unconfirmed, so the provider is asked to confirm it. Meanwhile it can lower the payment's refundable amount, but never raise it.
@@ -21,11 +18,11 @@ public record Origin(String provider, String account, Outflow.Source source, Gra
         HINT,
         /** The report was true at some time, but a newer one may exist. */
         PROOF,
-        /** The report is true, and newer than every other confirmed report. */
+        /** The report is true, and newer than every other one that is not a {@link #HINT}. */
         LATEST_PROOF
     }
 
-    /** The origin of the account's webhooks. They need confirming, unless the provider's contract says that they can be trusted. */
+    /** The origin of the account's webhooks. A query to the provider must confirm them, unless its contract calls them trustworthy. */
     public static Origin ofWebhooks(String provider, String account, ProviderContract contract) {
         Grade grade = contract.capabilities().webhookIsProof() ? Grade.PROOF : Grade.HINT;
         return new Origin(provider, account, Outflow.Source.EVENT, grade, contract.isFailureFinal());
@@ -41,12 +38,10 @@ public record Origin(String provider, String account, Outflow.Source source, Gra
         return grade != Grade.HINT;
     }
 
-    /** The same origin with another grade. */
     public Origin with(Grade other) {
         return new Origin(provider, account, source, other, failureIsFinal);
     }
 
-    /** The same origin with a more exact source. */
     public Origin with(Outflow.Source exact) {
         return new Origin(provider, account, exact, grade, failureIsFinal);
     }

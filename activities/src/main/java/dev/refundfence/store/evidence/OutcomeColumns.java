@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OutcomeColumns {
 
-    /** The length of the column {@code detail}, in characters. */
     public static final int MAX_DETAIL_LENGTH = 500;
 
     private OutcomeColumns() {}
@@ -53,7 +52,7 @@ public final class OutcomeColumns {
         return reason == null ? null : reason.word();
     }
 
-    /** The outcome of these columns. Throws {@link IllegalStateException} if they hold none. */
+    /** Throws {@link IllegalStateException} if the columns hold no valid outcome. */
     public static ProviderOutcome outcome(
             String word,
             @Nullable String providerRefundId,

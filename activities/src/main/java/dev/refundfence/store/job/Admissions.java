@@ -81,12 +81,10 @@ public final class Admissions {
     private final Map<String, ProviderState> providers;
     private volatile boolean closed;
 
-    /** A configured provider with its merchant account. */
     public record Account(String provider, String account, ProviderContract contract) {}
 
-    /** A piece of work that has been admitted. */
     public sealed interface Work {
-        /** The share of the rate limit that is reserved for this work's call. */
+        /** The share of the provider's rate limit that is reserved for this work's call. */
         Permits permits();
     }
 
@@ -101,8 +99,7 @@ public final class Admissions {
             implements Work {}
 
     /**
-     * A query to the provider about one outflow (a refund or dispute) or about a whole payment. Report its end with
-     * {@link #lookUpFinished}.
+     * A query to the provider about one outflow (a refund or dispute) or about a whole payment. Call {@link #lookUpFinished} when it ends.
      *
      * @param outflowId null if the query is about the whole payment
      * @param caller null, like {@code paymentId}, for an outflow whose payment is not known
@@ -121,7 +118,7 @@ public final class Admissions {
         }
     }
 
-    /** {@code timeout}: how long an admission waits for its claim. {@code databaseAllowsSends} must not block. */
+    /** {@code timeout}: how long an admitted refund waits for a worker to claim it. {@code databaseAllowsSends} must not block. */
     public Admissions(
             Transactions transactions,
             List<Account> accounts,
@@ -140,7 +137,7 @@ public final class Admissions {
         final Account account;
         final WorkQueue.RoundRobin roundRobin = new WorkQueue.RoundRobin();
         final Set<String> subjectsInFlight = ConcurrentHashMap.newKeySet();
-        // How many new refunds may skip the queue until the next round; zero or less while others wait.
+        // How many new refunds may be admitted at once, without queueing, until the next round; zero or less while others wait.
         final AtomicInteger slotsToSkipQueue = new AtomicInteger();
         boolean newestLookUpsFirst;
         volatile long lookUpsPausedUntilNanos = System.nanoTime();
@@ -383,7 +380,7 @@ public final class Admissions {
                 if (queue.lane() == Lane.NO_CALL) {
                     return unclaimed.count() < MAX_UNCLAIMED;
                 }
-                // The look-up of an outflow has no workflow, so a slow Temporal does not delay it.
+                // Look-ups of payments and outflows run without a workflow, so the limit on refunds that wait for Temporal does not apply.
                 return bucket.allowsAnotherCall()
                         && (queue.isOutflowQueue()
                                 ? outflowLookUps < MAX_LOOK_UPS_IN_FLIGHT
@@ -507,7 +504,7 @@ public final class Admissions {
                 REFUND_JOBS.ATTEMPT.eq(refund.attempt())));
     }
 
-    /** Reports that an admitted look-up has ended. The provider's other look-ups wait for {@code pause}, which may be zero. */
+    /** Lets the next look-up of the same payment start. All look-ups at this provider first wait for {@code pause}, which may be zero. */
     public void lookUpFinished(LookUp lookUp, Duration pause) {
         ProviderState provider =
                 Objects.requireNonNull(providers.get(lookUp.permits().provider()));
@@ -540,12 +537,11 @@ public final class Admissions {
         return permits;
     }
 
-    /** Returns unused permits to this instance's balance. */
     public void returnPermits(Permits permits) {
         balances.returnPermits(permits);
     }
 
-    /** From now on this instance grants no claim, and leaves its work to the other instances. */
+    /** From now on this instance's workers may claim no refund, which leaves the work to the other instances. */
     public void close() {
         closed = true;
     }

@@ -2,7 +2,7 @@ package dev.refundfence.store.job;
 
 import dev.refundfence.core.LowerCaseEnum;
 
-/** Whether a refund's batch lets the refund be sent. Checked when a refund is scheduled, when it is claimed, and just before its send. */
+/** Whether a refund's batch lets the refund be sent. Checked when the refund is queued, when a worker takes it, and before its send. */
 public enum BatchGate implements LowerCaseEnum {
     /** The refund has no batch, or its batch lets it be sent. */
     OPEN,

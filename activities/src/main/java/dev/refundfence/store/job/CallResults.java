@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stores the results of provider calls for {@link FencedCalls}, in its transaction. */
 record CallResults(Function<String, @Nullable ProviderContract> contracts) {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallResults.class);
@@ -43,10 +42,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 : store(LockedRefund.lock(sql, result.key()), result);
     }
 
-    /**
-     * Fast path: stores a successful send in one statement, if no other worker has taken the refund over and the send's claim has not
-     * ended. Returns false in every other case.
-     */
+    /** Fast path: stores a successful send in one statement, if the sending worker still holds the refund. Else returns false. */
     private static boolean storeSuccessfulSend(DSLContext sql, CallResult result) {
         Reply reply = result.reply();
         boolean stored = result.kind() == NextAction.SEND
@@ -83,7 +79,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 && result.kind() == NextAction.SEND
                 && outcome instanceof ProviderOutcome.Declined declined
                 && declined.replayed()) {
-            declineEarlierSends(refund, result.fence().attempt().number());
+            markEarlierSendsDeclined(refund, result.fence().attempt().number());
         }
         boolean late = !result.fence().equals(refund.currentFence());
         if (result.reply() != null) {
@@ -107,7 +103,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
      * unanswered send begins only within {@link ProviderContract#resendWindow}, so both arrive before the key expires. Later sends are not
      * marked. Nothing is marked if a failover may have lost a send, because the key may then be older than our records show.
      */
-    private static void declineEarlierSends(LockedRefund refund, long replayedAttempt) {
+    private static void markEarlierSendsDeclined(LockedRefund refund, long replayedAttempt) {
         // Not refund.history(): it caches its first result, which would then lack the reply that is being stored.
         DatabaseTrust trust = RefundHistory.read(refund.sql, refund.row).facts().trust();
         if (trust.mayHaveLostSend() || trust.lostKeys() != null) {
@@ -155,7 +151,6 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         return result.kind() == NextAction.SEND ? Outflow.Source.SEND : Outflow.Source.LOOKUP;
     }
 
-    /** Appends the call's reply to the log of provider reports, and returns the new row's id. */
     private static long appendReply(
             DSLContext sql, Origin origin, ObservationLog.RefundReference about, CallResult result) {
         String key = ObservationLog.replyDedupKey(
@@ -163,7 +158,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         return ObservationLog.append(sql, origin, key, about, result.outcome(), Objects.requireNonNull(result.reply()));
     }
 
-    /** Stores the reply for a refund whose row a failover has lost, as an unconfirmed report on its payment. Returns the log row's id. */
+    /** Stores the reply for a refund whose row a failover has lost, as unconfirmed evidence on its payment. Returns the stored row's id. */
     static long storeReplyOfLostRefund(DSLContext sql, String account, SendRequest send, CallResult result) {
         var origin = new Origin(send.provider(), account, source(result), Origin.Grade.HINT, true);
         ReportedRefund reported = ReportedRefund.of(result.outcome(), send.amount());
@@ -200,9 +195,8 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 refund.sql, new MetricEvent.EvidenceStored(origin.source().word(), true));
         if (late) {
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateReply());
-            // Only a reply that arrives after its claim has ended is flagged for the next claim to evaluate. A timely
-            // one is evaluated by
-            // FencedWrites at the end of its own claim, before any other send.
+            // A late reply (its worker no longer holds the refund) is flagged for the next worker to evaluate. FencedWrites evaluates a
+            // timely one before its worker lets go of the refund, and so before any other send.
             EvidenceApplier.onNewObservation(refund, refund.history().observation(id));
         }
         PaymentHint hint = reply.hint();

@@ -13,7 +13,7 @@ public final class CancelRule {
 
     private CancelRule() {}
 
-    /** Whether the refund is ready and no send can have begun. */
+    /** Whether the refund is in the state {@code ready}, and no request to pay it can have gone to the provider. */
     public static boolean canCancel(LockedRefund refund) {
         return refund.state() == RefundState.READY
                 && refund.row.getFirstSentAt() == null

@@ -83,7 +83,7 @@ public final class Claims {
     }
 
     private TransactionResult<ClaimAnswer> claim(LockedRefund refund, UUID claimId, boolean hasAdmission) {
-        if (isForAnotherAccount(refund)) {
+        if (mustWaitForConfiguredWorker(refund)) {
             // This process is not configured for the refund's merchant account. When the admission expires, the
             // dispatcher restarts the
             // workflow, which may then reach a worker that is.
@@ -141,7 +141,7 @@ public final class Claims {
         return new Permits(refund.row.getProvider(), refund.row.getPermits());
     }
 
-    private boolean isForAnotherAccount(LockedRefund refund) {
+    private boolean mustWaitForConfiguredWorker(LockedRefund refund) {
         Instant due = Jobs.dueAt(refund.row);
         if (due == null || due.isAfter(refund.now())) {
             return false;
@@ -152,8 +152,7 @@ public final class Claims {
                         && refund.now().isBefore(due.plus(MAX_WAIT_FOR_ACCOUNT)));
     }
 
-    // A claim that takes over an expired one first asks the provider what happened: the previous worker may have sent
-    // the refund.
+    // Unless the refund is ready, first ask the provider what happened: the worker whose claim has expired may have sent it.
     private static NextAction nextAction(LockedRefund refund) {
         return refund.state() == RefundState.READY ? NextAction.of(refund.row.getNextAction()) : NextAction.RECONCILE;
     }
@@ -196,7 +195,6 @@ public final class Claims {
         return new ClaimAnswer(Result.CLAIMED, refund.status(), refund.currentFence(), permits(refund));
     }
 
-    /** The number of this process's claims that have not ended. */
     public int countOpenClaims() {
         return transactions.read(sql -> sql.fetchCount(
                 REFUND_ATTEMPTS, REFUND_ATTEMPTS.ENDED_AT.isNull(), REFUND_ATTEMPTS.WORKER.eq(holder.worker())));

@@ -91,7 +91,7 @@ public final class EvidenceApplier {
             LockedPayment.lock(sql, origin.provider(), origin.account(), reported.providerPaymentIds());
         }
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, reported.providerRefundId());
-        boolean refusedAndPaid = refund != null && isRefusedAndPaid(refund, outflow, reported, outcome);
+        boolean refusedAndPaid = refund != null && isReportedAsRefusedAndPaid(refund, outflow, reported, outcome);
         outflow.applyReport(reported, origin, refund == null ? null : refund.row);
         saveOutflow(sql, refund, outflow, outcome instanceof Failed failed ? failed.code() : "failed");
         if (refund != null && origin.source().isRefutable() && reported.status() == ReportedRefund.Status.FAILED) {
@@ -112,7 +112,7 @@ public final class EvidenceApplier {
      * Whether one report shows a provider's refund as paid, and another as refused for a cause such as a low balance. A refusal means that
      * the money never left, so it contradicts the success whichever came first, unlike money that came back later.
      */
-    private static boolean isRefusedAndPaid(
+    private static boolean isReportedAsRefusedAndPaid(
             LockedRefund refund, LockedOutflow before, ReportedRefund reported, ProviderOutcome outcome) {
         ReportedRefund.Status proven = before.outflow().status().proven();
         if (proven == ReportedRefund.Status.SUCCEEDED) {
@@ -129,7 +129,7 @@ public final class EvidenceApplier {
         return outcome instanceof Failed failed && failed.reviewReason() != null;
     }
 
-    /** Whether a webhook reports a success that the provider dates after the failure which we have recorded as final. */
+    /** Whether a webhook says that the refund was paid, at a time later than the failure that we have recorded as final for it. */
     private static boolean isPaidAfterItsFailure(OutflowsRecord row, ReportedRefund reported) {
         return reported.status() == ReportedRefund.Status.SUCCEEDED
                 && Outflows.toOutflow(row).status().proven() == ReportedRefund.Status.FAILED
@@ -166,27 +166,25 @@ public final class EvidenceApplier {
                 applyReport(refund.sql, null, possibleRefund, origin.with(Origin.Grade.HINT), outcome);
             }
         } else if (id != null && (outcome instanceof ProviderOutcome.Mismatch || outcome instanceof Unknown)) {
-            // Neither Mismatch nor Unknown says whether the money moved, so record the refund as unconfirmed, which
-            // causes a look-up.
+            // Neither Mismatch nor Unknown says whether the money moved, so record an unconfirmed outflow, which causes a look-up.
             var unclear = new ReportedRefund(
                     id,
                     List.of(),
                     reply.amount(),
                     outcome instanceof Unknown ? ReportedRefund.Status.UNKNOWN : ReportedRefund.Status.PENDING);
-            // failureIsFinal is true, so that this unclear reply cannot make a refund that is proven failed lower the
-            // balance again.
+            // failureIsFinal is true, so that this unclear reply cannot make a refund that is proven failed lower the payment's refundable
+            // amount again.
             Origin hint = refund.payment.origin(origin.source(), Origin.Grade.HINT, true);
             applyReport(refund.sql, refund, unclear, hint, outcome);
         }
     }
 
     /**
-     * Saves a changed outflow. If it has failed and was the last confirmed outflow of a succeeded refund, the refund becomes
-     * {@code returned}.
+     * Saves a changed outflow. If its money has come back, and no other outflow is known to have paid its succeeded refund, that refund
+     * becomes {@code returned}. Returns whether anything changed.
      *
      * @param locked the refund that this transaction has locked; null if none
-     * @param code why the money came back, for the caller
-     * @return whether anything changed
+     * @param code why the money came back, as the calling service will see it
      */
     public static boolean saveOutflow(
             DSLContext sql, @Nullable LockedRefund locked, LockedOutflow outflow, String code) {
@@ -245,7 +243,7 @@ public final class EvidenceApplier {
         }
     }
 
-    /** Whether unread evidence proves how an open refund ended, so that a worker can close it without calling the provider. */
+    /** Whether a report that no worker has evaluated yet proves the refund's success or failure, so that no provider call is needed. */
     public static boolean hasUnreadProof(LockedRefund refund) {
         return refund.history().unread().keySet().stream()
                 .filter(Observation::isProof)
@@ -254,9 +252,9 @@ public final class EvidenceApplier {
     }
 
     /**
-     * Whether a refund that the provider lists again must be applied again, because our outflow differs from it. That is so if the outflow
-     * has no proven status, or another final one. While the outflow has an unconfirmed hint, it is so only if operators have set a
-     * different amount. Reads without a lock.
+     * Whether a refund that the provider lists once more must be applied to our record of it again. True if our record has no status from
+     * the provider, or a different final one. While a report on it still awaits a look-up, true only if operators have entered another
+     * amount than the provider lists. Reads without a lock.
      */
     public static boolean mustApplyAgain(DSLContext sql, Origin origin, ReportedRefund reported) {
         OutflowsRecord row = Outflows.findRefund(sql, origin.provider(), origin.account(), reported.providerRefundId());
@@ -289,7 +287,6 @@ public final class EvidenceApplier {
         }
     }
 
-    /** Whether the observation can affect the outcome of an open refund. */
     private static boolean canAffectOutcome(LockedRefund refund, Observation observation) {
         ProviderOutcome outcome = observation.outcome();
         // The refund is already in manual review for a wrong amount, so a further mismatch would only send it there

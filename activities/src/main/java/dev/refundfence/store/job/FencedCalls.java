@@ -109,7 +109,7 @@ public final class FencedCalls {
             }
 
             if (refusal == null && kind == NextAction.SEND) {
-                refusal = prepareSend(refund, read, request);
+                refusal = recordSendOrRefuse(refund, read, request);
             }
             refund.claim.setCalledAt(refusal == null ? refund.now() : null);
             refund.claim.setStopReason(refusal == null ? null : refusal.reason().word());
@@ -166,7 +166,7 @@ public final class FencedCalls {
     }
 
     /** Stores the first send's request, which later sends repeat byte for byte. Returns why the send is refused, or null. */
-    private @Nullable Refused prepareSend(
+    private @Nullable Refused recordSendOrRefuse(
             LockedRefund refund, PaymentRead read, Function<SendRequest, @Nullable String> request) {
         String text;
         try {
@@ -193,13 +193,11 @@ public final class FencedCalls {
         return null;
     }
 
-    /** The effect of storing a call result. */
     public enum StoreOutcome {
         /** The call's claim still holds the refund. */
         IN_TIME,
         /** The call's claim had already ended, so the result was applied like a webhook or any other evidence. */
         LATE,
-        /** The same result was stored before. */
         DUPLICATE,
         /** The database has lost the refund: see {@link #storeReplyOfLostRefund}. */
         REFUND_LOST
@@ -213,9 +211,8 @@ public final class FencedCalls {
         try {
             return transactions.write(sql -> {
                 StoreOutcome stored = new CallResults(contracts).store(sql, result);
-                // This commit need not be tracked for loss in a failover: nobody learns of the result before
-                // FencedWrites commits, and the
-                // loss of that later commit is detected.
+                // This commit need not be tracked for loss in a failover: nobody learns of the provider's answer before FencedWrites
+                // commits, and the loss of that later commit is detected.
                 if (stored == StoreOutcome.IN_TIME) {
                     Transactions.skipHeartbeat(sql);
                 }

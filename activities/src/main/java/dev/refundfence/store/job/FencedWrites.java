@@ -139,10 +139,7 @@ public final class FencedWrites {
         return RefundPolicy.decide(history.facts(), combinedOutcome(refund, contract), contract, history.now());
     }
 
-    /**
-     * Combines the refund's evidence into one outcome. Unconfirmed reports are left out if a look-up has shown that their money did not
-     * move.
-     */
+    /** Combines the provider's reports into one outcome. An unconfirmed one is left out once a look-up has shown that no money moved. */
     private static ProviderOutcome combinedOutcome(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         List<Observation> observations = history.observationsOfCurrentKey();
@@ -183,8 +180,8 @@ public final class FencedWrites {
     }
 
     /**
-     * The earliest time for the next call: after {@code wait} and the provider's Retry-After. If a report of the outcome let this claim
-     * start before the refund's {@code not_before}, that time still applies too.
+     * The earliest time for the next call: after {@code wait} and the provider's Retry-After. If the refund was claimed ahead of its
+     * {@code not_before}, because a provider's report had proven its outcome, the next call also waits for that time.
      */
     private static Instant earliestNextCall(LockedRefund refund, Duration wait) {
         Duration skipped = EvidenceApplier.hasUnreadProof(refund)
@@ -296,9 +293,8 @@ public final class FencedWrites {
             if (reply.attempt() != null
                     && reply.outcome() instanceof ProviderOutcome.Succeeded(String id)
                     && !decision.equals(new Decision.Complete(id))) {
-                // A success from an earlier claim was applied before. Pass failureIsFinal for it, or every write would
-                // cast doubt again on
-                // a failure that the provider has proven since.
+                // A success from an earlier claim was applied before. Pass failureIsFinal for it, so that applying it again does not put in
+                // question a failure that the provider has proven since.
                 boolean earlier = reply.attempt() < refund.row.getAttempt();
                 applyToOutflow(
                         refund,

@@ -57,7 +57,7 @@ public final class Holds {
                         PaymentTables.IS_APPROVED_SEND);
     }
 
-    /** The SHA-256, in hexadecimal digits, of everything that says what is paid to whom. A new provider key needs no new approval. */
+    /** The hexadecimal SHA-256 of all that says what is paid to whom. Omits the idempotency key, so a new key needs no new approval. */
     public static String approvalDigest(RefundJobsRecord row, String providerPaymentId) {
         // No field can contain a NUL, so different refunds give different text.
         return Sha256.hex(String.join(

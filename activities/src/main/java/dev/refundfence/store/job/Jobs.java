@@ -49,7 +49,6 @@ public final class Jobs {
         return sql.fetchOne(REFUND_JOBS, hasKey(key));
     }
 
-    /** The caller's refunds under any of these operation keys, by key. */
     public static Map<String, RefundJobsRecord> findAll(DSLContext sql, String caller, List<String> keys) {
         Map<String, RefundJobsRecord> found = new HashMap<>();
         if (!keys.isEmpty()) {
@@ -101,7 +100,6 @@ public final class Jobs {
                         metadata(row.getOperationKey(), row.getMetadata())));
     }
 
-    /** Parses the column {@code metadata} of the refund with that key. */
     public static Map<String, String> metadata(String operationKey, @Nullable String json) {
         try {
             return json == null ? Map.of() : METADATA.readValue(json);

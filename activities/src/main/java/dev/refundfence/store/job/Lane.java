@@ -9,7 +9,7 @@ import dev.refundfence.schema.tables.records.RefundJobsRecord;
  * example, while 10,000 bulk refunds wait (weight 1), single refunds (weight 4) get up to four of every five calls.
  */
 public enum Lane implements LowerCaseEnum {
-    /** No provider call is needed. The workflow is only woken to see a webhook's result, or that its refund was closed or put on hold. */
+    /** No provider call is needed. The workflow is only woken to learn that a webhook decided its refund, or that it was closed or held. */
     NO_CALL(4),
     /**
      * An urgent status query: after a lost reply, an expired claim or a new provider report. Also used for queries about payments, disputes
@@ -24,7 +24,7 @@ public enum Lane implements LowerCaseEnum {
     BULK(1),
     /** The poll of a refund that is pending at its provider. */
     POLL(1),
-    /** The refund has got its share of the rate limit, but no worker has claimed it yet. It is due again if none does in time. */
+    /** The refund has got its share of the rate limit, but no worker has picked it up yet. It is due again if none does in time. */
     ADMITTED(4);
 
     final int weight;
@@ -33,12 +33,11 @@ public enum Lane implements LowerCaseEnum {
         this.weight = weight;
     }
 
-    /** Whether the lane's refunds wait for a send, so that a pause stops them. */
+    /** Whether the lane's refunds wait to be sent, so that pausing the provider's sends stops them. */
     public boolean isSendLane() {
         return this == RESEND || this == SINGLE || this == BULK;
     }
 
-    /** The lane in which the refund waits for its next step. */
     static Lane forNextStep(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
         if (Jobs.dueAt(row) == null || EvidenceApplier.hasUnreadProof(refund)) {

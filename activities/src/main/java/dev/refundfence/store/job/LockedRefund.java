@@ -65,7 +65,6 @@ public final class LockedRefund {
         this.row = row;
     }
 
-    /** Null if there is no such refund. */
     public static @Nullable LockedRefund lock(DSLContext sql, RefundKey key) {
         return lock(
                 sql,
@@ -167,7 +166,6 @@ public final class LockedRefund {
         return Jobs.status(row, now());
     }
 
-    /** The fence of the claim that holds the refund; null if none does. */
     @Nullable
     Fence currentFence() {
         return row.getClaimId() == null
@@ -196,8 +194,8 @@ public final class LockedRefund {
     }
 
     /**
-     * Notes that the refund's workflow is reading the row, so that the dispatcher need not wake it. Ends any admission. An update must
-     * follow.
+     * Notes that the refund's workflow is reading the row, so that the dispatcher need not wake it, and puts the refund back into the queue
+     * for its next step. An update of the row must follow.
      */
     void acknowledgeWakeUp() {
         isLockedByItsWorkflow = true;
@@ -210,8 +208,7 @@ public final class LockedRefund {
     }
 
     /**
-     * After a refused claim, writes only the refund's queue ({@link Lane}) and the wake-up time, if that time has changed. Returns whether
-     * it wrote.
+     * After a worker was refused a claim, writes only {@code lane} and {@code wake_at}, if the latter changed. Returns whether it wrote.
      */
     boolean saveWakeUpIfChanged() {
         return !Objects.equals(row.getWakeAt(), row.original(REFUND_JOBS.WAKE_AT))

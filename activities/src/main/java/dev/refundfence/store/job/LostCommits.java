@@ -68,7 +68,7 @@ public record LostCommits(
                         DATABASE_IDENTITY.EPOCH.gt(DSL.coalesce(closed, DSL.inline(0L)))));
     }
 
-    /** Whether a request that arrives at this time may repeat one that the database has lost. Takes one statement. */
+    /** Whether a refund request that arrives at this time may repeat one that a failover or a restore has lost. Takes one statement. */
     public static boolean mayHaveLostRequest(DSLContext sql, Instant now) {
         return sql.fetchExists(
                 DATABASE_IDENTITY,
@@ -104,7 +104,10 @@ public record LostCommits(
         return witnesses.holdsLease() ? LossCheck.PASSED : LossCheck.OVERDUE;
     }
 
-    /** {@code keySentAt}: when the idempotency key of the refund's next send was first sent, by our records; null if never. */
+    /**
+     * What possibly lost commits mean for this refund. {@code keySentAt}: when its next send's idempotency key was first sent, by our
+     * records; null if never.
+     */
     DatabaseTrust trust(RefundJobsRecord job, Supplier<@Nullable Instant> keySentAt, Instant now) {
         // Until an operator adopts this database, instances on the old server may still be sending.
         FailoverDoubt doubt = awaitsAdoption ? new FailoverDoubt(lostFrom, now, true) : findDoubt(job);

@@ -21,7 +21,7 @@ public final class PermitBalances {
     @SuppressWarnings("ThreadLocalUsage") // Per instance, because a test runs several applications in one process.
     private final ThreadLocal<@Nullable Permits> prepaid = new ThreadLocal<>();
 
-    /** Counts a request that this thread is about to make. */
+    /** Uses up one permit for an HTTP request that this thread is about to make: a prepaid one, or else one from the balance. */
     public void charge(String provider) {
         Permits left = prepaid.get();
         if (left != null && left.count() > 0 && left.provider().equals(provider)) {
@@ -31,7 +31,7 @@ public final class PermitBalances {
         }
     }
 
-    /** Runs {@code call}, whose requests on this thread use up {@code permits} first. What is left of them is returned. */
+    /** Runs {@code call}, whose requests on this thread use up {@code permits} first. Unused ones go back to this instance's balance. */
     public <T> T spend(Permits permits, Supplier<T> call) {
         prepaid.set(permits);
         try {
@@ -43,12 +43,10 @@ public final class PermitBalances {
         }
     }
 
-    /** Returns permits that no request will use. */
     public void returnPermits(Permits permits) {
         add(permits.provider(), permits.count());
     }
 
-    /** Takes the permits if this instance holds that many. */
     boolean tryToTake(Permits permits) {
         AtomicBoolean taken = new AtomicBoolean();
         balances.computeIfPresent(permits.provider(), (provider, held) -> {

@@ -44,19 +44,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param row the refund. If it is locked, its changes in this transaction show here
  * @param now the database's time
- * @param hasOtherRefunds whether the payment has other refunds that must be loaded row by row, and not as one sum (column {@code summed} is
- *     false)
+ * @param hasOtherRefunds whether the payment has other refunds that must be loaded row by row, and not as one sum
  * @param hasOutflows whether the payment has a movement of money that belongs to this refund, or to none of our refunds
- * @param hasSimilarRefundWithoutPayment whether a refund of this or an unknown amount was reported without its payment ({@link RefundsWithoutPayment})
- * @param providerPauseReason why sends to the provider are paused; null if they are not
+ * @param hasSimilarRefundWithoutPayment whether the provider has told us of a refund of this or an unknown amount, without its payment
+ * @param providerPauseReason null unless sends to the provider are paused
  * @param pauseChangedAt when sends to the provider, or those of the refund's batch, were last paused or resumed; null if never
  * @param lockedOutUntil until when the provider last refused all calls because we called too often; null if it never did
- * @param lostCommits what a failover or a restore may have lost
  * @param claims oldest first
- * @param observationsOfEarlierKeys the observations that were stored under an idempotency key (provider key) which {@link KeyRenewal} has
- *     replaced since
- * @param unread the observations that no worker has evaluated yet, each with the time since which it waits; updated by
- *     {@link EvidenceApplier}
+ * @param observationsOfEarlierKeys those stored under an idempotency key (provider key) that {@link KeyRenewal} has since replaced
+ * @param unread the observations that no worker has evaluated yet, each with the start of its wait; updated by {@link EvidenceApplier}
  */
 public record RefundHistory(
         RefundJobsRecord row,
@@ -134,7 +130,7 @@ public record RefundHistory(
         }
     }
 
-    /** Reads the refund's history. Decide on it only if the row is locked; otherwise use it for display. */
+    /** Reads the refund's history. Unless the refund's row is locked, use the history only for display, and decide nothing on it. */
     public static RefundHistory read(DSLContext sql, RefundJobsRecord job) {
         long id = job.getId();
         Witnesses witnesses = Transactions.of(sql).witnesses();
@@ -171,9 +167,9 @@ public record RefundHistory(
         Map<String, String> replies = new HashMap<>();
         do {
             if (rows.getString("claim_id") != null) {
-                history.claims.add(claim(rows));
+                history.claims.add(readClaim(rows));
             } else if (rows.getString("outcome") != null) {
-                history.observations.add(observation(rows));
+                history.observations.add(readObservation(rows));
                 String key = rows.getString("provider_key");
                 if (job.getKeyRenewedAfterAttempt() > 0 && key != null && !key.equals(job.getProviderKey())) {
                     history.observationsOfEarlierKeys.add(history.observations.getLast());
@@ -191,7 +187,7 @@ public record RefundHistory(
         return history;
     }
 
-    private static Claim claim(ResultSet row) throws SQLException {
+    private static Claim readClaim(ResultSet row) throws SQLException {
         String stopReason = row.getString("stop_reason");
         RefundFacts.Call call = new RefundFacts.Call(
                 new Attempt(row.getLong("attempt")),
@@ -209,7 +205,7 @@ public record RefundHistory(
                 TransitionCause.REVIEW.word().equals(row.getString("ended_as")));
     }
 
-    private static Observation observation(ResultSet row) throws SQLException {
+    private static Observation readObservation(ResultSet row) throws SQLException {
         return new Observation(
                 row.getLong("id"),
                 row.getString("source"),
@@ -292,8 +288,8 @@ public record RefundHistory(
     }
 
     /**
-     * The refund as an entry of {@link PaymentBooks}. Leaves out what an approver was shown and the time of its unanswered sends. The rules
-     * need those only to compare refunds with each other, which they skip if {@link PaymentBooks#isPlain}.
+     * The refund as one line of its payment's accounts. Leaves out what an approver was shown and the time of its unanswered sends: the
+     * rules need those only to find duplicates among a payment's refunds, which they skip if {@link PaymentBooks#isPlain}.
      */
     PaymentBooks.Refund asBooksEntry(RefundJobsRecord job) {
         return PaymentTables.toRefund(
@@ -334,7 +330,7 @@ public record RefundHistory(
                 && failed.reviewReason() != null;
     }
 
-    /** The review reason of the provider's newest refusal, under any key; null if that refusal is final or there is none. */
+    /** Why the provider's newest refusal, under any idempotency key, needs an operator; null if that refusal is final or there is none. */
     public @Nullable ReviewReason lastRefusalReason() {
         return observations.stream()
                 .filter(Observation::isProof)
@@ -388,7 +384,7 @@ public record RefundHistory(
         return !claims.isEmpty() && claims.getLast().call().stopReason() == StopReason.WRONG_ACCOUNT;
     }
 
-    /** The outcome of the newest claim's call. Read from the claim's record, which all copies of the activity share. */
+    /** The outcome of the newest claim's provider call. Read from the database, so that all copies of the Temporal activity agree. */
     ProviderOutcome lastOutcome() {
         Claim claim = claims.getLast();
         RefundFacts.Call call = claim.call();
@@ -396,8 +392,7 @@ public record RefundHistory(
                 claim.detail(), call.isUnsent() ? "no call was begun" : "no answer is stored");
         if (call.isUnsent()) {
             StopReason reason = Objects.requireNonNullElse(call.stopReason(), StopReason.STALLED);
-            // After this stop reason the provider must be asked what happened. As Unknown, EvidenceFold ranks it like
-            // an unanswered call.
+            // After this stop reason the provider must be asked what happened, so return Unknown, as for a call that got no answer.
             return SendRules.consequence(reason).effect() == SendRules.Effect.LOOK_UP
                     ? new ProviderOutcome.Unknown(why)
                     : new ProviderOutcome.NotSent(reason, why, claim.retryAfter());

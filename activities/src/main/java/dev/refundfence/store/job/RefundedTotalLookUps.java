@@ -63,7 +63,7 @@ final class RefundedTotalLookUps {
         refund.claim.setRefundedMinor(total.minor());
         refund.claim.setPaymentRead(total.evidence());
         refund.update();
-        // If the outcome is unclear, name the id under which operators would confirm the refund as paid.
+        // If the outcome is unclear, name the provider refund id under which operators would record the refund as paid.
         String likelyRefundId = send != null && outcome.equals(DifferenceRules.UNCLEAR)
                 ? Objects.requireNonNullElse(read.bookingId(row.getAmountMinor(), localId), localId)
                 : null;
@@ -106,8 +106,8 @@ final class RefundedTotalLookUps {
     }
 
     /**
-     * No send is on record, so the refund is not found, unless a failover may have lost its send. Such a send has left no earlier total to
-     * compare with, so any unexplained money in the total may be that send.
+     * No send is on record, so the outcome is NotFound, unless a failover may have lost the send. A lost send has left no earlier total to
+     * compare with, so any part of the provider's total that our records do not explain may be that send.
      */
     private static ProviderOutcome outcomeWithoutRecordedSend(
             LockedRefund refund, RefundedTotal total, PaymentBooks books) {

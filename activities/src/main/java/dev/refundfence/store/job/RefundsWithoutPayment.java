@@ -13,8 +13,9 @@ import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 
 /**
- * The refunds of an account that were reported without their payment, for example by a webhook that carries only an id, and are still being
- * looked up. Any of them may already have paid the customer for the same thing as a refund or bank transfer that we are about to make.
+ * The refunds that a provider has told us of without naming their payment, for example in a webhook that carries only an id, and that we
+ * are still asking it about. Any of them may already have paid the customer for the same thing as a refund or bank transfer that we are
+ * about to make.
  */
 public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
 
@@ -30,8 +31,8 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
     }
 
     /**
-     * Whether this send could duplicate such a refund, and must wait for it. Normally only refunds of the same or an unknown amount are
-     * considered. All are if somebody had a reason to refund by hand, for example after a failed refund or a manual review.
+     * Whether this send could duplicate a refund whose payment is unknown, and must wait for it. Normally only refunds of the same or an
+     * unknown amount are considered. All are if somebody had a reason to refund by hand, for example after a failure or a manual review.
      */
     static SendFacts.RefundWithoutPayment checkBeforeSend(
             LockedRefund refund, ProviderContract contract, Instant askedAt) {
@@ -55,9 +56,9 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
     }
 
     /**
-     * Whether a send or transfer must wait until these refunds are looked up. It need not if the provider lists the payment's refunds,
-     * unless a report is too new to be in that list. A look-up that is overdue is not waited for, because it might block the send for ever,
-     * and operators could not end that wait.
+     * Whether a send or transfer must wait until the provider has named these refunds' payments. It need not if the provider lists the
+     * payment's refunds, unless one of these is too new to be in that list. A query that is overdue is not waited for, because it might
+     * block the send for ever, and operators could not end that wait.
      *
      * @param askedAt a database time before we fetched the payment's refunds from the provider; unused if the provider cannot list them
      */

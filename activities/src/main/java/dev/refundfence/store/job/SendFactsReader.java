@@ -98,7 +98,7 @@ final class SendFactsReader {
     }
 
     /**
-     * The query for reading the refund's payment at the provider. If the provider has reported a refund without naming its payment, the
+     * The query for reading the refund's payment at the provider. If the provider has told us of a refund without naming its payment, the
      * query omits the refunded total that we expect, so that all refunds are listed. Equal totals could hide that refund, if another of the
      * same amount has failed meanwhile.
      */

@@ -18,12 +18,10 @@ public final class Waits {
 
     private Waits() {}
 
-    /** Resets the refund to the normal wait for its provider, counted from when we accepted the refund. */
     static void waitForProviderOnly(RefundJobsRecord row) {
         set(row, WaitingRefunds.PROVIDER, row.getCreatedAt());
     }
 
-    /** Sets both columns. {@code cause} is null if nothing is left to do for the refund. */
     static void set(RefundJobsRecord row, @Nullable String cause, Instant since) {
         row.setWaitsFor(cause);
         row.setWaitingSince(since);
@@ -50,7 +48,6 @@ public final class Waits {
         return cause == null ? null : new Wait(cause, row.getWaitingSince());
     }
 
-    /** The stop reason that this {@code waits_for} names; null if it names none. */
     public static @Nullable StopReason stopReason(@Nullable String cause) {
         return Stream.of(StopReason.values())
                 .filter(reason -> reason.word().equals(cause))
@@ -58,7 +55,6 @@ public final class Waits {
                 .orElse(null);
     }
 
-    /** The hold that {@code waits_for} names; null if the refund is not held. */
     public static @Nullable HoldReason holdReason(RefundJobsRecord row) {
         return Stream.of(HoldReason.values())
                 .filter(hold -> waitsForValue(hold).equals(row.getWaitsFor()))
@@ -66,7 +62,6 @@ public final class Waits {
                 .orElse(null);
     }
 
-    /** The {@code waits_for} of a refund with this hold. */
     public static String waitsForValue(HoldReason hold) {
         return WaitingRefunds.HELD_PREFIX + hold.word();
     }

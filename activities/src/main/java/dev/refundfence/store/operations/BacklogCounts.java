@@ -72,18 +72,12 @@ public record BacklogCounts(Transactions transactions) {
             Map<String, Long> longestHeld,
             Alerts alerts) {
         /**
-         * The open refunds of one provider in one state.
-         *
-         * @param count how many; {@link BacklogCounts#MAX_COUNTED_JOBS} stands for that many or more
+         * The open refunds of one provider in one state. A count of {@link BacklogCounts#MAX_COUNTED_JOBS} stands for that many or more.
          */
         public record JobCount(String provider, RefundState state, long count) {}
     }
 
-    /**
-     * Reads the current counts.
-     *
-     * @throws DatabaseFailedException if the database is unavailable
-     */
+    /** Throws {@link DatabaseFailedException} if the database is unavailable. */
     public Backlog read() {
         return transactions.read(sql -> new Backlog(
                 countOpenRefunds(sql),
@@ -105,7 +99,6 @@ public record BacklogCounts(Transactions transactions) {
      */
     public record Alerts(Map<String, Boolean> paused, long orphans, long deadEvents, List<LowBalance> lowBalances) {}
 
-    /** Reads only the {@link Alerts}, which is cheaper than {@link #read}. */
     public Alerts alerts() {
         return transactions.read(BacklogCounts::alerts);
     }

@@ -37,21 +37,20 @@ public record ConsistencyCheck(Transactions transactions) {
     /**
      * An inconsistency in our records.
      *
-     * @param what a balance column, {@code outflows}, {@code number of cases} or {@code number of payments}
+     * @param what a balance column, {@code plain}, {@code outflows}, {@code number of cases} or {@code number of payments}
      * @param where the payment or refund, with its caller
      * @param recomputed the value that follows from the other rows: an amount in minor units, or a count
-     * @param stored what is stored
      */
     public record Inconsistency(String what, String where, long recomputed, long stored) {}
 
-    /** Empty if all agree. Refunds may be written meanwhile: each page of payments is read in one snapshot, without locks. */
+    /** Refunds may be written meanwhile: each page of payments is read in one snapshot, without locks. */
     public List<Inconsistency> findInconsistencies() {
         List<Inconsistency> found = new ArrayList<>();
         List<PaymentsRecord> page = comparePage("", "", found);
         while (!page.isEmpty()) {
             page = comparePage(page.getLast().getCaller(), page.getLast().getPaymentId(), found);
         }
-        found.addAll(transactions.read(ConsistencyCheck::outflowsWithoutRefund));
+        found.addAll(transactions.read(ConsistencyCheck::inconsistentOutflows));
         found.addAll(transactions.read(ConsistencyCheck::refundsWithoutPayment));
         return found;
     }
@@ -122,7 +121,7 @@ public record ConsistencyCheck(Transactions transactions) {
     }
 
     /** Finds outflows whose refund is missing or belongs to another payment, or that are recorded as paid although their refund is not. */
-    private static List<Inconsistency> outflowsWithoutRefund(DSLContext sql) {
+    private static List<Inconsistency> inconsistentOutflows(DSLContext sql) {
         return sql.select(OUTFLOWS.JOB_ID, DSL.coalesce(OUTFLOWS.AMOUNT_MINOR, DSL.inline(0L)))
                 .from(OUTFLOWS)
                 .leftJoin(REFUND_JOBS)

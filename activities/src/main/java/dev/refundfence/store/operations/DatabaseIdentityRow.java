@@ -70,7 +70,7 @@ final class DatabaseIdentityRow {
                 sql.selectFrom(DATABASE_IDENTITY).forUpdate().fetchSingle());
     }
 
-    /** Reads the row without a lock. Null if a loss awaits an operator, or the server or its group has changed. */
+    /** Reads the row without a lock. Null if an operator must first judge a possible loss of commits, or the server or group changed. */
     static @Nullable DatabaseIdentityRow readIfUnchanged(DSLContext sql) {
         String server = server(sql);
         String group = ReplicationGroup.read(sql).id();
@@ -90,7 +90,6 @@ final class DatabaseIdentityRow {
     /** A sign that commits may be lost, in words for the log, and the instances whose commits they would be. */
     record Loss(String sign, Set<String> instances) {}
 
-    /** {@link State#INTACT}, {@link State#RESTORE_SUSPECTED} or {@link State#UNADOPTED}. */
     State state() {
         if (!row.getUnadopted()) {
             return State.INTACT;
@@ -99,11 +98,11 @@ final class DatabaseIdentityRow {
     }
 
     /**
-     * Describes this database for the record that Temporal keeps of it. While a loss awaits an operator, the number of operators' bank
-     * transfers to customers is at least {@code transfersSeen}, so that the record still shows how many are missing.
+     * Describes this database for the record that Temporal keeps of it. While commits may be lost, the count of operators' bank transfers
+     * to customers is at least {@code bankTransfersSeen}, so that the record still shows how many transfers are missing.
      */
-    NamespaceBinding toBinding(Heartbeat heartbeat, long transfersSeen) {
-        long transfers = Math.max(countTransfers(sql), row.getUnadopted() ? transfersSeen : 0);
+    NamespaceBinding toBinding(Heartbeat heartbeat, long bankTransfersSeen) {
+        long transfers = Math.max(countTransfers(sql), row.getUnadopted() ? bankTransfersSeen : 0);
         return new NamespaceBinding(
                 describeSchema(), server, row.getEpoch(), heartbeat.instance(), heartbeat.beat(), transfers, false);
     }
@@ -128,7 +127,7 @@ final class DatabaseIdentityRow {
         return server.equals(row.getServer()) || (group != null && group.equals(row.getServerGroup()));
     }
 
-    /** Whether this is an old primary, and {@code owner} the server that was adopted in its place. */
+    /** Whether this is an old primary, and Temporal's record, {@code owner}, names another server that operators accepted in its place. */
     boolean isReplacedBy(NamespaceBinding owner) {
         return owner.epoch() > row.getEpoch()
                 && isOnRecordedServer()
@@ -162,7 +161,7 @@ final class DatabaseIdentityRow {
         return sql.fetchExists(HEARTBEATS, HEARTBEATS.INSTANCE.eq(owner.instance()), HEARTBEATS.BEAT.ge(owner.beat()));
     }
 
-    /** Stops all sends until an operator adopts the database. Answering that it was not restored from a backup no longer suffices. */
+    /** Stops all sends until an operator accepts the loss of commits. Answering that no backup was restored no longer resumes them. */
     void markUnadopted(Loss loss, Duration lease) {
         // The lost commits are newer than the last surviving check of the instances that made them. Other instances'
         // checks are only a fallback, because they may have checked since the loss.
@@ -217,12 +216,12 @@ final class DatabaseIdentityRow {
                 + " WHERE at > UTC_TIMESTAMP(6)");
     }
 
-    /** Records until when cancels may be lost: an instance on the old database can confirm them to callers for one more lease. */
+    /** Records until when cancels may be lost: an instance on the old database can tell callers "cancelled" for one more lease. */
     void recordOldLeaseEnd(Duration lease) {
         row.setCancelsLostUntil(DatabaseClock.read(sql).plus(lease));
     }
 
-    /** Accepts this server in a new epoch. Every open refund is then treated as possibly sent, as the record of its send may be lost. */
+    /** Records that an operator has accepted the loss. Open refunds are then treated as possibly sent, as a send's record may be lost. */
     void adopt(long epoch, FailoverMonitor.Settings settings) {
         if (state() == State.RESTORE_SUSPECTED) {
             row.setCancelsLostUntil(row.getHeartbeatGapUntil().plus(settings.lease()));
@@ -235,7 +234,6 @@ final class DatabaseIdentityRow {
         recordPresentServer();
     }
 
-    /** Clears the mark that stops all sends, and saves the row. */
     void allowSends() {
         row.setUnadopted(false);
         clearHeartbeatGap();

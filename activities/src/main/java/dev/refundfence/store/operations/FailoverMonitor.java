@@ -29,13 +29,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Notices that the database may have lost commits, or that another has replaced it, and lets an operator decide how to go on
- * (docs/explanation/failover.md).
+ * (docs/explanation/failover.md). To <em>adopt</em> a database is to accept it although it may have lost commits; the <em>epoch</em> counts
+ * the adoptions.
  *
  * <p>The <em>binding</em> ({@link NamespaceBinding}) is Temporal's record of which database, the <em>owner</em>, holds the refunds of its
- * namespace. The <em>lease</em> is the time for which this process may send after a check; it is not a claim's lease. A <em>challenge</em>
- * is a flag in the binding by which an unadopted database asks whether the owner is still in use. An answer shows that this is a copy, and
- * not a failover. A <em>witness</em> is a recent commit that an instance or Temporal remembers, and that the database must still have. To
- * <em>adopt</em> a database is to accept it although it may have lost commits; the <em>epoch</em> counts the adoptions.
+ * namespace. The <em>lease</em> is the time for which this process may send after a check. A <em>challenge</em> is a flag in the binding by
+ * which an unadopted database asks whether the owner is still in use. An answer shows that this is a copy, and not a failover.
  *
  * <p>Methods throw the store's exceptions, and {@link NamespaceBinding.UnavailableException}. Thread-safe.
  */
@@ -45,8 +44,8 @@ public final class FailoverMonitor {
 
     private static final Logger LOG = LoggerFactory.getLogger(FailoverMonitor.class);
 
-    // This many answered challenges prove that the original database is still in use. One is not enough, because it may
-    // come from an instance that is just moving to this server.
+    // This many answers from instances on the original database prove that it is still in use. One is not enough, because it may come from
+    // an instance that is just moving to this server.
     private static final int ANSWERS_PROVING_ORIGINAL_IN_USE = 2;
     private static final int BINDING_WRITE_TRIES = 5;
     private static final String TRANSFER_NOT_COUNTED_MESSAGE =
@@ -58,11 +57,10 @@ public final class FailoverMonitor {
     private final Settings settings;
 
     private @Nullable InstanceHeartbeats lastHeartbeats;
-    // The binding as this process last read or wrote it.
     private @Nullable NamespaceBinding lastBinding;
-    private boolean lastWriteFailed;
-    private int challengesAnsweredElsewhere;
-    private long transfersSeen;
+    private boolean lastBindingWriteFailed;
+    private int answersFromOriginal;
+    private long bankTransfersSeen;
     private volatile boolean isDatabaseReachable = true;
     private volatile @Nullable Cause whyDatabaseBlocksSends;
 
@@ -100,24 +98,21 @@ public final class FailoverMonitor {
         }
     }
 
-    /** What a check has found. */
     public enum State {
         INTACT,
-        /** Nothing is sent until an operator answers the {@link RestoreQuestion}, with "no" or with an adoption. */
+        /** Nothing is sent until an operator says that no backup was restored, or accepts the database as restored. */
         RESTORE_SUSPECTED,
-        /** Commits may be lost, and nothing is sent until an operator adopts the database. */
+        /** Commits may be lost, and nothing is sent until an operator accepts the database as it is. */
         UNADOPTED,
-        /** Temporal's namespace belongs to another schema. This process must stop. */
+        /** The Temporal namespace runs the refunds of another database schema. This process must stop. */
         OTHER_TABLES,
-        /** This is an old primary, and another server was adopted in its place. This process must stop. */
+        /** This is an old primary, and an operator has accepted another server in its place. This process must stop. */
         REPLACED,
-        /** This is a copy, and instances are still running on the original. This process must stop. */
+        /** This database is a copy, and instances are still running on the original. This process must stop. */
         ORIGINAL_IN_USE
     }
 
-    /**
-     * The result of a check. {@code ours} describes this database, and {@code owner} the one in the binding, if any.
-     */
+    /** {@code ours} describes this database, and {@code owner} the one that Temporal has on record, if any. */
     public record CheckResult(
             State state, NamespaceBinding ours, @Nullable NamespaceBinding owner) {
 
@@ -135,13 +130,12 @@ public final class FailoverMonitor {
     }
 
     /**
-     * Compares the database with what this process remembers and with the binding, leaves a heartbeat in both, and
-     * renews the lease. If Temporal is unavailable, this still checks the database, and then throws without
-     * renewing the lease.
+     * Looks for lost commits, writes a heartbeat to the database and to Temporal, and renews the time for which this process may send. If
+     * Temporal is unavailable, this still checks the database, and then throws without renewing that time.
      */
     public synchronized CheckResult check() {
         long started = System.nanoTime();
-        witnesses.startRequiringLease(this::publishTransfers);
+        witnesses.startRequiringLease(this::publishBankTransferCount);
         NamespaceBinding before = lastBinding;
         NamespaceBinding.VersionedBinding entry;
         try {
@@ -159,41 +153,39 @@ public final class FailoverMonitor {
         }
         NamespaceBinding ours = found.ours();
         if (found.state() == State.UNADOPTED && owner != null) {
-            challengeOwner(entry, owner);
+            askIfOwnerIsInUse(entry, owner);
             witnesses.renewLease(started, settings.lease());
         } else if (owner == null || owner.challenged() || owner.epoch() != ours.epoch()) {
-            // If Temporal has lost the record, this may be an old primary. So the lease is renewed only at the next
-            // check, which gives the instances of an adopted successor time to write their record again.
+            // If Temporal has lost its record of the database, this may be an old primary. So sends are allowed only after the next check,
+            // which gives the instances on the server that replaced it time to write their record again.
             if (replaceBinding(entry, ours) && !hasLostRecord) {
                 witnesses.renewLease(started, settings.lease());
             }
         } else {
-            // Each check copies its heartbeat to the binding, even on an idle instance, before it renews the lease.
-            // Otherwise a restore to
-            // any moment after the last copy would lose confirmed cancels unnoticed. Losing the race to another
-            // instance is fine, because
-            // that instance's heartbeat is as recent.
+            // Each check copies its heartbeat to Temporal, even on an idle instance, before it renews the lease. Otherwise a restore to any
+            // moment after the last copy would lose, unnoticed, cancels that callers were told of. Losing the race to another instance is
+            // fine, because that instance's heartbeat is as recent.
             replaceBinding(entry, ours);
             witnesses.renewLease(started, settings.lease());
         }
         return found;
     }
 
-    /** Replaces the binding. Returns false if another instance has written first, which is no failure. */
+    /** Returns false if another instance has written first, which is no failure. */
     private boolean replaceBinding(NamespaceBinding.VersionedBinding entry, NamespaceBinding next) {
-        lastWriteFailed = true;
+        lastBindingWriteFailed = true;
         boolean written = bindingStore.replace(entry, next);
-        lastWriteFailed = false;
+        lastBindingWriteFailed = false;
         if (written) {
             lastBinding = next;
         }
         return written;
     }
 
-    // Sets the challenge in the binding. While it stands, no instance of the other database renews its lease. So those
-    // instances can confirm cancels for at most one more lease, and the end of that time is stored.
-    private void challengeOwner(NamespaceBinding.VersionedBinding entry, NamespaceBinding owner) {
-        NamespaceBinding challenge = owner.withChallenge(transfersSeen);
+    // Asks, by a flag in Temporal's record, whether the database named there is still in use. While the flag stands, none of that
+    // database's instances renews its lease. So they can cancel refunds for at most one more lease, and the end of that time is stored.
+    private void askIfOwnerIsInUse(NamespaceBinding.VersionedBinding entry, NamespaceBinding owner) {
+        NamespaceBinding challenge = owner.withChallenge(bankTransfersSeen);
         if (!challenge.equals(owner) && replaceBinding(entry, challenge) && !owner.challenged()) {
             transactions.writeHousekeeping(sql -> {
                 DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
@@ -203,7 +195,7 @@ public final class FailoverMonitor {
         }
     }
 
-    /** Compares the database with the binding, and remembers the result. {@code entry} is null if Temporal is unavailable. */
+    /** Compares the database with Temporal's record of it, and remembers the result. {@code entry} is null if Temporal is unavailable. */
     private CheckResult checkDatabase(NamespaceBinding.@Nullable VersionedBinding entry) {
         Heartbeat heartbeat = witnesses.nextHeartbeat();
         Comparison compared;
@@ -231,16 +223,16 @@ public final class FailoverMonitor {
         if (entry != null && others.isRestartWaitOver()) {
             witnesses.markRestartChecked(others.serverStart());
         }
-        transfersSeen = found.ours().transfers();
-        challengesAnsweredElsewhere = found.state() == State.UNADOPTED
-                ? challengesAnsweredElsewhere + (compared.answeredElsewhere() ? 1 : 0)
+        bankTransfersSeen = found.ours().transfers();
+        answersFromOriginal = found.state() == State.UNADOPTED
+                ? answersFromOriginal + (compared.answeredElsewhere() ? 1 : 0)
                 : 0;
-        return challengesAnsweredElsewhere < ANSWERS_PROVING_ORIGINAL_IN_USE
+        return answersFromOriginal < ANSWERS_PROVING_ORIGINAL_IN_USE
                 ? found
                 : new CheckResult(State.ORIGINAL_IN_USE, found.ours(), found.owner());
     }
 
-    /** {@code answeredElsewhere}: whether a challenge was answered with a heartbeat that this database lacks. */
+    /** {@code answeredElsewhere}: whether an instance answered "still in use" in Temporal, with a heartbeat that this database lacks. */
     private record Comparison(CheckResult finding, InstanceHeartbeats others, boolean answeredElsewhere) {}
 
     private TransactionResult<Comparison> compare(
@@ -259,7 +251,7 @@ public final class FailoverMonitor {
         if (identity == null || !nothingHasChanged) {
             identity = DatabaseIdentityRow.lock(sql);
         }
-        NamespaceBinding ours = identity.toBinding(heartbeat, transfersSeen);
+        NamespaceBinding ours = identity.toBinding(heartbeat, bankTransfersSeen);
         if (owner != null && !owner.tables().equals(ours.tables())) {
             return TransactionResult.rollBack(
                     new Comparison(new CheckResult(State.OTHER_TABLES, ours, owner), others, false));
@@ -285,10 +277,10 @@ public final class FailoverMonitor {
                 && owner != null
                 && !owner.challenged()
                 && !identity.hasHeartbeat(owner);
-        identity.writeHeartbeat(heartbeat, entry != null && !lastWriteFailed);
+        identity.writeHeartbeat(heartbeat, entry != null && !lastBindingWriteFailed);
         others.markSilentInstancesGone(sql);
         var found = new CheckResult(
-                identity.state(), nothingHasChanged ? ours : identity.toBinding(heartbeat, transfersSeen), owner);
+                identity.state(), nothingHasChanged ? ours : identity.toBinding(heartbeat, bankTransfersSeen), owner);
         return TransactionResult.commit(new Comparison(found, others, answeredElsewhere));
     }
 
@@ -314,7 +306,7 @@ public final class FailoverMonitor {
         }
     }
 
-    private void publishTransfers() {
+    private void publishBankTransferCount() {
         try {
             for (int tries = 0; tries < BINDING_WRITE_TRIES; tries++) {
                 CheckResult found = check();
@@ -333,9 +325,8 @@ public final class FailoverMonitor {
     }
 
     /**
-     * Called at shutdown. Copies a last heartbeat to the binding, so that a loss of this process's last commits would
-     * be noticed. Then marks this instance as gone, even if that copy failed, so that no instance waits for it after a
-     * restart of the server.
+     * Copies a last heartbeat to Temporal, so that a loss of this process's last commits would be noticed. Then marks this instance as
+     * gone, even if that copy failed, so that no instance waits for it after a restart of the database server.
      */
     public synchronized void onShutdown() {
         try {
@@ -382,7 +373,7 @@ public final class FailoverMonitor {
         return witnesses.holdsLease();
     }
 
-    /** Whether sends wait for an operator, who must adopt the database or answer the {@link #restoreQuestion}. */
+    /** Whether sends wait for an operator, who must accept a possible loss of commits or answer the {@link #restoreQuestion}. */
     public boolean isUnadopted() {
         return transactions.read(sql -> sql.fetchExists(DATABASE_IDENTITY, DATABASE_IDENTITY.UNADOPTED.isTrue()));
     }
@@ -396,21 +387,19 @@ public final class FailoverMonitor {
     }
 
     /**
-     * Pauses sends to that provider while the database is unadopted. They are refused anyway, but operators see a pause, and paused time
-     * does not count against a refund's time limits.
-     *
-     * @return whether this call paused them
+     * Sends are refused anyway while an operator must judge a possible loss of commits. But operators see a pause, and paused time does not
+     * count against a refund's time limits. Returns whether this call paused the provider's sends.
      */
     public boolean pauseIfUnadopted(String provider) {
-        // Under the row's lock, or a check from before the adoption could pause what an operator has just resumed.
+        // Read under the row's lock, or an outdated reading could pause the sends that an operator has just resumed.
         return transactions.run(sql -> DatabaseIdentityRow.lock(sql).row.getUnadopted()
                 ? ProviderControls.pauseAutomatically(sql, PAUSE_REASON, provider)
                 : TransactionResult.rollBack(false));
     }
 
     /**
-     * Answers the {@link RestoreQuestion} with "no", and lifts the pauses that {@link #pauseIfUnadopted} has set. Unlike after an adoption,
-     * no refund is then treated as possibly sent.
+     * Answers the {@link RestoreQuestion} with "no", and lifts the pauses that {@link #pauseIfUnadopted} has set. Unlike after
+     * {@link #adopt}, no refund is then treated as possibly sent.
      *
      * @param since the time that the question names, so that an answer cannot be given in advance
      * @return false, and nothing is changed, unless a new check finds no commit missing, and the same question still open
@@ -434,8 +423,8 @@ public final class FailoverMonitor {
     }
 
     /**
-     * Makes an unadopted or questioned database the owner in a new epoch, treats its open refunds as possibly sent, and lifts the pauses
-     * that {@link #pauseIfUnadopted} has set.
+     * Accepts a database that may have lost commits: records it in Temporal as the one in use, treats its open refunds as possibly sent,
+     * and lifts the pauses that {@link #pauseIfUnadopted} has set.
      *
      * @param transfersChecked whether the operator says that every bank transfer on the bank's statement is recorded
      * @return the state before; nothing is adopted unless that is {@link State#UNADOPTED} or {@link State#RESTORE_SUSPECTED}
@@ -449,18 +438,18 @@ public final class FailoverMonitor {
                 return found.state();
             }
             NamespaceBinding owner = Objects.requireNonNullElse(entry.owner(), found.ours());
-            long transfers = Math.max(transfersSeen, owner.transfers());
+            long transfers = Math.max(bankTransfersSeen, owner.transfers());
             requireNoTransferLost(transfers, transfersChecked);
             if (found.state() == State.UNADOPTED && entry.owner() != null && !owner.challenged()) {
-                challengeOwner(entry, owner);
+                askIfOwnerIsInUse(entry, owner);
                 continue;
             }
             NamespaceBinding ours = found.ours();
             long epoch = Math.max(witnesses.epoch(), owner.epoch()) + 1;
             NamespaceBinding next = new NamespaceBinding(
                     ours.tables(), ours.server(), epoch, ours.instance(), ours.beat(), transfers, false);
-            // Write the binding first. Then every lease on another server ends before the time that the database
-            // records as the end of the loss.
+            // Write Temporal's record first. Then instances on another server stop sending before the time that this database records as
+            // the end of the lost period.
             if (replaceBinding(entry, next) && transactions.run(sql -> adopt(sql, next, by))) {
                 whyDatabaseBlocksSends = null;
                 return found.state();

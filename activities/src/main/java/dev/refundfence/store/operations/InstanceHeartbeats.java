@@ -24,20 +24,20 @@ import org.jspecify.annotations.Nullable;
  * for which an instance may send after a check).
  *
  * @param serverStart when the database server started, in seconds since 1970
- * @param firstReached when this process first reached the server after that start; much later, if the server's crash recovery was long
+ * @param serverFirstReachedAt when this process first reached the server after that start; much later, if the server's crash recovery was long
  * @param others the last heartbeat of each other instance that is not known to have ended
  * @param lastBeat the newest heartbeat of any instance, running or not; null if there has never been one
- * @param lastChecked the newest heartbeat that was made while Temporal was available; null if there is none
+ * @param lastBeatWithTemporal the newest heartbeat that was made while Temporal was available; null if there is none
  * @param now the database's time
  * @param flushesEachCommit whether the server flushes each commit to its disk
  */
 record InstanceHeartbeats(
         Settings settings,
         long serverStart,
-        Instant firstReached,
+        Instant serverFirstReachedAt,
         Map<String, Instant> others,
         @Nullable Instant lastBeat,
-        @Nullable Instant lastChecked,
+        @Nullable Instant lastBeatWithTemporal,
         Instant now,
         boolean flushesEachCommit) {
 
@@ -54,7 +54,7 @@ record InstanceHeartbeats(
         return new InstanceHeartbeats(
                 settings,
                 serverStart,
-                last != null && last.serverStart == serverStart ? last.firstReached : now,
+                last != null && last.serverStart == serverStart ? last.serverFirstReachedAt : now,
                 sql.select(HEARTBEATS.INSTANCE, HEARTBEATS.AT)
                         .from(HEARTBEATS)
                         .where(HEARTBEATS.GONE.isFalse(), HEARTBEATS.AT.gt(Instant.EPOCH), HEARTBEATS.INSTANCE.ne(self))
@@ -67,7 +67,7 @@ record InstanceHeartbeats(
 
     /** Whether all instances have checked this server since it started, or have had a whole lease to do so. */
     boolean isRestartWaitOver() {
-        return notCheckedSinceRestart().isEmpty() || !firstReached.isAfter(aLeaseAgo());
+        return notCheckedSinceRestart().isEmpty() || !serverFirstReachedAt.isAfter(aLeaseAgo());
     }
 
     private Map<String, Instant> notCheckedSinceRestart() {
@@ -89,8 +89,8 @@ record InstanceHeartbeats(
     }
 
     /**
-     * A loss that a restart of the server may have caused, and that cannot be ruled out because whoever would have
-     * noticed it is gone: an instance that has not come back, or Temporal's record. Null if there is none.
+     * A loss of commits that a restart of the server may have caused, and that cannot be ruled out because whoever would have noticed it is
+     * gone: an instance that has not come back, or Temporal's record of the latest heartbeat. Null if there is none.
      */
     @Nullable
     Loss possibleLossAtRestart(boolean temporalHasNoRecord) {
@@ -102,7 +102,7 @@ record InstanceHeartbeats(
                     notCheckedSinceRestart().keySet());
         }
         return temporalHasNoRecord
-                        && hasRestartedSince(lastChecked)
+                        && hasRestartedSince(lastBeatWithTemporal)
                         && !settings.maxHeartbeatGap().isZero()
                 ? new Loss("the server has restarted, and Temporal has lost its record of it", Set.of())
                 : null;
@@ -120,7 +120,7 @@ record InstanceHeartbeats(
         if (lastBeat == null || settings.maxHeartbeatGap().isZero()) {
             return null;
         }
-        Instant checked = Objects.requireNonNullElse(lastChecked, lastBeat);
+        Instant checked = Objects.requireNonNullElse(lastBeatWithTemporal, lastBeat);
         // Temporal has lost its record of which database is in use. That record may have said that another server
         // replaced this one, so the
         // time since the last check with Temporal is treated as a gap.

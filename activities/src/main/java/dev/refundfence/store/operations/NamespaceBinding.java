@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record NamespaceBinding(
         String tables, String server, long epoch, String instance, long beat, long transfers, boolean challenged) {
 
-    /** Stores the record. Implementations are thread-safe, and throw {@link UnavailableException}. */
+    /** Implementations are thread-safe, and throw {@link UnavailableException} if the record cannot be read or written. */
     public interface BindingStore {
 
         VersionedBinding read();
@@ -28,11 +28,10 @@ public record NamespaceBinding(
         boolean replace(VersionedBinding read, NamespaceBinding owner);
     }
 
-    /** The result of a read. {@code owner} is null if none is recorded; {@code version} is for compare-and-set. */
+    /** {@code owner} is null if Temporal has no record; {@code version} is for compare-and-set. */
     public record VersionedBinding(
             @Nullable NamespaceBinding owner, @Nullable Object version) {}
 
-    /** The binding cannot be read or written. */
     public static final class UnavailableException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -41,7 +40,6 @@ public record NamespaceBinding(
         }
     }
 
-    /** A copy with {@code challenged} set, and with {@code transfers} raised to at least {@code knownTransfers}. */
     NamespaceBinding withChallenge(long knownTransfers) {
         return new NamespaceBinding(tables, server, epoch, instance, beat, Math.max(transfers, knownTransfers), true);
     }

@@ -56,7 +56,7 @@ public final class PersonalContent {
     // While this holds, no text about the payment is erased. Example: a second refund of 30.00 is in review as a
     // possible duplicate. The operator needs the reason of the first refund, although that one succeeded long ago.
     private static final Condition PAYMENT_IS_IN_USE = DSL.or(
-            // Every open refund reserves its amount.
+            // The payment has an open refund, because each of those reserves its amount.
             PAYMENTS.RESERVED_MINOR.gt(0L),
             PAYMENTS.DISPUTE_OPEN.isTrue(),
             exists(List.of(CASES), paymentMatches(CASES.CALLER, CASES.PAYMENT_ID), CASES.ACCEPTED.isFalse()),
@@ -106,7 +106,7 @@ public final class PersonalContent {
                     OPERATOR_ACTIONS,
                     DSL.falseCondition(),
                     List.of(
-                            // A repeated erasure must not erase the reason of the first.
+                            // Skip the audit entries of erasures, so that a repeated erasure keeps the operator's reason for the first.
                             link(
                                     List.of(),
                                     paymentMatches(OPERATOR_ACTIONS.CALLER, OPERATOR_ACTIONS.PAYMENT_ID),
@@ -130,7 +130,8 @@ public final class PersonalContent {
                                     BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID),
                                     BATCH_VERDICTS.BATCH_ID.eq(BATCH_LINES.BATCH_ID),
                                     BATCH_VERDICTS.LINE.eq(BATCH_LINES.LINE)),
-                            // A duplicate or malformed line has no payment in its verdict, so it is linked by its key.
+                            // The check of a batch stores no payment id for a duplicate or malformed line, so such a line is linked by its
+                            // operation key.
                             link(
                                     List.of(REFUND_JOBS, BATCHES),
                                     JOIN_REFUND_TO_PAYMENT,
@@ -151,7 +152,6 @@ public final class PersonalContent {
                 .toList();
     }
 
-    /** The result of {@link #erase}. */
     public sealed interface Answer {
 
         /** {@code rows}: how many rows still had their text; 0 for a repeated erasure. */
@@ -160,7 +160,6 @@ public final class PersonalContent {
         /** Nothing was erased, because a refund or a person still needs the text. */
         record InUse() implements Answer {}
 
-        /** The caller has no such payment. */
         record UnknownPayment() implements Answer {}
     }
 

@@ -34,7 +34,6 @@ public record ProviderControls(Transactions transactions) {
     /**
      * A provider's current controls.
      *
-     * @param provider its configured name
      * @param sendsPaused whether sends are paused; status queries continue
      * @param pauseReason free text; null unless sends are paused
      * @param requestsPerSecond the rate limit set by an operator; null if the configured one applies
@@ -59,11 +58,8 @@ public record ProviderControls(Transactions transactions) {
         }
 
         /**
-         * A change of the controls.
-         *
-         * @param sendsPaused null leaves it unchanged
-         * @param requestsPerSecond more than zero; null leaves it unchanged
-         * @param seenChangedAt the {@code changedAt} that the operator saw; only a resume needs it
+         * A change of the controls. Null leaves {@code sendsPaused} or {@code requestsPerSecond} (more than zero) unchanged. Only a resume
+         * needs {@code seenChangedAt}, the {@code changedAt} that the operator saw.
          */
         public record Change(
                 @Nullable Boolean sendsPaused,
@@ -76,16 +72,11 @@ public record ProviderControls(Transactions transactions) {
             }
         }
 
-        /**
-         * Who makes a change and why, for the audit log.
-         *
-         * @param operator at most 128 characters
-         * @param reason at most 500 characters
-         */
+        /** Who makes a change (at most 128 characters) and why (at most 500), for the audit log. */
         public record AuditInfo(String operator, String reason) {}
     }
 
-    /** The provider's current controls; the defaults for an unknown provider. */
+    /** Returns the defaults for a provider whose controls were never changed. */
     public ProviderControl get(String provider) {
         return transactions.read(sql -> read(sql, provider));
     }
@@ -111,7 +102,7 @@ public record ProviderControls(Transactions transactions) {
             audit(sql, Kind.PAUSE, provider, by);
             setPaused(sql, row, true, by);
         } else if (resumes && row.getSendsPaused()) {
-            // Quote the pause, because one that the application has set has no entry of its own in the audit log.
+            // Say who paused and why, because a pause that the application has set has no entry of its own in the audit log.
             audit(sql, Kind.RESUME, provider + ", paused by " + row.getChangedBy() + ": " + row.getPauseReason(), by);
             setPaused(sql, row, false, by);
         }
@@ -141,11 +132,7 @@ public record ProviderControls(Transactions transactions) {
         OperatorActions.record(sql, new Action(by.operator(), kind, null, detail, by.reason()));
     }
 
-    /**
-     * Pauses sends automatically, for example after refused credentials. An existing pause keeps its reason.
-     *
-     * @return whether this call paused them
-     */
+    /** Pauses sends, for example after refused credentials. An existing pause keeps its reason. Returns whether this call paused them. */
     public boolean pauseAutomatically(String reason, String provider) {
         return transactions.run(sql -> pauseAutomatically(sql, reason, provider));
     }
@@ -188,14 +175,12 @@ public record ProviderControls(Transactions transactions) {
                 length.toMinutes());
     }
 
-    /** What is left of the provider's lock-out; zero if it has none. */
     public Duration lockOutLeft(String provider) {
         return transactions.read(sql -> DatabaseClock.timeLeft(
                 DatabaseClock.read(sql),
                 sql.fetchValue(PROVIDER_CONTROLS.LOCKED_UNTIL, PROVIDER_CONTROLS.PROVIDER.eq(provider))));
     }
 
-    // Locks the provider's row, and creates it first if it is missing.
     private static ProviderControlsRecord lock(DSLContext sql, String provider, AuditInfo by) {
         var insert = sql.insertInto(PROVIDER_CONTROLS)
                 .set(PROVIDER_CONTROLS.PROVIDER, provider)

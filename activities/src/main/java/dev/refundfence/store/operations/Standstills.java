@@ -71,7 +71,7 @@ public record Standstills(
      */
     public static final Duration THRESHOLD = Duration.ofMinutes(2);
 
-    // The front of a queue has the refunds that have waited longest, and its back has those that were just tried.
+    // Both ends of a queue are sampled: its front has the refunds that have waited longest, and its back those that were just tried.
     private static final int ROWS_AT_EACH_END = 10;
 
     private static final List<String> UNANSWERED_OUTCOMES = List.of("unknown", "not_sent");
@@ -91,7 +91,10 @@ public record Standstills(
     public enum Cause implements LowerCaseEnum {
         /** This instance cannot write to the database. Ends by itself when the database is back. */
         DATABASE_UNREACHABLE,
-        /** This instance cannot ask Temporal whether its database is still the right one. Ends when Temporal is back. */
+        /**
+         * Temporal is unreachable. It records which refund database is in use, so this instance cannot rule out that a failover has
+         * replaced the one it is connected to, and does not send. Ends when Temporal is back.
+         */
         TEMPORAL_UNREACHABLE,
         /**
          * The database has restarted, and other instances must first check that it lost none of their commits. Ends by
@@ -138,15 +141,10 @@ public record Standstills(
      */
     public record Report(List<Standstill> standstills, Map<String, Duration> queueWaits, List<Long> stuckBatches) {
 
-        /** A report without any finding. */
         public static final Report EMPTY = new Report(List.of(), Map.of(), List.of());
     }
 
-    /**
-     * Checks all accounts that have open refunds, configured here or not.
-     *
-     * @throws DatabaseFailedException if the database is unavailable
-     */
+    /** Checks all accounts with open refunds, configured here or not. Throws {@link DatabaseFailedException} if the database is down. */
     public Report check() {
         return transactions.read(sql -> {
             Instant now = DatabaseClock.read(sql);
@@ -199,7 +197,7 @@ public record Standstills(
             DSLContext sql, Account account, List<QueuedRefund> sample, Instant since) {
         for (NextAction kind : NextAction.values()) {
             Optional<QueuedRefund> stuck = sample.stream()
-                    .filter(waiting -> waiting.waitsFor(kind) && waiting.isDueSince(since))
+                    .filter(waiting -> waiting.waitsFor(kind) && waiting.wasDueBefore(since))
                     .findFirst()
                     .filter(waiting -> !hadRefundSpecificStop(sql, account, kind, since))
                     .or(() -> sample.stream()
@@ -242,7 +240,7 @@ public record Standstills(
     // Whether the provider has answered such a call since that time. Reads the observations from the newest, and stops
     // at the first that is an answer or is too old.
     private static boolean hasProviderAnswered(DSLContext sql, Account account, NextAction kind, Instant since) {
-        // Look-ups go on during a pause, so their answers do not show that sends move.
+        // Look-ups go on while sends are paused, so an answered look-up does not show that sends are working.
         List<String> kinds = kind == NextAction.SEND ? List.of("send") : List.of("send", "lookup");
         Condition isAnswer = DSL.and(
                 PROVIDER_OBSERVATIONS.PROVIDER.eq(account.provider()),
@@ -278,7 +276,7 @@ public record Standstills(
         }
         Instant since = now.minus(THRESHOLD);
         // A refund that is long due was not tried lately, so its old failures say nothing about the provider now.
-        if (sample.stream().anyMatch(waiting -> !waiting.isDueSince(since) && waiting.wasUnanswered())) {
+        if (sample.stream().anyMatch(waiting -> !waiting.wasDueBefore(since) && waiting.wasUnanswered())) {
             return Cause.PROVIDER_UNREACHABLE;
         }
         boolean admitted = sample.stream().anyMatch(waiting -> waiting.lane() == Lane.ADMITTED);
@@ -320,7 +318,7 @@ public record Standstills(
 
         // Does not use the column due_at, which the dispatcher moves each time it releases the refund. By that column,
         // a refund that no workflow picks up would never look overdue.
-        boolean isDueSince(Instant time) {
+        boolean wasDueBefore(Instant time) {
             Instant due = Jobs.dueAt(row);
             return due != null && due.isBefore(time);
         }
