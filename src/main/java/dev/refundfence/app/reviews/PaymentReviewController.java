@@ -93,11 +93,11 @@ class PaymentReviewController {
     PaymentResponse getPayment(@PathVariable String caller, @PathVariable String paymentId) {
         // Read the version (which a decision must quote) before the details, so that it never covers a change the
         // operator has not seen.
-        ReviewStateResponse standing =
+        ReviewStateResponse reviewState =
                 ReviewStateResponse.of(service.reviewStateOrThrow(parsePaymentKey(caller, paymentId)));
         PaymentQueries.Details details =
                 Objects.requireNonNull(payments.details(caller, paymentId), "payments are never deleted");
-        return new PaymentResponse(Balance.of(details.stored()), details.resolutions(), standing);
+        return new PaymentResponse(Balance.of(details.stored()), details.resolutions(), reviewState);
     }
 
     /** Submits an operator's decision about a payment, such as recording a bank transfer. It may need a second operator's approval. */

@@ -65,8 +65,7 @@ class ProvidersController {
         return response(service.changeControls(provider, body, operator.getName()));
     }
 
-    // A reviewer may pause. A resume or a new rate limit could allow more calls to the provider, and so needs an
-    // approver.
+    // A resume or a new rate limit could allow more calls to the provider, and so needs an approver.
     private static void requireApproverUnlessPausing(Authentication operator, ControlsBody body) {
         boolean approves = operator.getAuthorities().stream().anyMatch(role -> "approver".equals(role.getAuthority()));
         if (!approves && !body.isOnlyPause()) {

@@ -26,8 +26,7 @@ public final class RequestSecurityChecks {
     /** Passwords need TLS, unless they come from this machine. */
     public static @Nullable Problem checkTls(HttpServletRequest request) {
         InetAddress from = remoteAddress(request);
-        // Tomcat removes the forwarding header of a trusted proxy. If one is left, an untrusted proxy has relayed the
-        // request.
+        // Tomcat removes a trusted proxy's forwarding header, so one that is left shows an untrusted proxy.
         boolean isForwarded = request.getHeader("X-Forwarded-For") != null || request.getHeader("Forwarded") != null;
         return request.isSecure() || (from != null && from.isLoopbackAddress() && !isForwarded)
                 ? null
@@ -36,13 +35,12 @@ public final class RequestSecurityChecks {
                                 + " behind a TLS proxy set server.forward-headers-strategy=native (docs/explanation/security.md)");
     }
 
-    /** The request must not come from a page of another origin. */
     public static @Nullable Problem checkSameOrigin(HttpServletRequest request) {
         String own = request.getScheme() + "://" + request.getHeader(HttpHeaders.HOST);
-        boolean isOwn = ALLOWED_FETCH_SITES.containsAll(Collections.list(request.getHeaders("Sec-Fetch-Site")))
+        boolean isSameOrigin = ALLOWED_FETCH_SITES.containsAll(Collections.list(request.getHeaders("Sec-Fetch-Site")))
                 && Collections.list(request.getHeaders(HttpHeaders.ORIGIN)).stream()
                         .allMatch(own::equalsIgnoreCase);
-        return isOwn
+        return isSameOrigin
                 ? null
                 : OperatorProblem.ORIGIN_FOREIGN.toProblem("requests from pages of other sites are refused");
     }

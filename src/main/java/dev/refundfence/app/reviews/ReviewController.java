@@ -111,9 +111,9 @@ class ReviewController {
         RefundKey key = parseRefundKey(caller, operationKey);
         // Read the version (which a decision must quote) before the details, so that it never covers a change the
         // operator has not seen.
-        ReviewStateResponse standing = ReviewStateResponse.of(service.reviewStateOrThrow(new Subject.OfRefund(key)));
+        ReviewStateResponse reviewState = ReviewStateResponse.of(service.reviewStateOrThrow(new Subject.OfRefund(key)));
         RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
-        return new RefundResponse(details, standing);
+        return new RefundResponse(details, reviewState);
     }
 
     /**

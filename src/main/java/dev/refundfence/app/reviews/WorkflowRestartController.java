@@ -77,8 +77,7 @@ class WorkflowRestartController {
         var about = OperatorActions.ActionTarget.refund(key, amount);
         actions.record(new Action(operator.getName(), OperatorActions.Kind.RESTART_WORKFLOW, about, null, why));
         try {
-            // The operator's reason is kept out of Temporal's history, because it may be personal and could not be
-            // erased there.
+            // The operator's reason stays out of Temporal's history too.
             boolean ended = terminate(key, "replaced by " + operator.getName());
             RefundStarts.wake(client, refund);
             LOG.info("The run of {} was replaced", key);

@@ -23,8 +23,7 @@ final class SettlementFileCheck {
 
     private static final int MAX_LINES = 1_000_000;
 
-    // A refund may be listed as paid, as returned, and again. The limit exists because all lines of a refund are loaded
-    // at once.
+    // A refund may have several lines: paid, returned, paid again. Limited because all are loaded at once.
     private static final int MAX_LINES_PER_REFUND = 10;
 
     // Limits the sum of all lines, so that no total that is computed from the file overflows a long.

@@ -52,14 +52,13 @@ public final class Settlements {
     // How long an upload waits for the result. A typical day's file is done by then, so the operator need not poll.
     private static final Duration UPLOAD_WAIT = Duration.ofSeconds(3);
 
-    // A file with no refund that we know seems to be another account's, but only from this size: a smaller one may hold
-    // just the refunds of
-    // other systems that share the account.
+    // From this size on, a file with no refund that we know is taken for another account's. A smaller one may hold only
+    // the refunds of other systems that share the account.
     private static final int MIN_LINES_FOR_ACCOUNT_WARNING = 20;
 
     private static final long MAX_BYTES = 1L << 30;
     private static final int MAX_NAME_LENGTH = 200;
-    private static final int FILES_LISTED = 100;
+    private static final int MAX_FILES_LISTED = 100;
 
     private final List<SettlementAccount> accounts;
     private final SettlementFiles files;
@@ -80,7 +79,6 @@ public final class Settlements {
         this.bulkhead = bulkhead;
     }
 
-    /** The providers for which files can be uploaded. */
     public List<SettlementAccount> accounts() {
         return accounts;
     }
@@ -132,11 +130,11 @@ public final class Settlements {
                     provider,
                     file.content().refundLines());
             // A separate thread also uses the workers' connection pool, whose time-outs are longer than a request's.
-            Runnable whenStored = releaseSlot;
+            Runnable releaseSlotWhenDone = releaseSlot;
             storing = Thread.ofPlatform()
                     .daemon()
                     .name("settlement-" + file.id())
-                    .start(() -> storeAndCompare(file, upload, account, whenStored));
+                    .start(() -> storeAndCompare(file, upload, account, releaseSlotWhenDone));
             awaitBriefly(storing);
             return fileOrThrow(file.id());
         } finally {
@@ -163,7 +161,6 @@ public final class Settlements {
         };
     }
 
-    /** The file with its progress. */
     public SettlementFile fileOrThrow(long id) {
         SettlementFile file = files.find(id);
         if (file == null) {
@@ -172,9 +169,8 @@ public final class Settlements {
         return file;
     }
 
-    /** The last hundred files, newest first. */
     public List<SettlementFile> newestFiles() {
-        return files.newest(FILES_LISTED);
+        return files.newest(MAX_FILES_LISTED);
     }
 
     /**
@@ -187,7 +183,6 @@ public final class Settlements {
                 file, accountOrThrow(file.content().provider()).delay(), since == null ? null : parseSince(since));
     }
 
-    /** Throws unless the text is a valid reason for {@link #explain}. */
     public static void checkReason(String reason) {
         if (reason.isBlank() || reason.length() > MAX_REASON_LENGTH) {
             throw new ProblemException(
@@ -313,7 +308,6 @@ public final class Settlements {
                         new ProblemException(RequestProblem.NOT_FOUND, "no provider is configured under this name"));
     }
 
-    /** Parses the parameter {@code since} of {@link #statement}. */
     public static Instant parseSince(String text) {
         String rule = "since must be a day like 2026-12-24 (UTC), or a time like 2026-12-24T00:00:00+01:00";
         if (!text.matches("2\\d{3}-.*")) {

@@ -37,15 +37,14 @@ public final class Outbox {
      * An event taken from the outbox for delivery.
      *
      * @param id the same in every try
-     * @param type the event type, as receivers see it
      * @param happenedAt when the change was made; the events of one refund are in this order
      * @param payload the refund at that time, as JSON
-     * @param tries how often it was taken, this time included
+     * @param tries how often it was taken for delivery, this time included
      * @param age how long ago its first try began, by the database's clock
      */
     public record OutgoingEvent(String id, String type, Instant happenedAt, String payload, int tries, Duration age) {}
 
-    /** One delivery try. Its number shows whether another sender has taken the event since. */
+    /** One attempt to deliver an event. If the event's stored {@code tries} exceeds {@code number}, another sender has taken it since. */
     public record DeliveryTry(String eventId, int number) {}
 
     /**
@@ -149,9 +148,8 @@ public final class Outbox {
         Instant now = DatabaseClock.read(sql);
         Instant leaseEnd = now.plus(lease);
         Map<Long, Instant> blocked = blockedUntil(sql, due);
-        // Postpone each event that is behind another of its refund until that one's next try. It becomes due sooner if
-        // the earlier event is
-        // delivered or given up.
+        // An event must wait for earlier events of its refund, so postpone it until their next try. It becomes due
+        // sooner if they are delivered or given up.
         blocked.forEach((id, until) -> sql.update(OUTBOX_EVENTS)
                 .set(OUTBOX_EVENTS.NEXT_TRY_AT, until.isAfter(leaseEnd) ? until : leaseEnd)
                 .where(OUTBOX_EVENTS.ID.eq(id))
@@ -179,9 +177,8 @@ public final class Outbox {
                 .from(OUTBOX_EVENTS)
                 .straightJoin(earlier.forceIndex("ix_outbox_events_job"))
                 .on(earlier.JOB_ID.eq(OUTBOX_EVENTS.JOB_ID), earlier.ID.lt(OUTBOX_EVENTS.ID))
-                // Events about money that left outside our refunds are ordered too. If that money is reassigned to
-                // another caller's
-                // payment, the new caller's events must not wait for the former caller's.
+                // Events about a refund made elsewhere or a chargeback are ordered too. If that money is reassigned to
+                // another caller's payment, the new caller's events must not wait for the former caller's.
                 .and(earlier.CALLER.eq(OUTBOX_EVENTS.CALLER))
                 .where(OUTBOX_EVENTS.ID.in(ids(due)), earlier.NEXT_TRY_AT.isNotNull())
                 .groupBy(OUTBOX_EVENTS.ID)

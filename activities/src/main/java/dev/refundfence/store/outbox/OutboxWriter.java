@@ -14,16 +14,11 @@ import java.util.UUID;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes outgoing events, each in the transaction of the change that it reports. They are delivered later, at least
- * once.
- */
+/** Writes outgoing events, each in the transaction of the change that it reports. They are delivered later, at least once. */
 public final class OutboxWriter {
     private OutboxWriter() {}
 
-    /**
-     * Writes an event about a refund. {@code moved}: the amount paid, which may differ from the requested one; null if nothing was paid.
-     */
+    /** {@code moved}: the amount paid, which may differ from the requested one; null if nothing was paid. */
     public static void publish(DSLContext sql, String type, RefundJobsRecord row, @Nullable Money moved) {
         insert(sql, row.getCaller(), row.getId(), type, refundPayload(row, moved), row.getUpdatedAt());
     }
@@ -54,7 +49,7 @@ public final class OutboxWriter {
                 now);
     }
 
-    /** Writes an event about a batch. All batch events have the {@code job_id} 0, so each caller gets its own in order. */
+    /** All events about batches have the {@code job_id} 0, so each caller receives them in the order of writing. */
     public static void publishBatch(DSLContext sql, String type, String caller, ObjectNode batch, Instant now) {
         insert(sql, caller, 0, type, batch.toString(), now);
     }

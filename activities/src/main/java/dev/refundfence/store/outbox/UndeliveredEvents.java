@@ -31,10 +31,7 @@ public final class UndeliveredEvents {
     /**
      * An undelivered event, as the review API lists it.
      *
-     * @param id its database id
      * @param eventId its {@code webhook-id} header
-     * @param type the event type
-     * @param caller the caller of its refund or payment
      * @param operationKey the operation key of its refund; for money that left a payment outside our refunds, that money's reference; empty
      *     for a batch
      * @param happenedAt when the change was made
@@ -96,9 +93,8 @@ public final class UndeliveredEvents {
         });
     }
 
-    /** Lists the events whose column {@code since} is set, ordered by it. */
-    private List<UndeliveredEvent> page(Field<Instant> since, @Nullable PageCursor after, int limit) {
-        Condition behind = PageCursor.newerThan(after, since, OUTBOX_EVENTS.ID);
+    private List<UndeliveredEvent> page(Field<Instant> sortTime, @Nullable PageCursor after, int limit) {
+        Condition afterCursor = PageCursor.newerThan(after, sortTime, OUTBOX_EVENTS.ID);
         return transactions.read(sql -> sql.select(OUTBOX_EVENTS.fields())
                 .select(OUTBOX_EVENTS.CREATED_AT.as("happened_at"))
                 .select(DSL.coalesce(REFUND_JOBS.OPERATION_KEY, OUTFLOWS.REFERENCE, DSL.inline(""))
@@ -108,9 +104,9 @@ public final class UndeliveredEvents {
                 .on(OUTFLOWS.ID.eq(OUTBOX_EVENTS.JOB_ID.neg()))
                 .leftJoin(REFUND_JOBS)
                 .on(REFUND_JOBS.ID.eq(OUTBOX_EVENTS.JOB_ID))
-                .where(since.isNotNull())
-                .and(behind)
-                .orderBy(since, OUTBOX_EVENTS.ID)
+                .where(sortTime.isNotNull())
+                .and(afterCursor)
+                .orderBy(sortTime, OUTBOX_EVENTS.ID)
                 .limit(limit)
                 .fetchInto(UndeliveredEvent.class));
     }

@@ -44,7 +44,6 @@ public record AuditLog(Transactions transactions) {
             return amountMinor == null || currency == null ? null : new Money(amountMinor, currency);
         }
 
-        /** Where the page after this entry begins. */
         public PageCursor cursor() {
             return new PageCursor(at, id);
         }

@@ -43,18 +43,12 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
     static final Field<Long> ID = DSL.field(DSL.name("candidates", "id"), Long.class);
     static final Field<Instant> AT = DSL.field(DSL.name("candidates", "at"), OUTFLOWS.BOOKED_AT.getDataType());
 
-    /**
-     * One window.
-     *
-     * @param table named {@code candidates}, with the columns {@link #ID} and {@link #AT}
-     * @param last the window's last row; null if no window follows
-     */
+    /** {@code table} is named {@code candidates}, with the columns {@link #ID} and {@link #AT}. {@code last}: null if no window follows. */
     record Window(Table<?> table, @Nullable PageCursor last) {}
 
     /** A range of one index. Either the index orders its rows by time, or they are few enough to sort. */
     record Range(Table<?> index, Condition condition) {
 
-        /** A range of the index of {@code refund_jobs} that has this name. */
         Range(String index, Condition condition) {
             this(REFUND_JOBS.forceIndex(index), condition);
         }
@@ -85,8 +79,8 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
                 : byRequestTime(filter, narrower, SCATTERED_WINDOW_SIZE);
     }
 
-    // Orders by the time of the request. With paidOnly the filter's period is about the time of payment, so its start
-    // is not applied here: a refund may have been requested long before it was paid.
+    // With paidOnly the filter's period is about when refunds were paid. Its start is then not applied to the request
+    // time, because a refund may have been requested long before it was paid.
     private static Candidates byRequestTime(RefundFilter filter, List<Range> ranges, int size) {
         Condition period = within(REFUND_JOBS.CREATED_AT, filter.paidOnly() ? null : filter.from(), filter.until());
         return new Candidates(ranges, REFUND_JOBS.CREATED_AT, REFUND_JOBS.ID, period, size);
@@ -109,10 +103,10 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
         }
         String ofAllCallers = filter.provider() == null ? "ix_refund_jobs_state" : "ix_refund_jobs_provider_state";
         String index = caller == null ? ofAllCallers : "ix_refund_jobs_caller_state";
-        Condition owner = caller == null ? equalIfGiven(REFUND_JOBS.PROVIDER, filter.provider()) : caller;
+        Condition ofCallerOrProvider = caller == null ? equalIfGiven(REFUND_JOBS.PROVIDER, filter.provider()) : caller;
         return filter.states().stream()
                 .map(state ->
-                        new Range(index, REFUND_JOBS.STATE.eq(state.word()).and(owner)))
+                        new Range(index, REFUND_JOBS.STATE.eq(state.word()).and(ofCallerOrProvider)))
                 .toList();
     }
 

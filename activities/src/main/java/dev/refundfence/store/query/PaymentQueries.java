@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads payments for display to operators. Nothing that moves money relies on these queries. Thread-safe. */
 public record PaymentQueries(Transactions transactions) {
-    /** The most disputes or payments that one query returns. */
     public static final int MAX_ROWS = 50;
 
     /** A payment, its disputes (the newest first) and operators' decisions about it (the oldest first). */
@@ -59,7 +58,7 @@ public record PaymentQueries(Transactions transactions) {
         });
     }
 
-    /** A payment that operators should look at, with the time of the dispute report or refund that is the reason. */
+    /** A payment that operators should look at. {@code at}: the time of the dispute report or refund for which it is flagged. */
     public record FlaggedPayment(String caller, String paymentId, Instant at) {}
 
     /**

@@ -41,7 +41,7 @@ public record QueuePositions(Transactions transactions, Function<String, @Nullab
      */
     public record QueuePosition(long position, @Nullable Instant expectedSendAt) {
 
-        /** {@link #MAX_POSITION}, for the desk's template. */
+        /** Exists because the operators' web page reads the constant through this method. */
         public int maxPosition() {
             return MAX_POSITION;
         }

@@ -13,16 +13,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Everything stored about one refund, for display. Times are the database's, in UTC; amounts are in minor units.
  *
- * @param refund its row
  * @param claims each time that a worker took the refund in order to call the provider, oldest first
  * @param evidence the provider's replies, webhooks and other reports, in the order of storing
  * @param transitions every change of its state, oldest first
  * @param resolutions what operators proposed or applied, oldest first
  * @param hold why it waits without a time limit, such as for an approval, as a {@link HoldReason#word}; null if it does not
- * @param stopReason the {@link StopReason#word} of the reason why its calls do not reach the provider; null if nothing
- *     stops them
- * @param cancelRequested whether its caller has cancelled it after a failover, so that it is neither sent nor paid by
- *     transfer
+ * @param stopReason why its calls do not reach the provider, as a {@link StopReason#word}; null if nothing stops them
+ * @param cancelRequested whether its caller has cancelled it after a failover, so that it is neither sent nor paid by bank transfer
  * @param requestedBy the operator who asked for it; null if its caller did
  */
 public record RefundDetails(
@@ -125,8 +122,8 @@ public record RefundDetails(
      *
      * @param status waiting, requested (a refund that needs an approval before its send), applied, rejected or outdated
      * @param effect what it does to the money, such as {@code book 15.00 EUR}
-     * @param effectKind the first part of {@code effect}. Like the amount and currency that follow, it is null for an
-     *     operator's refund request
+     * @param effectKind the verb of {@code effect}; null, like {@code effectMinor} and {@code effectCurrency}, for an operator's refund
+     *     request
      */
     public record ResolutionRow(
             long id,

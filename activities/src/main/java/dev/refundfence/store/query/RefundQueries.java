@@ -52,20 +52,19 @@ public record RefundQueries(Transactions transactions) {
     /** A refund with its caller's reason and metadata, which may hold personal data. */
     public record RefundWithExtras(RefundDetails.Refund refund, ValidRefundRequest.Extras extras) {}
 
-    /** The refund; null if this caller has none with that key. */
+    /** Null if this caller has no refund with that key. */
     public @Nullable RefundWithExtras find(RefundKey key) {
         return transactions.read(sql -> selectRefund(sql)
                 .from(REFUND_JOBS)
                 .where(Jobs.hasKey(key), VisibleCallers.condition(REFUND_JOBS.CALLER))
-                .fetchOne(RefundQueries::withExtras));
+                .fetchOne(RefundQueries::toRefundWithExtras));
     }
 
-    /** Selects the columns that {@link #withExtras} needs: the refund's row and its bank reference. */
     static SelectSelectStep<Record> selectRefund(DSLContext sql) {
         return sql.select(REFUND_JOBS.fields()).select(BANK_REFERENCE.as("bank_reference"));
     }
 
-    static RefundWithExtras withExtras(Record row) {
+    static RefundWithExtras toRefundWithExtras(Record row) {
         RefundDetails.Refund refund = row.into(RefundDetails.Refund.class);
         Map<String, String> metadata = Jobs.metadata(refund.operationKey(), row.get(REFUND_JOBS.METADATA));
         return new RefundWithExtras(
@@ -73,7 +72,7 @@ public record RefundQueries(Transactions transactions) {
                 new ValidRefundRequest.Extras(row.get(REFUND_JOBS.REASON), metadata, row.get(REFUND_JOBS.BULK)));
     }
 
-    /** Everything about that refund; null if there is none. */
+    /** Null if there is no such refund. */
     public @Nullable RefundDetails details(RefundKey key) {
         return transactions.read(sql -> {
             RefundJobsRecord refund = Jobs.find(sql, key);
@@ -89,10 +88,7 @@ public record RefundQueries(Transactions transactions) {
         });
     }
 
-    /**
-     * The payment's refunds that are paid or may still be paid. Those with the amount {@code firstMinor} come first;
-     * then closed ones come before open ones, and larger before smaller.
-     */
+    /** The payment's refunds that are paid or may still be paid. Order: amount equal to {@code firstMinor}, then closed, then largest. */
     public List<RefundDetails.Refund> paidOrOpen(Caller caller, String paymentId, long firstMinor, int limit) {
         return transactions.read(sql -> {
             PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);

@@ -30,10 +30,8 @@ import org.jooq.TableField;
 import org.jooq.impl.DSL;
 
 /**
- * Turns the text of the operators' search box into SQL. It may be an id, a bank reference or an amount, and is searched as each of these.
- *
- * @param ranges the index ranges that contain all matches
- * @param matches selects the matches in {@code refund_jobs}
+ * Turns the text of the operators' search box into SQL, trying it as an id, a bank reference and an amount. {@code matches} selects the
+ * matching rows of {@code refund_jobs}, which all lie in the index {@code ranges}.
  */
 record SearchText(List<Range> ranges, Condition matches) {
 
@@ -122,8 +120,8 @@ record SearchText(List<Range> ranges, Condition matches) {
                 .fetch();
     }
 
-    // The names of all callers. The unique keys of payments and refunds begin with the caller, so a query for an id
-    // lists these few names in order to use those keys, and needs no further index.
+    // The unique keys of payments and refunds begin with the caller, so a search by id lists all callers' names to use
+    // those keys.
     static List<String> callers(DSLContext sql) {
         // One query for each caller, because SELECT DISTINCT would read the whole primary key in MariaDB.
         UnaryOperator<String> next = last -> sql.select(DSL.min(PAYMENTS.CALLER))

@@ -36,9 +36,7 @@ import org.jspecify.annotations.Nullable;
  * provider; later ones appear as these are dealt with. Thread-safe.
  */
 public record WorkList(Transactions transactions) {
-    /**
-     * The cause of a refund that waits because the merchant's balance at the provider is too low, whether it was refused or queued there.
-     */
+    /** The {@link OpenReview#cause} of a refund that the provider has refused or queued because the merchant's balance there is too low. */
     public static final String LOW_BALANCE = ReviewReason.INSUFFICIENT_BALANCE.word();
 
     private static final Set<String> OTHER_LISTED_WAITS = Set.of(
@@ -62,7 +60,7 @@ public record WorkList(Transactions transactions) {
     /** The refunds of one cause in one currency. {@code minor}: their sum. */
     public record Total(String cause, String currency, int count, BigDecimal minor) {}
 
-    /** The order of the list. Ties are broken by age. */
+    /** Ties are broken by age. */
     public enum SortOrder {
         /** The longest waiting first. */
         AGE,
@@ -101,7 +99,7 @@ public record WorkList(Transactions transactions) {
                         .fetchInto(OpenReview.class));
     }
 
-    /** The refund's entry in the list; null if the refund does not wait for a person. */
+    /** Null if the refund does not wait for an operator. */
     public @Nullable OpenReview find(RefundKey key) {
         return transactions
                 .read(sql -> Optional.ofNullable(Jobs.find(sql, key))
@@ -110,7 +108,6 @@ public record WorkList(Transactions transactions) {
                 .orElse(null);
     }
 
-    /** The whole list, summed by cause and currency. */
     public List<Total> totals() {
         Field<String> cause = CAUSE.as("cause");
         return transactions.read(sql -> sql.select(cause, CURRENCY, DSL.count(), DSL.sum(AMOUNT))
@@ -120,10 +117,7 @@ public record WorkList(Transactions transactions) {
                 .fetch(Records.mapping(Total::new)));
     }
 
-    /**
-     * Takes refunds whose money has come back off the list, and writes the audit log. Ids of other refunds are ignored.
-     * Returns how many were taken off.
-     */
+    /** Takes bounced refunds off the list, and writes the audit log. Ignores ids of other refunds. Returns how many it took off. */
     public int markReturnsHandled(List<Long> ids, String operator, String reason) {
         return transactions.write(sql -> {
             List<RefundJobsRecord> open = sql.selectFrom(REFUND_JOBS)

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 record BookingRules(DecisionFacts facts) {
 
     /**
-     * One operator suffices only if the named outflow is confirmed, not pending, and the only one that pays this refund, and if the amount
-     * is within the four-eyes threshold.
+     * One operator suffices only if the provider's refund that they name is confirmed as paid, is the only outflow that pays our refund,
+     * and is small enough for one operator to decide.
      */
     boolean needsSecondOperator(Details details, OperatorPermissions permissions) {
         OutflowsRecord row = namedOutflow(details);
@@ -35,7 +35,7 @@ record BookingRules(DecisionFacts facts) {
                 || !Outflows.toOutflow(row).isConfirmed()
                 // The provider has not confirmed the outflow, and only a settlement file or an operator reported it.
                 || (row.getProven() == null && Outflows.toOutflow(row).source().isRefutable())
-                // Operators once decided on this outflow or relied on it, and that decision no longer stands.
+                // An earlier operators' decision was about this outflow or relied on it, and no longer stands.
                 || (row.getWatched() && !row.getOverruled())
                 || !moved.equals(Outflows.toOutflow(row).amount())
                 || facts.books().outflowsOf(facts.refund()).stream().anyMatch(other -> other.id() != row.getId())
@@ -47,7 +47,7 @@ record BookingRules(DecisionFacts facts) {
                 || !permissions.mayDecideAlone(moved);
     }
 
-    /** What an operator will probably enter: the outflow that pays the refund, or else one that may have paid it. */
+    /** The provider refund id and amount that an operator will probably enter: of the outflow that pays, or may have paid, the refund. */
     Details likelyDetails() {
         Observation unclear = newestUnclearLookUp();
         if (unclear != null
@@ -114,7 +114,7 @@ record BookingRules(DecisionFacts facts) {
                     "the refund is booked as " + outflow.describe()
                             + " already, which is pending; wait for it, or use accept_difference");
         }
-        // Operators may replace an amount that the provider has not confirmed, but only by giving moved_minor.
+        // Operators may replace the outflow's amount if the provider has not confirmed it, and they give moved_minor.
         boolean isReportedAmountFinal = outflow.status().proven() != null || details.movedMinor() == null;
         return reported == null || !isReportedAmountFinal || reported.equals(details.moved(facts.requestedAmount()))
                 ? null
@@ -130,7 +130,7 @@ record BookingRules(DecisionFacts facts) {
                 "the provider's refund of that id belongs to another refund or payment");
     }
 
-    /** Whether our own send made the provider's refund that the operator names. One of another amount may have been made by hand. */
+    /** Whether our own request made the provider's refund that the operator names. If its amount differs, a person may have made it. */
     boolean isResultOfOurSend(Details details) {
         return facts.outflowsPayingRefund(Kind.REFUND).stream()
                 .anyMatch(outflow -> outflow.reference().equals(details.providerRefundId())

@@ -59,7 +59,6 @@ record DecisionFacts(
         return read(payment.sql, payment.row, payment.allBooks(), job);
     }
 
-    /** Reads the facts without a lock, for display. */
     static DecisionFacts readWithoutLock(DSLContext sql, PaymentsRecord payment, @Nullable RefundHistory job) {
         return read(sql, payment, PaymentTables.readBooks(sql, payment), job);
     }
@@ -74,13 +73,12 @@ record DecisionFacts(
         return new DecisionFacts(sql, payment, books, Cases.findAll(sql, payment), job, newest);
     }
 
-    /** Reads the facts again, after this transaction has changed something. */
     DecisionFacts readAgain() {
         lockedPayment().flush();
         return of(lockedPayment(), job);
     }
 
-    /** The locked payment. Do not call it after {@link #readWithoutLock}, which must take no lock. */
+    /** Do not call this on facts from {@link #readWithoutLock}: those are for display, which must take no lock. */
     LockedPayment lockedPayment() {
         return LockedPayment.lockExisting(sql, payment.getCaller(), payment.getPaymentId());
     }
@@ -89,7 +87,6 @@ record DecisionFacts(
         return Disputes.isDisputed(payment);
     }
 
-    /** Selects the resolutions about the same refund or payment. */
     Condition isAboutSameSubject() {
         return isAbout(payment, job);
     }
@@ -105,7 +102,7 @@ record DecisionFacts(
                                 : REVIEW_RESOLUTIONS.JOB_ID.eq(job.row().getId()));
     }
 
-    /** The refund's row. Like every method that needs the refund, it throws for a decision about the payment. */
+    /** Like every method that needs the refund, this throws if the decision is about the payment. */
     RefundJobsRecord refundRow() {
         return Objects.requireNonNull(job).row();
     }
@@ -118,7 +115,7 @@ record DecisionFacts(
         return Jobs.amount(refundRow());
     }
 
-    /** Whether two operators have confirmed a transfer for the refund. */
+    /** Whether two operators have confirmed that a bank transfer paid the refund. */
     boolean isTransferConfirmed() {
         return outflowsPayingRefund(Outflow.Kind.TRANSFER).stream().anyMatch(Outflow::isConfirmed);
     }
@@ -147,7 +144,7 @@ record DecisionFacts(
                 .orElse(null);
     }
 
-    /** Whether the case's refund has paid the customer less than the caller was told, ignoring the payment's other outflows. */
+    /** Whether the refund that this question for operators is about has, by itself, paid the customer less than we told the caller. */
     boolean isUnderpaid(CasesRecord named) {
         return named.getJobId() != null
                 && (books.shortfall(books.refund(named.getJobId()), List.of()) != 0
@@ -264,7 +261,7 @@ record DecisionFacts(
         return Sha256.hex(facts.toString()).substring(0, VERSION_LENGTH);
     }
 
-    /** In {@link #version}, because even a webhook that changes no outflow may be newer than what the operator saw at the provider. */
+    /** Part of {@link #version}: a new webhook must void an operator's decision even if it changes no outflow: they did not see it. */
     private int countOutflowWebhooks() {
         return sql.selectCount()
                 .from(OUTFLOWS)
@@ -288,7 +285,7 @@ record DecisionFacts(
     /**
      * Whether this decision, which waits for a second operator, can still be approved. An operator's proposal lapses when the
      * {@link #version} changes. A refund request that waits for approval stays valid while the refund is open and unchanged, because nobody
-     * would propose it again. Changes of its payment show in its {@link #effect} instead.
+     * would propose it again. If its payment changes, the {@link #effect} that the approver must quote changes instead.
      */
     boolean isCurrent(ReviewResolutionsRecord proposal) {
         return switch (proposal.getStatus()) {

@@ -55,7 +55,10 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
                 : refused;
     }
 
-    /** Whether the provider has answered neither a send nor any look-up since, or a failover may have lost a send that none can find. */
+    /**
+     * Whether the provider has answered neither a send nor any look-up since. Where a look-up needs the provider's refund id: whether a
+     * failover may have lost a send, which no look-up can then find.
+     */
     boolean isProviderSilent() {
         return contract.lookup().findsWithoutId()
                 ? facts().lastUnansweredSendAt()
@@ -103,7 +106,7 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
                 || facts().trust().mayLostKeyHaveExpired(contract, history.now());
     }
 
-    // Such a refund need not wait: RefundPolicy puts it in review only when no recorded send can still be executed.
+    // Operators need not wait then: RefundPolicy starts such a review only when no recorded send can still be executed.
     private boolean isInReviewAfterFailure() {
         return isInReview() && facts().failoverDoubt() == null && history.hasRetryableFailure();
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Lists and dismisses orphans: reports of a provider that match none of our refunds or payments. */
 public final class Orphans {
 
-    /** How many provider reports without a refund of ours one query examines. Dismissed orphans stay in the table, so it needs a bound. */
+    /** The most provider reports that one query examines. A limit is needed because dismissed orphans stay in the table. */
     public static final int SCAN_LIMIT = 10_000;
 
     private static final Table<?> OBSERVATIONS_BY_JOB =
@@ -62,16 +62,11 @@ public final class Orphans {
      * A provider's report of a refund that is not ours.
      *
      * @param id its row in {@code provider_observations}
-     * @param provider the provider's name
-     * @param account the merchant account it belongs to
-     * @param kind the value of {@code provider_observations.kind}
      * @param providerKey the merchant reference that it names; null if none
      * @param providerRefundId the provider's id that it names; null if none was understood
      * @param outcome what it reports, in our word, such as {@code succeeded}; {@code unknown} if it was not understood
      * @param statusWord the provider's status; null if none
-     * @param amountMinor what it says was refunded, in minor units; null if it does not say
-     * @param currency of that amount; null with it
-     * @param receivedAt when it was stored
+     * @param amountMinor what it says was refunded; null, like {@code currency}, if it does not say
      * @param payload truncated to {@link Reviews#MAX_PAYLOAD_LENGTH} characters
      */
     public record Orphan(
@@ -155,9 +150,7 @@ public final class Orphans {
         return notExists(DISMISSED_ORPHANS, DISMISSED_ORPHANS.OBSERVATION_ID.eq(observation.ID));
     }
 
-    /**
-     * Equals NOT EXISTS, but makes MySQL probe an index for each row. For a real NOT EXISTS it may first read the whole subquery's table.
-     */
+    /** Like NOT EXISTS, but makes MySQL probe an index for each row. For a real NOT EXISTS it may first read the subquery's whole table. */
     static Condition notExists(Table<?> table, Condition... which) {
         return DSL.field(DSL.selectCount().from(table).where(which)).eq(DSL.inline(0));
     }

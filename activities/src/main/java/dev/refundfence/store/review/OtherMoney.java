@@ -29,7 +29,7 @@ public record OtherMoney(long outsideMinor, long refundsMinor, long newestRefund
                 others.stream().anyMatch(other -> other.amountMinor() == own.amountMinor()));
     }
 
-    /** The refunds that have succeeded or are open, and those that ended unpaid but are now reported as paid. */
+    /** The succeeded and open refunds, and those that we ended as unpaid but that the provider seems to have paid after all. */
     public static List<PaymentBooks.Refund> paidOrOpen(PaymentBooks books) {
         return books.refunds().stream()
                 .filter(refund -> refund.state() == RefundState.SUCCEEDED

@@ -31,9 +31,7 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
                     + " here, and have the caller correct the id (POST /v1/payments/{id}/correction); if a refund was sent, the caller must"
                     + " register the right payment anew");
 
-    /**
-     * What to ask the provider before this decision; null if nothing. A decision to send needs nothing: the send reads the payment itself.
-     */
+    /** What to ask the provider before this decision; null if nothing, as for a send, which fetches the payment itself. */
     @Nullable
     PaymentQuery query(Resolution resolution, boolean isApproval) {
         long amountMinor = facts.job() == null ? 0 : facts.requestedAmount().minor();
@@ -44,23 +42,23 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
 
     private boolean needsRead(Resolution resolution, boolean isApproval) {
         if (resolution == Resolution.RECORD_TRANSFER) {
-            // Read only at the approval: a proposed transfer must lower the balance at once, or a refund could be sent
-            // during the read. The read verifies the payment's id, which a refund confirmed by the provider has done
-            // already.
+            // Fetch the payment only at the approval: a proposed transfer must lower the balance at once, or a refund
+            // could be sent during the call. The call verifies the payment's id, which is unnecessary if the provider
+            // has confirmed a refund under it.
             return isApproval
                     && facts.books().outflows().stream()
                             .noneMatch(outflow -> outflow.kind() == Kind.REFUND
                                     && outflow.status().proven() == ReportedRefund.Status.SUCCEEDED);
         }
         return needsCurrentOutflows(resolution)
-                || (resolution == Resolution.CONFIRM_NOTHING_MOVED && hasUnresolvedSendWithoutKey());
+                || (resolution == Resolution.CONFIRM_NOTHING_MOVED && hasUnresolvedNonIdempotentSend());
     }
 
-    private boolean hasUnresolvedSendWithoutKey() {
+    private boolean hasUnresolvedNonIdempotentSend() {
         return facts.job() != null && facts.refund().isInFlightWithoutKey();
     }
 
-    // Whether the provider's refunded total has grown since our last call: its only sign of a send executed late.
+    // A rise in the payment's refunded total at the provider is our only sign that it executed our send late.
     private boolean hasTotalChangedSinceLastCall(RefundedTotal total) {
         return facts.sql()
                 .selectFrom(REFUND_ATTEMPTS)
@@ -83,9 +81,7 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
     /** The provider's answer to {@link #query}, and the database's time before the call. The refunds that it lists are stored already. */
     record CompletedRead(PaymentRead answer, Instant askedAt) {}
 
-    /**
-     * Why the read's result, or a refund that may be under way, forbids the decision; else null. {@code read} is null if none was needed.
-     */
+    /** Why the fetched payment, or a refund that may be under way, forbids the decision; else null. {@code read}: null if not needed. */
     @Nullable
     Refused refusal(Resolution resolution, @Nullable CompletedRead read) {
         Refused refused = read == null ? null : refusal(resolution, read.answer());
@@ -93,7 +89,8 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
             return refused;
         }
         Instant askedAt = read == null ? facts.history().now() : read.askedAt();
-        // Such a refund may be this payment's. We hold the payment's lock, so none can be attached to it unnoticed.
+        // A provider's refund whose payment is still unknown may be this payment's. We hold the payment's lock, so none
+        // can be attached to it unnoticed.
         if (RefundsWithoutPayment.ofAnyAmount(facts.sql(), facts.refundRow()).mustBeAwaited(contract, askedAt)) {
             return new Refused(
                     Obstacle.MAY_BE_PAID,

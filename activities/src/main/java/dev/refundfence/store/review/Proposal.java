@@ -47,10 +47,8 @@ public record Proposal(
     }
 
     /**
-     * Why the operator decides so. Both parts have at most 1000 characters, the size of their columns. The review API allows 500.
-     *
-     * @param evidence what the operator has checked, or where to find it
-     * @param reason free text
+     * Why the operator decides so. {@code evidence}: what they have checked, or where to find it. Both texts have at most 1000 characters,
+     * the size of their columns; the review API allows 500.
      */
     public record Justification(String evidence, String reason) {}
 

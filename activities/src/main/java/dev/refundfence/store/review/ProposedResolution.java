@@ -73,7 +73,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         return row.getStatus().equals(Resolutions.WAITING) || row.getStatus().equals(Resolutions.REQUESTED);
     }
 
-    /** The operator who proposed it; null if a caller asked for the refund. */
+    /** The operator who proposed the decision or asked for the refund; null if a caller asked for it. */
     @Nullable
     String author(DecisionFacts facts) {
         return resolution() == Resolution.SEND ? facts.refundRow().getRequestedBy() : row.getProposedBy();
@@ -109,7 +109,6 @@ record ProposedResolution(ReviewResolutionsRecord row) {
                 row.getDisputeId());
     }
 
-    /** Writes to the audit log what the operator has done with this proposal. */
     void writeAuditLog(DecisionFacts facts, OperatorActions.Kind kind, String operator, String reason) {
         RefundHistory job = facts.job();
         Money amount = facts.amount(details());

@@ -9,13 +9,9 @@ import dev.refundfence.core.LowerCaseEnum;
 public enum Resolution implements LowerCaseEnum {
     /** Ask the provider again what became of the refund. */
     LOOK_UP_AGAIN,
-    /**
-     * Send a refund that waits for approval. No operator chooses this: it is stored with the refund request, for an approver to confirm.
-     */
+    /** Send a refund that waits for approval. No operator chooses this: it is stored with the request, for an approver to confirm. */
     SEND,
-    /**
-     * Send the refund again: under the same idempotency key, or under a new one if the provider would only repeat its refusal to the old.
-     */
+    /** Send the refund again, under the same idempotency key, or under a new one if the provider would only repeat its refusal. */
     SEND_AGAIN,
     /** Another outflow of the payment has already paid the customer this money. The refund ends, and nothing more is paid. */
     ALREADY_PAID,
@@ -27,9 +23,9 @@ public enum Resolution implements LowerCaseEnum {
     CONFIRM_NOTHING_MOVED,
     /** The customer is paid by bank transfer, and the refund is never sent. The transfer lowers the balance even before it is approved. */
     PAID_ANOTHER_WAY,
-    /** The customer has the money of this outflow. */
+    /** The outflow that the operator names really reached the customer, so it lowers the payment's refundable balance. */
     CONFIRM_OUTFLOW,
-    /** This outflow never happened, came back, or is counted twice. */
+    /** The outflow that the operator names never happened, came back, or is recorded twice, so it stops lowering the balance. */
     DISMISS_OUTFLOW,
     /** The discrepancy that operators were asked about, such as a double payment, is real and needs no action. It leaves their list. */
     ACCEPT_DIFFERENCE,
@@ -39,14 +35,12 @@ public enum Resolution implements LowerCaseEnum {
     /** Record a bank transfer already made, without the checks of {@link #PAID_ANOTHER_WAY}. It lowers the balance even before approval. */
     RECORD_TRANSFER;
 
-    /** The {@link #word} of {@link #SEND}. */
     public static final String SEND_WORD = "send";
 
     boolean recordsTransfer() {
         return this == PAID_ANOTHER_WAY || this == RECORD_TRANSFER;
     }
 
-    /** Whether it is about a payment and not about one refund. */
     public boolean isAboutPayment() {
         return switch (this) {
             case CONFIRM_OUTFLOW, DISMISS_OUTFLOW, ACCEPT_DIFFERENCE, CLOSE_DISPUTE, RECORD_TRANSFER -> true;

@@ -9,10 +9,8 @@ public sealed interface ResolutionAnswer extends DecisionStep {
     /** The decision has taken effect. {@code alreadyApplied}: whether an earlier request applied it, which this one only repeats. */
     record Applied(long id, boolean alreadyApplied) implements ResolutionAnswer {}
 
-    /** Valid, and waiting for a second operator. */
     record AwaitingApproval(long id) implements ResolutionAnswer {}
 
-    /** An operator has turned the proposed decision down, so it will never be applied. */
     record Rejected(long id) implements ResolutionAnswer {}
 
     /** Nothing was decided. {@code detail} says why and what to do, for people. {@code retryAfter} is null unless waiting helps. */
@@ -42,17 +40,13 @@ public sealed interface ResolutionAnswer extends DecisionStep {
         /** Another refund, a chargeback or a transfer may already have paid the customer for the same thing. */
         MAY_BE_PAID,
         PAYMENT_DISPUTED,
-        /**
-         * A bank transfer requires fetching the payment from its provider first. That failed, or contradicts what the caller registered.
-         */
+        /** Before a bank transfer we fetch the payment from its provider. That failed, or contradicts what the caller registered. */
         PAYMENT_UNREAD,
         /** A failover may have lost webhooks about the payment, and the provider cannot be asked instead. */
         WEBHOOK_GAP,
         /** The refund's caller has cancelled it. */
         CANCEL_REQUESTED,
-        /**
-         * Our last request to pay the refund may still be executed, or the provider must be asked about the refund before it is rejected.
-         */
+        /** Our last request to pay the refund may still be executed, or we must ask the provider about the refund before rejecting it. */
         TOO_EARLY,
         /** The provider must be asked about the refund first, because our request to pay it may have been executed since we last asked. */
         LOOK_UP_FIRST,

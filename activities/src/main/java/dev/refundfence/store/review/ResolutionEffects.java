@@ -85,13 +85,13 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
             PaymentReads.endRequest(payment());
         }
         if (facts.isUnderpaid(accepted)) {
-            // The refund paid too little, and other outflows cover the rest. Keep looking those up, in case one
-            // bounces.
+            // The refund paid too little, and other outflows cover the rest. Keep asking the provider about those, in
+            // case one bounces.
             Cases.pollOutflows(payment(), any -> true);
         }
     }
 
-    /** A loss is stored under the provider's dispute id, so that the provider's late report of it does not lower the balance again. */
+    /** A lost amount is stored under the provider's dispute id, so that a late webhook about the loss does not lower the balance again. */
     private void closeDispute(String disputeId, @Nullable Long lostMinor) {
         LockedPayment payment = payment();
         if (lostMinor != null) {
@@ -130,8 +130,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 if (pending != null) {
                     setStateByOperators(LockedOutflow.lock(sql(), pending.id()), Outflow.State.REVERSED);
                 }
-                // The caller asked to cancel, so it is told "cancelled". After "failed" it might request the money
-                // again.
+                // Tell a caller that asked to cancel "cancelled". After "failed" it might request the money again.
                 if (row.getCancelRequested() && refund.state() == RefundState.MANUAL_REVIEW) {
                     cause = TransitionCause.CANCELLED;
                 } else {
@@ -157,9 +156,9 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                         return;
                     }
                 }
-                // Stop assuming that a failover lost a send only if the operators reviewed exactly that, and further
-                // look-ups can tell no more. Look-ups are checked too, because another failover may have followed the
-                // review's start.
+                // The operators have decided to send although a failover may have lost the record of an earlier send.
+                // Drop that suspicion only if it was the review's reason and more look-ups can tell nothing; a second
+                // failover would require new ones.
                 if (cause == TransitionCause.SEND_AGAIN
                         && ReviewReason.LOST_COMMITS.word().equals(row.getReviewReason())
                         && RefundPolicy.hasExhaustedLookUps(refund.facts(), rules.contract())) {
@@ -209,8 +208,8 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     }
 
     /**
-     * For {@code already_paid}: the id of the other refund that this outflow pays, to be recorded as a request for the same thing; else
-     * null. Also null if that refund may have been paid twice, because operators may be using the surplus to cover a separate request.
+     * For {@code already_paid}: the id of our other refund that this outflow pays, which is then recorded as a duplicate of the refund
+     * under decision; else null. Also null if that other refund may have been paid twice: its surplus may be covering a separate request.
      */
     private @Nullable Long duplicateRefundId(Outflow outflow) {
         PaymentBooks books = rules.facts().books();

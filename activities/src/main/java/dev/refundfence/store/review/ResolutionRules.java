@@ -229,11 +229,11 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
         return null;
     }
 
-    private @Nullable Refused refusalIfPaid(List<Outflow> counting) {
-        if (!counting.isEmpty()) {
+    private @Nullable Refused refusalIfPaid(List<Outflow> payouts) {
+        if (!payouts.isEmpty()) {
             return new Refused(
                     Obstacle.OUTFLOW_COUNTS,
-                    counting.getFirst().describe()
+                    payouts.getFirst().describe()
                             + " counts for this refund: book it, or have two operators dismiss it");
         }
         return facts.history().unread().isEmpty()
@@ -278,8 +278,8 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
         if (!isInReview()) {
             return null;
         }
-        // Check the provider's last refusal too, because a lost reply, a failover or an outage since then gives the
-        // review a reason that hides it.
+        // Check the provider's last refusal too: a later lost reply, failover or outage gives the review another
+        // reason, which hides it.
         return Stream.concat(
                         Stream.ofNullable(facts.refundRow().getReviewReason()),
                         Stream.ofNullable(facts.history().lastRefusalReason()).map(ReviewReason::word))
@@ -293,7 +293,10 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
                 .orElse(null);
     }
 
-    /** Refuses to turn "paid another way" into "unpaid" while another refund may pay the same thing: the caller would request it again. */
+    /**
+     * Refuses to declare a refund unpaid that was closed as paid another way, while another refund may pay the customer for the same thing.
+     * The caller would request the money again.
+     */
     private @Nullable Refused refusalIfReplacedByLaterRefund() {
         return facts.refund().paidAnotherWay()
                 ? refusalIfPossibleDuplicates(List.of(), facts.suspects().possibleDuplicates())
@@ -360,7 +363,7 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
         return isStuckWithoutLookUp && own.size() == 1 && own.getFirst().isPending() ? own.getFirst() : null;
     }
 
-    // Whether the provider has reported our refund as pending or altered, but without the id that an outflow needs.
+    // Whether the provider called our refund pending, or showed other details than we sent, but gave no refund id.
     private boolean mayHavePaidWithoutId() {
         return facts.history().observations().stream()
                 .filter(observation -> observation.providerRefundId() == null)
@@ -409,7 +412,7 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
                 && LowerCaseEnum.parse(CaseReason.class, stored.getReason()).canBeAccepted();
     }
 
-    /** Whether the customer may still be owed this refund. One that was refused at acceptance or cancelled was never owed. */
+    /** Whether the customer may still be owed this refund. One whose request we refused, or that was cancelled, was never owed. */
     private boolean mayStillBeOwed() {
         return switch (facts.refund().state()) {
             case MANUAL_REVIEW -> true;

@@ -132,7 +132,7 @@ public final class Resolutions {
                     : refuse(refused);
         });
         // The operator may pay by bank transfer as soon as this returns. So first copy the number of recorded transfers
-        // to Temporal, which reveals a database failover that loses this one.
+        // to Temporal: if a database failover loses this transfer's record, the two numbers will differ.
         if (proposal.resolution().recordsTransfer() && !(answer instanceof Refused)) {
             transactions.witnesses().publishTransferCount();
         }
@@ -181,9 +181,10 @@ public final class Resolutions {
                         return refuse(notThisApprover);
                     }
                     if (!stored.isOpen()) {
-                        // A repeated approval commits too: the first COMMIT may have gone unconfirmed, and committing
-                        // raises the counter that reveals a failover's loss of it. startsWith, because the stored text
-                        // of a send is only "send 15.00 EUR", without the payment's other refunds.
+                        // Commit even a repeated approval: the first COMMIT may have gone unconfirmed, and a commit
+                        // raises the counter by which we detect that a failover lost it. startsWith, because a send's
+                        // stored text is only "send 15.00 EUR", while the approver's also names the payment's other
+                        // refunds.
                         return effect.startsWith(row.getEffect())
                                 ? TransactionResult.commit(answerForRepeatedRequest(row))
                                 : refuse(FACTS_CHANGED);
@@ -259,8 +260,7 @@ public final class Resolutions {
     private static TransactionResult<DecisionStep> markOutdated(LockedSubject locked, ProposedResolution stored) {
         stored.close(OUTDATED);
         if (stored.resolution() == Resolution.SEND) {
-            // If the refund is still open, its row was edited directly in the database. Ask for approval of the new
-            // values.
+            // If the refund is still open, its row was edited by hand. Ask for approval of the new values.
             Holds.setOrLift(Objects.requireNonNull(locked.refund()));
         }
         return TransactionResult.commit(FACTS_CHANGED);
@@ -320,8 +320,7 @@ public final class Resolutions {
             return refused;
         }
         PaymentQuery query = reads.query(resolution, isApproval);
-        // A bulk decision reads no payments: hundreds of reads at once could get our account locked out by the
-        // provider.
+        // A bulk decision fetches no payments: hundreds of calls at once could make the provider lock us out.
         if (query != null && mode == DecisionMode.BULK) {
             return new Refused(Obstacle.NOT_IN_BULK, "its payment must be read first: decide it by itself");
         }
@@ -336,10 +335,7 @@ public final class Resolutions {
         return contract == null ? null : new ResolutionRules(facts, contract, permissions);
     }
 
-    /**
-     * The transaction of a decision. If it answers {@link ReadFirst}, it runs again with the provider's view of the payment in
-     * {@code read}.
-     */
+    /** If this answers {@link ReadFirst}, it runs again with the provider's view of the payment in {@code read}. */
     private interface DecisionTransaction {
         TransactionResult<DecisionStep> make(DSLContext sql, PaymentReadRules.@Nullable CompletedRead read);
     }

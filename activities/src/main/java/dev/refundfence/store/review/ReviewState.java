@@ -13,14 +13,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version a digest of these facts, which a proposal must quote so that it is refused if they have changed
  * @param choices the resolutions that apply, the safest first
- * @param outflows those that pay the refund, or all of the payment; the oldest first
+ * @param outflows the outflows that pay the refund or, for a payment, all of its outflows; the oldest first
  * @param suspects other outflows that may have paid the customer for the same thing; {@code already_paid} names a confirmed one
  * @param laterRefunds the operation keys of other refunds that may ask for the same thing
- * @param otherMoney what else has left the refund's payment; {@link OtherMoney#NONE} if this is about a payment
- * @param openDisputes the payment's disputes that its provider reports as open
- * @param cases the questions for operators about the refund, or all about the payment
+ * @param otherMoney what else was or may be given back from the refund's payment; {@link OtherMoney#NONE} if this is about a payment
+ * @param cases the questions for operators about the refund's money or, for a payment, all of its questions
  * @param proposal the id of the decision that a second operator can approve now; null if there is none
- * @param effect the text that its approver must quote, such as {@code send 15.00 EUR}; null with {@code proposal}
+ * @param effect the text that its approver must quote, such as {@code send 15.00 EUR}; null if {@code proposal} is
  */
 public record ReviewState(
         String version,
@@ -57,7 +56,6 @@ public record ReviewState(
     /** An open dispute. {@code amount} is null if the provider named none. {@code since}: when its newest report came. */
     public record OpenDispute(String id, @Nullable Money amount, Instant since) {}
 
-    /** The choices without an obstacle. */
     public List<Choice> offered() {
         return choices.stream().filter(choice -> choice.obstacle() == null).toList();
     }

@@ -43,13 +43,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Reviews {
 
-    /** Payloads are shown truncated to this many characters. */
     public static final int MAX_PAYLOAD_LENGTH = 4_000;
 
-    /** The maximum number of rows in a page. */
     public static final int MAX_PAGE_SIZE = 500;
 
-    /** The columns of {@code provider_observations}, with the payload cut after {@link #MAX_PAYLOAD_LENGTH} characters. */
     public static final List<SelectFieldOrAsterisk> OBSERVATION_COLUMNS = List.of(
             PROVIDER_OBSERVATIONS.asterisk().except(PROVIDER_OBSERVATIONS.PAYLOAD),
             DSL.left(PROVIDER_OBSERVATIONS.PAYLOAD, MAX_PAYLOAD_LENGTH).as("payload"));
@@ -97,9 +94,7 @@ public final class Reviews {
         /** The {@link #reason} of a refund or payment that is listed only because a decision about it waits for a second operator. */
         public static final String PROPOSED = "proposed";
 
-        /**
-         * The heading under which this is listed: {@link #PROPOSED} while a decision waits for a second operator, or else {@link #reason}.
-         */
+        /** The heading in the operators' list: {@link #PROPOSED} while a decision waits for a second operator, or else {@link #reason}. */
         public String cause() {
             return awaitingApproval == null || reason.equals(HELD_APPROVAL) ? reason : PROPOSED;
         }

@@ -43,7 +43,7 @@ final class SendProposal {
         proposed.row().setNewestIdShownToApprover(shown.newestRefundId());
         proposed.markApplied(approver, refund.now());
         Holds.setOrLift(refund);
-        // A caller's request was counted against the daily limit when it was accepted; an operator's is counted now.
+        // A caller's request was added to its daily total when we accepted it. An operator's is added only now.
         if (row.getRequestedBy() == null) {
             return null;
         }

@@ -8,7 +8,6 @@ public sealed interface Subject {
 
     Caller caller();
 
-    /** One refund. */
     record OfRefund(RefundKey key) implements Subject {
 
         @Override

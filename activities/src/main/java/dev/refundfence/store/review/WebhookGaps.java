@@ -73,7 +73,6 @@ public final class WebhookGaps {
         return transactions.read(WebhookGaps::open);
     }
 
-    /** As {@link #open()}, in the given transaction. */
     public static List<Gap> open(DSLContext sql) {
         DatabaseIdentityRecord loss = lastLossOfCommits(sql);
         if (loss == null) {

@@ -41,10 +41,10 @@ record ComparedDispute(
             boolean mayBeOurs = linesInAllFiles.stream()
                     .allMatch(line -> line.providerPaymentIds().isEmpty());
             // Only dates prove a reversal: an undated one may belong to an earlier chargeback in a file never uploaded.
-            Instant taken = newestDate(Status.CHARGEBACK);
+            Instant chargedBackAt = newestDate(Status.CHARGEBACK);
             Instant back = newestDate(Status.CHARGEBACK_REVERSED);
-            boolean isBack = taken != null && back != null && back.isAfter(taken);
-            return mayBeOurs && (!isBack || sum(Status.CHARGEBACK) != sum(Status.CHARGEBACK_REVERSED))
+            boolean isReversed = chargedBackAt != null && back != null && back.isAfter(chargedBackAt);
+            return mayBeOurs && (!isReversed || sum(Status.CHARGEBACK) != sum(Status.CHARGEBACK_REVERSED))
                     ? DifferenceKind.CHARGEBACK
                     : null;
         }
@@ -65,8 +65,8 @@ record ComparedDispute(
     }
 
     /**
-     * The lines to store as unconfirmed reports about the dispute. Chargebacks come first, so that one lowers the payment's balance even if
-     * the same file reverses it. Lines of unregistered payments are included, because those may be registered later.
+     * The lines to record as evidence about the dispute that the provider has yet to confirm. Chargebacks come first, so that one lowers
+     * the payment's balance even if the same file reverses it. Lines of unregistered payments are included: they may be registered later.
      */
     List<SettlementLine> linesToStore() {
         if (repeatsConfirmedChargeback()) {
@@ -103,12 +103,15 @@ record ComparedDispute(
                                 && providerPaymentIds.containsAll(line.providerPaymentIds()));
     }
 
-    /** Whether all files together show that the customer has the money. Dates outrank numbers of lines, because a file may be missing. */
+    /**
+     * Whether all files together show that the customer has the money. The newest line decides, because a file may be missing; without
+     * usable dates, the numbers of chargebacks and reversals do.
+     */
     private boolean isChargedBack() {
-        Instant taken = newestDate(Status.CHARGEBACK);
+        Instant chargedBackAt = newestDate(Status.CHARGEBACK);
         Instant back = newestDate(Status.CHARGEBACK_REVERSED);
-        if (taken != null && back != null && !taken.equals(back)) {
-            return taken.isAfter(back);
+        if (chargedBackAt != null && back != null && !chargedBackAt.equals(back)) {
+            return chargedBackAt.isAfter(back);
         }
         return countDistinctBookings(Status.CHARGEBACK) > countDistinctBookings(Status.CHARGEBACK_REVERSED);
     }
@@ -145,9 +148,7 @@ record ComparedDispute(
                 && (isChargedBack() || sum(Status.CHARGEBACK) > sum(Status.CHARGEBACK_REVERSED));
     }
 
-    /**
-     * Whether our recorded amount equals the files' chargebacks minus reversals, such as 30.00 for 50.00 charged back and 20.00 reversed.
-     */
+    /** Whether our amount equals the files' chargebacks minus reversals, such as 30.00 for 50.00 charged back and 20.00 reversed. */
     private boolean matchesNetChargeback(Money booked) {
         long back = sum(Status.CHARGEBACK_REVERSED);
         long unreversed = countDistinctBookings(Status.CHARGEBACK) - countDistinctBookings(Status.CHARGEBACK_REVERSED);
@@ -164,10 +165,7 @@ record ComparedDispute(
         return dates.isEmpty() || dates.contains(null) ? null : Collections.max(dates);
     }
 
-    /**
-     * The sum of the lines with this status, in minor units. Lines with the same booking id and amount, as in overlapping files, count
-     * once.
-     */
+    /** In minor units. Lines with the same provider booking id and amount, as in overlapping files, are added only once. */
     private long sum(Status status) {
         return lines(status)
                 .map(line -> Map.entry(line.bookingId(), line.amount()))
@@ -184,9 +182,7 @@ record ComparedDispute(
         return linesInAllFiles.stream().filter(other -> other.status() == status);
     }
 
-    /**
-     * Whether the provider or two operators have said that the merchant keeps the money, and no second chargeback in the files denies it.
-     */
+    /** Whether the provider or two operators have said that the merchant keeps the money, and no second chargeback in a file denies it. */
     private boolean isSettledAsReversed() {
         return outflow != null
                 && !outflow.lowersBalance()

@@ -57,7 +57,6 @@ record ComparedRefund(
         return difference == DifferenceKind.CAME_BACK ? unreversedOutflow != null : difference != null;
     }
 
-    /** Whether our records have booked the refund under the id that the file has. */
     boolean isBookedUnderSameId() {
         return recorded != null
                 && recorded.bookedAt() != null
@@ -65,8 +64,8 @@ record ComparedRefund(
     }
 
     /**
-     * The lines to store as reports about the refund, "succeeded" first. A paid line that our records lack is included even if another line
-     * reverses it: an operator can edit a file before uploading it, so only the provider itself may show that the money came back.
+     * The lines to record as evidence about the refund, "succeeded" first. A paid line that our records lack is included even if another
+     * line reverses it: an operator can edit a file before uploading it, so only the provider itself may show that the money came back.
      */
     List<SettlementLine> linesToStore() {
         DifferenceKind difference = difference();
@@ -75,8 +74,8 @@ record ComparedRefund(
             // it on another payment than the line names.
             boolean isUnproven =
                     unreversedOutflow != null && unreversedOutflow.status().proven() == null;
-            // Also store it if only our records show a return. The file may predate that, or the provider paid after
-            // all.
+            // Also store it if only our records show that the money came back: the file may be older than that, or the
+            // provider paid anyway.
             boolean lacksReturn = recorded != null
                     && recorded.inBooks().state().equals("returned")
                     && !showsFailureOrReturn(linesInAllFiles);
@@ -99,9 +98,7 @@ record ComparedRefund(
         return linesInFile.stream().filter(this::hasOtherAmount).findFirst().orElse(linesInFile.getFirst());
     }
 
-    /**
-     * Whether the files have this status under several of the provider's booking ids. Overlapping files repeat one id, which is harmless.
-     */
+    /** Whether the files have this status under several of the provider's booking ids. Overlapping files harmlessly repeat the same id. */
     private boolean isRepeated(Status status) {
         return hasLineWithStatus(linesInFile, status)
                 && linesInAllFiles.stream()

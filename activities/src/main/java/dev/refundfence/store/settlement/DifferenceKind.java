@@ -40,7 +40,6 @@ public enum DifferenceKind implements LowerCaseEnum {
         return title;
     }
 
-    /** What the difference means and what the operator should do. */
     public String advice() {
         return advice;
     }

@@ -27,12 +27,10 @@ import org.jooq.Result;
 /** Pairs each refund and dispute of a stored settlement file with its lines in the account's other files and with our records. */
 record FileComparison(Transactions transactions, SettlementFile file) {
 
-    /** Compared refunds and disputes. They are kept apart, even if a refund and a dispute have the same id. */
+    /** A refund and a dispute are compared separately, even if they have the same id. */
     record Chunk(List<ComparedRefund> refunds, List<ComparedDispute> disputes) {
 
-        /**
-         * Keeps the refunds and disputes whose first line has one of these numbers, so that one that spans several chunks is handled once.
-         */
+        /** Keeps the refunds and disputes whose first line is among these, so that one whose lines span several chunks is handled once. */
         Chunk withFirstLineIn(Set<Long> lines) {
             Predicate<List<SettlementLine>> within =
                     here -> lines.contains(here.getFirst().line());
@@ -71,7 +69,6 @@ record FileComparison(Transactions transactions, SettlementFile file) {
         return new TreeMap<>(ids);
     }
 
-    /** Compares the file's refunds and disputes that have these ids. */
     Chunk compare(DSLContext sql, Collection<String> providerRefundIds) {
         Result<Record> rows = sql.select(SETTLEMENT_LINES.fields())
                 .from(SETTLEMENT_LINES.forceIndex("ix_settlement_lines_refund"))
@@ -110,12 +107,12 @@ record FileComparison(Transactions transactions, SettlementFile file) {
         List<ComparedRefund> compared = new ArrayList<>();
         inFile.forEach((id, here) -> {
             OutflowsRecord row = outflows.get(id);
-            Outflow counting = row != null
+            Outflow unreversed = row != null
                             && row.getCaller() != null
                             && Outflows.toOutflow(row).lowersBalance()
                     ? Outflows.toOutflow(row)
                     : null;
-            compared.add(new ComparedRefund(here, everywhere.getOrDefault(id, here), found.get(id), counting));
+            compared.add(new ComparedRefund(here, everywhere.getOrDefault(id, here), found.get(id), unreversed));
         });
         return compared;
     }

@@ -92,8 +92,7 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
         lines.forEach(line -> amounts.put(line.providerRefundId(), line.amount()));
         Table<?> outflows = OUTFLOWS.forceIndex("uk_outflows_once");
         Condition refunds = Outflows.ofAccount(provider, account, Outflow.Kind.REFUND);
-        // refund_jobs gets the provider's id only once the refund is paid or pending. Its outflow may have the id
-        // earlier.
+        // An outflow may have the provider's id before refund_jobs, which gets it once the refund is paid or pending.
         Map<String, Refund> found = findRefundsBy(
                 OUTFLOWS.REFERENCE,
                 outflows.straightJoin(REFUND_JOBS).on(REFUND_JOBS.ID.eq(OUTFLOWS.JOB_ID), refunds),
@@ -130,7 +129,6 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
                 outflow.isConfirmed() ? row.getCountedAt() : null);
     }
 
-    /** Whether one of the lines' payments is registered. */
     boolean hasRegisteredPayment(List<SettlementLine> lines) {
         return sql.fetchExists(
                 PAYMENTS.forceIndex("uk_payments_one_owner"),

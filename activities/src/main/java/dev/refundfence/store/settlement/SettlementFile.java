@@ -7,9 +7,8 @@ import org.jspecify.annotations.Nullable;
  * An uploaded settlement file.
  *
  * @param id the same whenever the same bytes are uploaded for the same account
- * @param content the file's account, name, digest and period
  * @param uploadedBy the operator who uploaded it first
- * @param uploadedAt when, by the database's clock
+ * @param uploadedAt the time of that first upload, by the database's clock
  * @param state {@link #STORING}, {@link #INTERRUPTED}, {@link #COMPARING} or {@link #DONE}
  * @param linesDone how many refund lines the current step has finished
  */
@@ -22,7 +21,7 @@ public record SettlementFile(
     /** Storing has stopped, and no comparison uses the file's lines. Uploading the file again resumes it. */
     public static final String INTERRUPTED = "interrupted";
 
-    /** All lines are stored. Those that differ from our records are being recorded as reports, to be checked with the provider. */
+    /** All lines are stored. Those that differ from our records are being recorded as evidence, which we then check with the provider. */
     public static final String COMPARING = "comparing";
 
     /** The comparison has finished, and its totals and differences ({@link Statement}) can be shown. */
@@ -31,14 +30,12 @@ public record SettlementFile(
     /**
      * What is known of a file before it is stored.
      *
-     * @param provider the provider's configured name
-     * @param account the merchant account
      * @param sha256 of its bytes, in hexadecimal digits
      * @param format the name of its format, such as {@code plain}
      * @param name for display, at most 200 characters
      * @param refundLines how many of its lines are about refunds
      * @param periodFrom the start of the time that it covers; null if it has no dates
-     * @param periodUntil the end of that time; null with it
+     * @param periodUntil the end of that time; null if {@code periodFrom} is
      * @param ignoredWarning the warning that the operator overrode with {@code force}, at most 300 characters; null if there was none
      * @param skippedRows its rows that may give money back and were not read, by type, in at most 300 characters; null if none
      */

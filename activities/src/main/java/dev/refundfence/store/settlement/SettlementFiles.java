@@ -92,7 +92,6 @@ public final class SettlementFiles {
         return first(hasContent(provider, account, sha256));
     }
 
-    /** The most recently uploaded files, newest first. */
     public List<SettlementFile> newest(int limit) {
         return transactions.read(sql -> select(sql, DSL.noCondition(), limit));
     }
@@ -162,8 +161,8 @@ public final class SettlementFiles {
     }
 
     /**
-     * Records those lines of a stored file that differ from our records as reports, to be checked with the provider. A line that agrees
-     * with what the provider has confirmed causes no write and no call.
+     * Records those lines of a stored file that differ from our records as evidence, which we then check with the provider. A line that
+     * agrees with what the provider has confirmed causes no write and no call.
      */
     public void compare(SettlementFile file) {
         Content account = file.content();
@@ -194,7 +193,6 @@ public final class SettlementFiles {
                 .execute();
     }
 
-    /** Selects the completely stored files of this account. */
     static Condition isStoredFileOf(Content account) {
         return SETTLEMENT_FILES
                 .PROVIDER

@@ -70,7 +70,7 @@ public record Statement(
      * @param digest changes with the facts of the difference, so that an explanation lapses when they change
      * @param isReturn whether what is absent from the files is the refund's return
      * @param line the refund's row in the file; null if the file does not have it
-     * @param inFile the amount; null with {@code line}
+     * @param inFile the amount on that row; null if {@code line} is
      * @param providerPaymentId the payment that the file names; null if it names none
      * @param inBooks null if our records do not have it
      * @param explanation null unless a person has explained it
@@ -107,6 +107,5 @@ public record Statement(
     /** A refund in our records. {@code operationKey} is null if we did not send it, as for a refund in the provider's dashboard. */
     public record InBooks(String caller, @Nullable String operationKey, String paymentId, String state, Money amount) {}
 
-    /** What an operator wrote about a difference. */
     public record Explanation(String by, String reason, Instant at) {}
 }

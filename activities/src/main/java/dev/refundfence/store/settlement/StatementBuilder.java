@@ -22,7 +22,6 @@ final class StatementBuilder {
     /** For each kind of difference, up to this many open ones and this many closed ones are listed. The rest are only counted. */
     private static final int MAX_LISTED = 2_000;
 
-    /** The columns of a {@link Total}. */
     enum Column {
         REFUNDED_IN_FILE,
         REFUNDED_IN_BOOKS,
@@ -38,15 +37,15 @@ final class StatementBuilder {
         long openCount;
     }
 
-    private final Map<String, Map<Column, Sum>> sums = new TreeMap<>();
-    private final Map<DifferenceKind, DifferenceTally> kinds = new EnumMap<>(DifferenceKind.class);
+    private final Map<String, Map<Column, Sum>> sumsByCurrency = new TreeMap<>();
+    private final Map<DifferenceKind, DifferenceTally> talliesByKind = new EnumMap<>(DifferenceKind.class);
     private long refundsBeforeSince;
     private long amountsNotCompared;
     private long bookedAfterLastRow;
     private @Nullable Instant firstBooking;
 
     void add(Column column, Money amount) {
-        sums.computeIfAbsent(amount.currency(), first -> new EnumMap<>(Column.class))
+        sumsByCurrency.computeIfAbsent(amount.currency(), first -> new EnumMap<>(Column.class))
                 .merge(column, new Sum(1, amount.minor()), Sum::plus);
     }
 
@@ -78,7 +77,7 @@ final class StatementBuilder {
     }
 
     void add(Difference difference) {
-        DifferenceTally kind = kinds.computeIfAbsent(
+        DifferenceTally kind = talliesByKind.computeIfAbsent(
                 LowerCaseEnum.parse(DifferenceKind.class, difference.name()), first -> new DifferenceTally());
         kind.count++;
         kind.openCount += difference.open() ? 1 : 0;
@@ -104,7 +103,7 @@ final class StatementBuilder {
 
     Statement build(SettlementFile file, Instant now, Instant since, Instant until) {
         List<Total> totals = new ArrayList<>();
-        sums.forEach((currency, sum) -> totals.add(new Total(
+        sumsByCurrency.forEach((currency, sum) -> totals.add(new Total(
                 currency,
                 sum.getOrDefault(Column.REFUNDED_IN_FILE, Sum.ZERO),
                 sum.getOrDefault(Column.REFUNDED_IN_BOOKS, Sum.ZERO),
@@ -113,7 +112,7 @@ final class StatementBuilder {
                 sum.getOrDefault(Column.CARRIED_OVER, Sum.ZERO))));
         List<Count> counts = new ArrayList<>();
         List<Difference> differences = new ArrayList<>();
-        kinds.forEach((name, kind) -> {
+        talliesByKind.forEach((name, kind) -> {
             long notListed = kind.count - kind.open.size() - kind.closed.size();
             counts.add(new Count(name.word(), name.title(), name.advice(), kind.count, kind.openCount, notListed));
             differences.addAll(kind.open);

@@ -36,8 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Statements {
 
-    // How far before a file's period we look for refunds that no file has. Over a month, as providers may settle
-    // monthly.
+    // How far before a file's period we look for refunds that no file has. Providers may settle only monthly.
     private static final Duration CARRY_OVER_PERIOD = Duration.ofDays(35);
 
     private static final int DIGEST_LENGTH = 32;
@@ -188,7 +187,7 @@ public final class Statements {
         return new AbsentRefunds(transactions, file.content());
     }
 
-    /** The end of the compared period. For an empty file it is now, because all empty files share the first one's row and upload time. */
+    /** For an empty file this is now, not its upload time: all empty files have the same hash, and so the upload time of the first. */
     private static Instant periodUntil(SettlementFile file, Instant now) {
         return Objects.requireNonNullElse(
                 file.content().periodUntil(), file.content().refundLines() == 0 ? now : file.uploadedAt());
