@@ -92,7 +92,6 @@ class ApprovalController {
                     parts[0], parts[1], parts[2].matches("\\d{1,18}") ? Long.parseLong(parts[2]) : 0, parts[3]);
         }
 
-        /** The value of the form's checkbox or hidden field. */
         public String value() {
             return caller + "/" + key + "/" + proposal + "/" + effect;
         }
@@ -107,13 +106,13 @@ class ApprovalController {
                 .flatMap(item ->
                         Stream.ofNullable(findHeldRefund(RefundViews.parseKey(item.caller(), Labels.itemName(item)))))
                 .toList();
-        List<HeldRefund> ofOthers =
+        List<HeldRefund> requestedByOthers =
                 waiting.stream().filter(refund -> !isRequestedBy(refund, user)).toList();
-        List<HeldRefund> withoutWarning = ofOthers.stream()
+        List<HeldRefund> withoutWarning = requestedByOthers.stream()
                 .filter(refund -> refund.other().equals(OtherMoney.NONE))
                 .toList();
         model.addAttribute("waiting", waiting)
-                .addAttribute("others", ofOthers)
+                .addAttribute("others", requestedByOthers)
                 .addAttribute("plain", withoutWarning)
                 .addAttribute(
                         "sums",
@@ -162,8 +161,7 @@ class ApprovalController {
     /** Null unless the refund is held for an approval. */
     private @Nullable HeldRefund findHeldRefund(RefundKey key) {
         // Read before the details. If the refund changes in between, the form identifies its older state and is
-        // refused, so nobody approves
-        // facts that the page did not show.
+        // refused, so nobody approves facts that the page did not show.
         ReviewState reviewState = resolutions.reviewState(new Subject.OfRefund(key));
         RefundDetails details = refunds.details(key);
         if (reviewState == null

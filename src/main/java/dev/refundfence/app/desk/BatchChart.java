@@ -39,7 +39,6 @@ record BatchChart(
             Outcome.SKIPPED,
             Outcome.REFUSED);
 
-    /** One part of the bar for each outcome that at least one line has. */
     public List<BarPart> parts() {
         List<BarPart> parts = new ArrayList<>();
         double start = 0;
@@ -67,7 +66,6 @@ record BatchChart(
         return progress.batch().lines() - refused() - lineCount(Outcome.SKIPPED);
     }
 
-    /** The number of lines whose refund has failed or was cancelled. */
     public int unpaid() {
         return lineCount(Outcome.FAILED) + lineCount(Outcome.CANCELLED);
     }

@@ -191,13 +191,13 @@ class BatchPagesController {
             Notice.flashRefusal(redirect, message("batch.repeats_unconfirmed"));
             return redirectToBatch(id);
         }
-        return showResult(
+        return redirectWithNotice(
                 id, batches.start(id, Actor.operator(user.name()), digest), message("batch.approved"), redirect);
     }
 
     @PostMapping("/desk/batch/pause")
     String pause(@RequestParam long id, CurrentUser user, RedirectAttributes redirect) {
-        return showResult(id, batches.pause(id, Actor.operator(user.name()), null), null, redirect);
+        return redirectWithNotice(id, batches.pause(id, Actor.operator(user.name()), null), null, redirect);
     }
 
     /**
@@ -211,7 +211,7 @@ class BatchPagesController {
             Notice.flashRefusal(redirect, message("batch.paused_again"));
             return redirectToBatch(id);
         }
-        return showResult(id, batches.resume(id, Actor.operator(user.name())), null, redirect);
+        return redirectWithNotice(id, batches.resume(id, Actor.operator(user.name())), null, redirect);
     }
 
     @PostMapping("/desk/batch/topped-up")
@@ -250,17 +250,15 @@ class BatchPagesController {
             return "redirect:/desk/batch/cancel?id=" + id;
         }
         String why = ResolutionBody.requireText("reason", reason.strip());
-        return showResult(id, batches.cancel(id, Actor.operator(user.name()), why), null, redirect);
+        return redirectWithNotice(id, batches.cancel(id, Actor.operator(user.name()), why), null, redirect);
     }
 
-    /**
-     * Returns to the batch's page, which shows the refusal if {@code answer} is one, and otherwise the message {@code done}, if not null.
-     */
-    private static String showResult(long id, Answer answer, @Nullable String done, RedirectAttributes redirect) {
+    private static String redirectWithNotice(
+            long id, Answer answer, @Nullable String successText, RedirectAttributes redirect) {
         if (answer instanceof Answer.Refused refused) {
             Notice.flashRefusal(redirect, message("obstacle." + refused.reason().word()));
-        } else if (done != null) {
-            Notice.flashSuccess(redirect, done);
+        } else if (successText != null) {
+            Notice.flashSuccess(redirect, successText);
         }
         return redirectToBatch(id);
     }

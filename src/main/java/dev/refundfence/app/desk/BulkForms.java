@@ -49,7 +49,7 @@ final class BulkForms {
     // The limit for the HTML of all rows together, which keeps the page under 150 KB.
     private static final int MAX_HTML_BYTES = 130_000;
 
-    private static final Set<String> CAUSES_WITH_A_PROVIDER_REFUND = Set.of(
+    private static final Set<String> CAUSES_WHERE_PROVIDER_SHOWS_A_REFUND = Set.of(
             ReviewReason.AMOUNT_MISMATCH.word(),
             ReviewReason.DIFFERENCE_UNCLEAR.word(),
             ReviewReason.AMBIGUOUS_LOOKUP.word(),
@@ -109,7 +109,7 @@ final class BulkForms {
                     .toList());
         }
 
-        /** False if no row can be ticked. */
+        /** Whether at least one row can be ticked. */
         public boolean hasChoice() {
             return rows.stream().anyMatch(row -> !row.value().isEmpty());
         }
@@ -184,10 +184,8 @@ final class BulkForms {
                 .toList();
     }
 
-    // Only refunds in manual review are decided together. A question about a payment's money (a case) has facts of its
-    // own, so it is
-    // decided on the payment's page. transfer_unapproved is excluded, because it names both a review reason and a case
-    // reason.
+    // Only refunds in manual review are decided together; questions about a payment's money are decided on its page.
+    // transfer_unapproved is excluded, because the inbox uses that word for both.
     private static boolean isReviewReason(String cause) {
         return !cause.equals(CaseReason.TRANSFER_UNAPPROVED.word())
                 && Stream.of(ReviewReason.values())
@@ -257,7 +255,7 @@ final class BulkForms {
     }
 
     private String approverWarning(OpenReview item) {
-        if (CAUSES_WITH_A_PROVIDER_REFUND.contains(item.reason())) {
+        if (CAUSES_WHERE_PROVIDER_SHOWS_A_REFUND.contains(item.reason())) {
             return message("many.provider_shows");
         }
         // An entry about a whole payment always concerns money that has already left that payment, so it always gets
@@ -290,8 +288,7 @@ final class BulkForms {
     }
 
     // The filter drops those of a batch's refunds for which a decision already awaits a second operator's approval.
-    // They are still in
-    // review, but the inbox lists them under the cause "proposed".
+    // They are still in review, but the inbox lists them under the cause "proposed".
     private List<OpenReview> inboxEntries(String cause, @Nullable Long batch) {
         return batch == null
                 ? inboxEntries(cause)

@@ -107,7 +107,6 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
         return Messages.dateFormat("format.time").format(time.atZone(zone));
     }
 
-    /** Like {@link #time}, with seconds. */
     public String timeWithSeconds(Instant time) {
         return Messages.dateFormat("format.moment").format(time.atZone(zone));
     }
@@ -143,7 +142,6 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
         return duration(Duration.between(now, time));
     }
 
-    /** The address of a refund's page. */
     public String refundLink(String caller, String key) {
         return "/desk/refund?caller=" + encode(caller) + "&key=" + encode(key);
     }
@@ -152,7 +150,7 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
         return "/desk/payment?caller=" + encode(caller) + "&id=" + encode(paymentId);
     }
 
-    /** The address of an inbox entry's page: that of its refund, or of its payment if it is about no refund. */
+    /** The page of the inbox entry's refund, or of its payment if the entry is about no refund. */
     public String inboxItemLink(OpenReview item) {
         String key = item.operationKey();
         return key == null ? paymentLink(item.caller(), item.paymentId()) : refundLink(item.caller(), key);

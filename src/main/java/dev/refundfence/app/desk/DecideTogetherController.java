@@ -78,7 +78,6 @@ class DecideTogetherController {
     /**
      * What the form did to one refund.
      *
-     * @param saved whether the decision was saved
      * @param awaitsApproval whether the decision still needs a second operator's approval
      * @param explanation the outcome or the refusal in words; empty when the results page is only refreshed
      */
@@ -263,7 +262,6 @@ class DecideTogetherController {
         return new ModelAndView("many-results", Map.of("lines", lines, "counts", counts));
     }
 
-    /** Runs the action. If the form is refused as a whole, shows it again as it was filled in. */
     private ModelAndView runOrShowFormAgain(Form form, CurrentUser user, Supplier<ModelAndView> action) {
         try {
             return action.get();

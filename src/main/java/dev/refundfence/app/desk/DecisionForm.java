@@ -57,8 +57,8 @@ record DecisionForm(
     }
 
     /**
-     * The form as it is first shown, which is normally empty. A provider without idempotency keys lists no single refunds from which the
-     * operator could copy an amount and a refund id, so there the form is prefilled with both.
+     * The form as it is first shown, which is normally empty. A provider without idempotency keys shows only a payment's refunded total, so
+     * the operator has no amount and refund id to copy. For such a provider the form is prefilled with both.
      */
     static DecisionForm initial(RefundView view) {
         TotalsAroundSend totals = view.totalsAroundSend();
@@ -104,10 +104,7 @@ record DecisionForm(
                 chosen == Resolution.CLOSE_DISPUTE ? selectedId(".+") : null);
     }
 
-    /**
-     * The form to show after a refusal. It keeps the typed text, but clears the chosen resolution if the facts have
-     * changed.
-     */
+    /** The form to show after a refusal: the typed text stays, but the chosen resolution is cleared if the facts have changed. */
     DecisionForm afterRefusal(ReviewState now) {
         return version.equals(now.version())
                 ? this

@@ -52,8 +52,7 @@ class DeskConfiguration implements WebMvcConfigurer {
         };
     }
 
-    // Otherwise Thymeleaf takes the content type from the URL's extension, and sends an error page for statement.txt as
-    // plain text.
+    // Otherwise Thymeleaf takes the content type from the URL, and sends the error page of statement.txt as plain text.
     @Bean
     InitializingBean forceHtmlContentType(ObjectProvider<ThymeleafViewResolver> views) {
         return () -> views.ifAvailable(resolver -> resolver.setForceContentType(true));

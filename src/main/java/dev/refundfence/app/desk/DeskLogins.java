@@ -57,9 +57,8 @@ final class DeskLogins {
     // A session ends this long after the login, however much it is used.
     private static final Duration MAX_SESSION_AGE = Duration.ofHours(12);
 
-    // The names of the session's attributes.
     private static final String LOGIN_ATTRIBUTE = "login";
-    private static final String NEXT_PAGE = "next";
+    private static final String PAGE_AFTER_LOGIN = "next";
 
     private final OAuth2AuthorizedClientRepository authorizedClients =
             new HttpSessionOAuth2AuthorizedClientRepository();
@@ -75,7 +74,7 @@ final class DeskLogins {
      *
      * @param fingerprint a hash of the session's id and of the secret that the login was made with
      * @param name the account's name after a password login, and the person's name after a single sign-on
-     * @param grant the issuer's claims and tokens after a single sign-on; null after a password login
+     * @param grant the identity provider's claims and tokens after a single sign-on; null after a password login
      */
     private record StoredLogin(
             String fingerprint, String name, @Nullable Grant grant) implements Serializable {}
@@ -135,12 +134,11 @@ final class DeskLogins {
     }
 
     private static String pageAfterLogin(HttpServletRequest request) {
-        return LoginController.safeRedirectTarget(String.valueOf(request.getParameter(NEXT_PAGE)));
+        return LoginController.safeRedirectTarget(String.valueOf(request.getParameter(PAGE_AFTER_LOGIN)));
     }
 
-    // Limits how often one IP address may begin a single sign-on. Anybody can begin one, and each stores a session and
-    // allows a request to
-    // the identity provider.
+    // Limits how often one IP address may begin a single sign-on, because anybody can, and each stores a session and
+    // allows a request to the identity provider.
     private void guardSingleSignOn(ServletRequest received, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) received;
@@ -152,12 +150,12 @@ final class DeskLogins {
             // Contacts the identity provider now, so that its outage shows as our error page. Spring's filter would
             // only answer 500.
             var unused = sso.registration();
-            request.getSession().setAttribute(NEXT_PAGE, pageAfterLogin(request));
+            request.getSession().setAttribute(PAGE_AFTER_LOGIN, pageAfterLogin(request));
         }
         try {
             chain.doFilter(request, response);
         } catch (IllegalArgumentException | ClassCastException e) {
-            // Spring Security throws these if the issuer's answer is malformed.
+            // Spring Security throws these if the identity provider's answer is malformed.
             throw path.equals(SingleSignOn.CALLBACK_PATH) ? SingleSignOn.failedLogin(e) : e;
         }
     }
@@ -167,8 +165,9 @@ final class DeskLogins {
         OAuth2AuthorizedClient client =
                 authorizedClients.loadAuthorizedClient(SingleSignOn.REGISTRATION_ID, account, request);
         String next = LoginController.safeRedirectTarget(
-                String.valueOf(request.getSession().getAttribute(NEXT_PAGE)));
-        // The session holds the issuer's tokens. It ends before the checks below, so that a refused login stores none.
+                String.valueOf(request.getSession().getAttribute(PAGE_AFTER_LOGIN)));
+        // The session holds the identity provider's tokens. It ends before the checks below, so a refused login keeps
+        // none.
         request.getSession().invalidate();
         Grant grant =
                 sso.toGrant((OidcUser) Objects.requireNonNull(account.getPrincipal()), Objects.requireNonNull(client));
@@ -218,8 +217,7 @@ final class DeskLogins {
     @Nullable
     AuthenticatedOperator operator(HttpServletRequest request) {
         HttpSession session = request.getSession(false);
-        // The login and logout paths get no operator, because checking the roles would fail while the single sign-on's
-        // issuer is down.
+        // Login and logout get no operator, because the role check would fail while the identity provider is down.
         if (session == null
                 || request.getServletPath().startsWith("/desk/log")
                 || !(session.getAttribute(LOGIN_ATTRIBUTE) instanceof StoredLogin stored)
@@ -249,8 +247,7 @@ final class DeskLogins {
 
     private @Nullable AuthenticatedOperator singleSignOnLogin(
             StoredLogin stored, HttpSession session, HttpServletRequest request) {
-        // Applies the operator's limit of concurrent requests before the roles are refreshed, which already takes a
-        // database connection.
+        // Limit the operator's concurrent requests first, because refreshing the roles takes a database connection.
         bulkhead.acquireForRequest(Bulkhead.Principal.operator(stored.name()), request);
         try {
             StoredLogin fresh = sso.needsRefresh(grant(stored))
@@ -268,8 +265,7 @@ final class DeskLogins {
         }
     }
 
-    // Checks needsRefresh again, because another request may have refreshed the login while this one waited for the
-    // session's lock.
+    // Checks again, because another request may have refreshed the login while this one waited for the session's lock.
     private StoredLogin refreshIfDue(StoredLogin locked) {
         return sso.needsRefresh(grant(locked))
                 ? new StoredLogin(locked.fingerprint(), locked.name(), sso.refresh(grant(locked)))

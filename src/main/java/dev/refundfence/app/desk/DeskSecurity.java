@@ -63,7 +63,7 @@ class DeskSecurity {
     // htmx stops polling at this status.
     static final int STOP_POLLING = 286;
 
-    private static final int MAX_LOGIN_BYTES = 8_192;
+    private static final int MAX_LOGIN_FORM_BYTES = 8_192;
 
     private final DeskSessions sessions;
     private final DeskLogins logins;
@@ -205,9 +205,8 @@ class DeskSecurity {
             return ErrorPages.NOT_ENCRYPTED;
         }
         // Only ordinary pages may be opened from another site, such as by a link in a ticket. Another site may not
-        // submit a form, because a
-        // site on another port could set the CSRF cookie. Nor may it start a download, which is costly and is logged
-        // under the user's name.
+        // submit a form, because a site on another port could set the CSRF cookie. Nor may it start a download, which
+        // is costly and is logged under the user's name.
         boolean isPage =
                 request.getMethod().equals("GET") && !request.getServletPath().matches("(?s).*\\.(csv|txt)\\b.*");
         if (!isPage && RequestSecurityChecks.checkSameOrigin(request) != null) {
@@ -243,7 +242,7 @@ class DeskSecurity {
         long length = request.getContentLengthLong();
         boolean isLogin = request.getServletPath().matches("/desk/log(in|out|in/language)")
                 && length >= 0
-                && length <= MAX_LOGIN_BYTES;
+                && length <= MAX_LOGIN_FORM_BYTES;
         if (!request.getMethod().equals("GET")
                 && !isLogin
                 && !((CurrentUser) request.getAttribute(CurrentUser.ATTRIBUTE)).isLoggedIn()) {

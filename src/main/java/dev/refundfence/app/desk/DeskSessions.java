@@ -74,7 +74,7 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
     private final TransactionTemplate writeTransaction;
     private final JdbcIndexedSessionRepository jdbc;
 
-    /** A session as this request has last read or written it. */
+    /** A session as this request has last read or written it, kept to skip needless queries and writes. */
     private record Snapshot(Session session, String content, Instant lastUse) {
 
         static final String ATTRIBUTE = Snapshot.class.getName();
@@ -90,7 +90,7 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
     @SuppressWarnings("NullAway") // Spring Session treats an attribute that is converted to null as missing.
     DeskSessions(RequestPools pools, Bulkhead bulkhead, RefundsProperties properties) {
         this.bulkhead = bulkhead;
-        // The setting is empty only if nobody can log in, so a random key does no harm.
+        // The setting session-key is empty only if nobody can log in, so a random key does no harm.
         String secret = properties.desk().sessionKey();
         byte[] key = Sha256.digest((secret.isEmpty() ? UUID.randomUUID().toString() : secret).getBytes(UTF_8));
         cipher = AesGcmBytesEncryptor.withSecretKey(new SecretKeySpec(key, "AES"))
@@ -136,7 +136,7 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
     private Stream<String> decryptSessionId(String cookie) {
         try {
             return Stream.of(new String(cipher.decrypt(Base64.getUrlDecoder().decode(cookie)), UTF_8));
-        } catch (RuntimeException madeUp) {
+        } catch (RuntimeException forged) {
             // A forged cookie fails in the decoder or in the cipher, which throw different exceptions.
             return Stream.empty();
         }
@@ -164,8 +164,7 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
     @Override
     public @Nullable Session findById(String id) {
         // Spring Session reads the session again after the response. The snapshot is returned then, because a second
-        // query could fail, and
-        // its exception would hide the request's own error.
+        // query could fail, and its exception would hide the request's own error.
         if (currentRequest().getAttribute(Snapshot.ATTRIBUTE) instanceof Snapshot known
                 && known.session().getId().equals(id)) {
             return known.session();
@@ -206,7 +205,7 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
 
     /**
      * Replaces an attribute with what {@code renewal} makes of its stored value, and returns the result; null if the session has ended.
-     * Other renewals of the session wait on every instance, because an issuer may accept a refresh token only once.
+     * Concurrent renewals wait, on every instance, because an identity provider may accept a refresh token only once.
      */
     <T> @Nullable T updateAttributeUnderLock(String id, String attribute, UnaryOperator<T> renewal) {
         return inTransaction(Bulkhead.Work.ROLE_REFRESH, () -> {

@@ -38,7 +38,6 @@ class ErrorPages {
     /**
      * The content of an error page.
      *
-     * @param status the HTTP status
      * @param name selects the messages {@code trouble.NAME}, the title, and {@code remedy.NAME}, the text
      * @param explanation replaces that text; null to keep it
      */

@@ -69,7 +69,7 @@ class FindController {
      *
      * @param givenBack our refunds that were paid, including those whose money came back later, so that a past day's sum never changes
      * @param cameBack the part of {@code givenBack} whose money came back to us
-     * @param declared the refunds that other systems made and callers only reported to us; they are in no other sum
+     * @param declared the refunds that other systems made and a calling service only told us of; they are in no other sum
      */
     record Total(
             String currency,

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
-/** The labels that take more than one message to build, in the current user's language. Templates call the public methods as {@code @labels}. */
+/** Builds labels in the current user's language. Templates call the public methods as {@code @labels}. */
 @Component("labels")
 final class Labels {
 
@@ -30,7 +30,6 @@ final class Labels {
         return Messages.exists("brand." + name) ? message("brand." + name) : StringUtils.capitalize(name);
     }
 
-    /** The providers' names as a list, such as {@code Stripe, Adyen}. */
     public static String providers(List<String> names) {
         return joinAsList(names.stream().distinct().map(Labels::provider));
     }
@@ -101,8 +100,8 @@ final class Labels {
     }
 
     /**
-     * An outflow's state as text. Money that the provider has accepted but not yet paid is stored as "confirmed". It is
-     * shown as pending, because "confirmed" would read as "paid".
+     * The state of a refund, chargeback or transfer as text. One that the provider has accepted but not yet paid is stored as "confirmed",
+     * and is shown as pending, because "confirmed" would read as "paid".
      */
     public static String state(Outflow outflow) {
         return message(
@@ -125,7 +124,6 @@ final class Labels {
                 user.sums(balances, LowBalance::currency, low -> BigInteger.valueOf(low.missingMinor())));
     }
 
-    /** Why a paused batch is paused, as a title. */
     public static String pauseTitle(Batch batch) {
         Batch.PauseReason pause = Objects.requireNonNull(batch.pause());
         return pause == Batch.PauseReason.LOW_BALANCE

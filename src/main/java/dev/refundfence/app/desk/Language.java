@@ -59,14 +59,14 @@ enum Language {
                             Objects.requireNonNullElse(request.getHeader(HttpHeaders.ACCEPT_LANGUAGE), "en"))
                     .stream()
                     .filter(range -> range.getWeight() > 0)
-                    .flatMap(range -> matching(Locale.forLanguageTag(range.getRange())).stream())
+                    .flatMap(range -> matchingLanguage(Locale.forLanguageTag(range.getRange())).stream())
                     .findFirst();
         } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
             return Optional.empty();
         }
     }
 
-    private static Optional<Language> matching(Locale wanted) {
+    private static Optional<Language> matchingLanguage(Locale wanted) {
         boolean isTraditional = wanted.getScript().isEmpty()
                 ? REGIONS_WITH_TRADITIONAL_SCRIPT.contains(wanted.getCountry())
                 : wanted.getScript().equals("Hant");
@@ -75,7 +75,6 @@ enum Language {
                 : ofTag(wanted.getLanguage());
     }
 
-    /** The language tag for HTML's {@code lang} attribute and for the cookie. */
     public String tag() {
         return tag;
     }

@@ -52,14 +52,11 @@ record Message(String text, String english) implements Serializable {
                 : of(refused.problem());
     }
 
-    /**
-     * A translated summary of an error code, to go before the error's English detail. It is empty in English, where the detail suffices.
-     */
+    /** A translated summary of an error code, to go before the error's English detail. Empty in English, where the detail suffices. */
     static String translatedSummary(String code) {
         return Messages.firstOf("problem." + code, "problem.other");
     }
 
-    /** Capitalizes a problem's detail, and ends it with a full stop. */
     static String toSentence(String detail) {
         return StringUtils.capitalize(detail) + (detail.endsWith(".") ? "" : ".");
     }

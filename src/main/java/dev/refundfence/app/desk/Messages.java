@@ -8,10 +8,7 @@ import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.context.support.ResourceBundleMessageSource;
 import org.springframework.web.util.HtmlUtils;
 
-/**
- * The application's {@code MessageSource}, from {@code desk/messages*.properties}. The static methods give Java code what {@code #{...}} gives a
- * template: a message in the language of the current request. Thread-safe.
- */
+/** The messages of {@code desk/messages*.properties}. The static methods use the language of the current request. Thread-safe. */
 final class Messages extends ResourceBundleMessageSource {
 
     static final Messages SOURCE = new Messages();

@@ -98,8 +98,7 @@ class NewRefundController {
             return showForm(form, Message.of(wrong.problem()), model);
         }
         // One form must never make two refunds. Keys are unique only within one calling service, so this key would be
-        // accepted again if the
-        // form was changed to another service's payment.
+        // accepted again if the form was changed to another service's payment.
         RefundDetails.Refund existingRefund = existingRefund(form);
         if (existingRefund != null
                 && !(step.equals("send") && existingRefund.caller().equals(request.caller()))) {
@@ -175,8 +174,7 @@ class NewRefundController {
                         || stored.payment().caller().value().equals(form.caller()))
                 .toList();
         // The typed id may be the caller's id of one payment and the provider's id of another. With a caller chosen,
-        // the caller's id wins,
-        // because that is what the preview's form sends back.
+        // the caller's id wins, because that is what the preview's form sends back.
         List<StoredPayment> own = found.stream()
                 .filter(stored -> stored.payment().paymentId().equals(form.payment()))
                 .toList();
@@ -202,8 +200,7 @@ class NewRefundController {
                 payment.caller().value(), form.key(), payment.paymentId(), minor, currency, form.reason());
     }
 
-    // 60 random bits, short enough to read out. After a collision nothing would be paid twice: the form would say
-    // "already sent".
+    // 60 random bits, short enough to read out. A collision pays nothing twice: the form would say "already sent".
     private static String newKey() {
         return "desk-" + UUID.randomUUID().toString().replace("-", "").substring(0, 16);
     }

@@ -5,18 +5,14 @@ import java.io.Serializable;
 import java.util.List;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/**
- * The result of a form, shown at the top of the next page, and only once.
- *
- * @param success false for a refusal
- */
+/** The success or refusal of a form, shown at the top of the next page, and only once. */
 record Notice(boolean success, List<Message> parts) implements Serializable {
 
     /** The name of the model attribute that the layout shows. */
     static final String ATTRIBUTE = "notice";
 
-    Notice(boolean good, String text) {
-        this(good, List.of(Message.of(text)));
+    Notice(boolean success, String text) {
+        this(success, List.of(Message.of(text)));
     }
 
     static void flashSuccess(RedirectAttributes redirect, String text) {

@@ -189,10 +189,9 @@ class PaymentController {
                         .filter(entry -> entry.outflow().lowersBalance())
                         .collect(Collectors.toMap(
                                 entry -> entry.outflow().kind().word(), OutflowEntry::countedMinor, Long::sum));
-        // A refund that another system made is included in refundedMinor if the caller reported it with an operation
-        // key. The bar shows it
-        // under "by others", not among our refunds.
-        long declared = reviewState.outflows().stream()
+        // refundedMinor includes refunds that another system made, if the calling service told us of them with an
+        // operation key. The bar shows those under "by others", not among our refunds.
+        long oldRefunds = reviewState.outflows().stream()
                 .filter(entry -> entry.operationKey() != null)
                 .map(OutflowEntry::outflow)
                 .filter(outflow -> outflow.isHistory() && outflow.lowersBalance())
@@ -200,10 +199,10 @@ class PaymentController {
                 .sum();
         double minorPerPercent = (stored.payment().captured().minor() + stored.excessMinor()) / 100.0;
         List<BarPart> parts = new ArrayList<>();
-        addBarPart(parts, "common.given_back", "ours", stored.refundedMinor() - declared, minorPerPercent);
+        addBarPart(parts, "common.given_back", "ours", stored.refundedMinor() - oldRefunds, minorPerPercent);
         addBarPart(parts, "payment.on_its_way", "open", stored.reservedMinor(), minorPerPercent);
         addBarPart(
-                parts, "payment.by_others", "others", outside.getOrDefault("refund", 0L) + declared, minorPerPercent);
+                parts, "payment.by_others", "others", outside.getOrDefault("refund", 0L) + oldRefunds, minorPerPercent);
         if (outside.containsKey("transfer")) {
             addBarPart(parts, "payment.transferred", "transfer", outside.get("transfer"), minorPerPercent);
         }

@@ -24,8 +24,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /**
- * Fetches a payment from its provider and registers it, so that it can be refunded although no calling service has registered it. For a
- * registered payment it updates our records.
+ * Fetches a payment from its provider and registers it, so that it can be refunded although no calling service has registered it. If it is
+ * registered already, our records of it are updated.
  */
 @Controller
 class PaymentLookUpController {

@@ -40,7 +40,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @Controller
 class ProvidersPageController {
 
-    /** An open dispute without news for this long is flagged. Card schemes usually decide within about two months. */
+    /** An open dispute is flagged if the provider has reported nothing about it for this long. Most are decided within two months. */
     private static final Duration SILENT_DISPUTE_AGE = Duration.ofDays(60);
 
     private final Providers providers;
@@ -77,7 +77,7 @@ class ProvidersPageController {
      * @param limit the rate limit in requests a second; null if the provider is not configured on this instance
      * @param calls the counts of our calls to it in the last sixty minutes
      * @param onTheirWay the number of open refunds that need no operator
-     * @param oldestAge how long ago the first of those was accepted
+     * @param oldestAge how long ago we accepted the oldest of those refunds
      * @param lowBalances the refunds that wait for a top-up, by currency
      * @param silentDisputes the payments with an open dispute about which the provider has long reported nothing
      * @param refundedOutside a payment that somebody else has refunded, although the setting {@code only-refunder} says that only we make
@@ -98,12 +98,12 @@ class ProvidersPageController {
     String show(Model model) {
         Backlog now = backlog.read();
         List<HourlyCalls> calls = backlog.callsByHour();
-        List<LowBalance> missing = lowBalances.list();
+        List<LowBalance> shortfalls = lowBalances.list();
         Set<String> names = new TreeSet<>(providers.names());
         names.addAll(now.alerts().paused().keySet());
         model.addAttribute(
                 "cards",
-                names.stream().map(name -> card(name, now, calls, missing)).toList());
+                names.stream().map(name -> card(name, now, calls, shortfalls)).toList());
         model.addAttribute(
                 "plots",
                 calls.stream()
@@ -119,7 +119,7 @@ class ProvidersPageController {
         return "providers";
     }
 
-    private ProviderCard card(String name, Backlog now, List<HourlyCalls> calls, List<LowBalance> missing) {
+    private ProviderCard card(String name, Backlog now, List<HourlyCalls> calls, List<LowBalance> shortfalls) {
         ProviderControl control = controls.get(name);
         ProviderGateway gateway = providers.find(name);
         Map<Boolean, List<Backlog.JobCount>> byReview = now.jobs().stream()
@@ -138,7 +138,7 @@ class ProvidersPageController {
                 byReview.getOrDefault(true, List.of()).stream()
                         .mapToLong(Backlog.JobCount::count)
                         .sum(),
-                missing.stream().filter(low -> low.provider().equals(name)).toList(),
+                shortfalls.stream().filter(low -> low.provider().equals(name)).toList(),
                 payments.silentDisputes(name, SILENT_DISPUTE_AGE),
                 gateway == null
                         ? null
@@ -172,8 +172,8 @@ class ProvidersPageController {
     }
 
     /**
-     * After all instances were off for long, refunds wait until an operator confirms here that the database was not restored from a backup
-     * after {@code since}.
+     * If all instances were down for long, a restore of the database could have gone unnoticed. No refund is then sent until an operator
+     * confirms here that there was none after {@code since}.
      */
     @PostMapping("/desk/providers/not-restored")
     String confirmNotRestored(
@@ -195,7 +195,7 @@ class ProvidersPageController {
                 redirect);
     }
 
-    /** Proposes to carry on although a database failover may have lost a period's webhooks (a gap). A second operator must approve. */
+    /** Proposes to carry on although a database failover may have lost the webhooks of a period. A second operator must approve. */
     @PostMapping("/desk/providers/gap/accept")
     String proposeToAcceptGap(
             @RequestParam String provider,
@@ -226,9 +226,8 @@ class ProvidersPageController {
                 message("gap.now_rejected"), () -> reviews.reject(id, reason, user.name()), user, redirect);
     }
 
-    /** Runs the command, and returns to the Providers page with the message {@code done} or with the refusal. */
-    static String runAndRedirect(String done, Runnable command, CurrentUser user, RedirectAttributes redirect) {
-        Notice.runAndReport(command, done, message("providers.not_changed"), user, redirect);
+    static String runAndRedirect(String successText, Runnable command, CurrentUser user, RedirectAttributes redirect) {
+        Notice.runAndReport(command, successText, message("providers.not_changed"), user, redirect);
         return "redirect:/desk/providers";
     }
 }

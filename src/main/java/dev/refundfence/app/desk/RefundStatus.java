@@ -78,10 +78,7 @@ enum RefundStatus implements LowerCaseEnum {
         };
     }
 
-    /**
-     * The status of a refund that our records show as paid: {@code recorded}, unless later reports have raised doubts for operators to
-     * check.
-     */
+    /** For a refund that our records show as paid: {@code recorded}, unless operators must check a later report that contradicts it. */
     private static RefundStatus ofPaid(RefundView view, RefundStatus recorded) {
         if (view.hasOpenCase(CaseReason.NOT_PAID_AFTER_ALL) || view.hasOpenCase(CaseReason.HINT_UNPROVEN)) {
             return IN_REVIEW_UNKNOWN;
@@ -104,7 +101,7 @@ enum RefundStatus implements LowerCaseEnum {
         if (view.hasUnreversedOutflow(Outflow.Kind.TRANSFER)) {
             return TRANSFER_UNCONFIRMED;
         }
-        return recorded == CANCELLED ? CANCELLED : unlessPaidOtherwise(view, recorded);
+        return recorded == CANCELLED ? CANCELLED : unlessMaybePaidOtherwise(view, recorded);
     }
 
     private static RefundStatus ofOpen(RefundView view) {
@@ -114,10 +111,9 @@ enum RefundStatus implements LowerCaseEnum {
         if (view.hasUnreversedOutflow(Outflow.Kind.TRANSFER) || view.isInReviewFor(ReviewReason.TRANSFER_UNAPPROVED)) {
             return TRANSFER_UNCONFIRMED;
         }
-        // Our balance at the provider is too low, so it has refused the refund for now or has queued it. Either way it
-        // is unpaid.
+        // Our balance at the provider is too low, so it has refused or queued the refund. Either way it is unpaid.
         if (view.waitsForTopUp() && !view.mayHaveLostSend()) {
-            return unlessPaidOtherwise(view, AWAITING_FUNDS);
+            return unlessMaybePaidOtherwise(view, AWAITING_FUNDS);
         }
         if (view.isPending() && view.isInReview()) {
             return IN_REVIEW_PENDING;
@@ -131,7 +127,7 @@ enum RefundStatus implements LowerCaseEnum {
         if (view.details().cancelRequested() || view.batchState() == Batch.State.CANCELLED) {
             return CANCELLING;
         }
-        return unlessPaidOtherwise(view, view.isInReview() ? IN_REVIEW_UNPAID : ofUnsent(view));
+        return unlessMaybePaidOtherwise(view, view.isInReview() ? IN_REVIEW_UNPAID : ofUnsent(view));
     }
 
     private static RefundStatus ofUnsent(RefundView view) {
@@ -150,8 +146,7 @@ enum RefundStatus implements LowerCaseEnum {
         String stop = view.details().stopReason();
         return switch (stop == null ? null : StopReason.of(stop)) {
             case null -> SCHEDULED;
-            // These reasons for not calling the provider are not shown as a delay: the pause has ended, or the wait is
-            // normal.
+            // These reasons for not calling the provider are no delay: the pause has ended, or the wait is normal.
             case PAUSED, DAILY_BATCH, PAYMENT_UNREAD -> SCHEDULED;
             case NOT_APPROVED -> AWAITING_APPROVAL;
             case DISPUTED -> DISPUTED;
@@ -161,7 +156,7 @@ enum RefundStatus implements LowerCaseEnum {
         };
     }
 
-    private static RefundStatus unlessPaidOtherwise(RefundView view, RefundStatus unpaid) {
+    private static RefundStatus unlessMaybePaidOtherwise(RefundView view, RefundStatus unpaid) {
         if (view.standing().disputed()) {
             return DISPUTED;
         }

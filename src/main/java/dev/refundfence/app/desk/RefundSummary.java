@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param where the answer to the customer's "Where is my money?"
  * @param when the answer to the customer's "When do I get it?"
- * @param nextStep what staff do
  */
 record RefundSummary(RefundStatus status, String where, String when, String nextStep) {
 
@@ -30,9 +29,8 @@ record RefundSummary(RefundStatus status, String where, String when, String next
                         .replace(' ', '\u00a0'),
                 Labels.failureReason(refund.failureCode()));
         String cause = view.cause();
-        // The general advice for a refund whose money came back is to pay it again. That is wrong if the customer was
-        // paid in another way,
-        // so for such a refund the status decides the next step.
+        // The advice for a refund whose money came back is to pay it again. That is wrong if the customer was paid in
+        // another way, so for a returned refund the status decides the next step.
         boolean hasAdvice = cause != null && !cause.equals(WaitingRefunds.RETURNED);
         String nextStep = message(hasAdvice ? "advice." + cause : status.nextStep);
         // A review reason's advice, such as "end the refund as failed", does not know whether a reply was lost.
@@ -46,7 +44,7 @@ record RefundSummary(RefundStatus status, String where, String when, String next
                 nextStep);
     }
 
-    /** The time or the reference that the customer can use; empty if there is none. */
+    /** What the customer is told beyond the status: a date, or the reference by which their bank can trace the refund. May be empty. */
     private static String timeOrReferenceText(RefundStatus status, RefundView view, CurrentUser user) {
         Instant due = view.refund().nextRunAt();
         String reference = view.refund().bankReference();
@@ -63,9 +61,8 @@ record RefundSummary(RefundStatus status, String where, String when, String next
                         "summary.deadline",
                         Objects.requireNonNull(view.bankDetailsWait()).until(),
                         user);
-            // For a refund that another system made, our timestamps may only say when the shop told us of it. The
-            // record of the payout (the
-            // outflow) has the day on which it was made.
+            // Another system made this refund, and our timestamps may only say when the shop told us of it. So the day
+            // is taken from the payout's own record.
             case REFUNDED_EARLIER ->
                 view.standing().outflows().stream()
                         .flatMap(own -> Stream.ofNullable(own.outflow().createdNoLaterThan()))

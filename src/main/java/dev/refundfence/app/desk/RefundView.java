@@ -33,16 +33,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The view model of one refund: the facts that its pages show. Templates call the public methods. An outflow is a refund, chargeback or
- * bank transfer from the payment to its customer. A case is a question about outflows that operators must answer. A send is our call that
- * asks the provider to pay. A proposal is an operator's decision that awaits a second operator's approval.
+ * The view model of one refund. Templates call the public methods. An outflow is a refund, chargeback or bank transfer from the payment
+ * to its customer. A send is our call that asks the provider to pay.
  *
  * @param standing the facts on which an operator's decision is based, with their version
  * @param inboxItem the refund's entry in the inbox; null if it waits for no operator
  * @param isPaused whether sends to its provider are paused
  * @param batchState null unless the refund belongs to a batch
  * @param queuePlace its place in the queue; null unless it is queued for its send
- * @param mayHaveLostSend whether it is open and a restored database may lack the record of a send
+ * @param mayHaveLostSend whether it is open and may have been sent without a record, because the database has lost its last commits
  * @param otherRefunds one event for each of the payment's other refunds that is paid or open
  * @param events the refund's timeline, oldest first
  */
@@ -76,7 +75,7 @@ record RefundView(
         return details.refund();
     }
 
-    /** The time of the newest event. A page carries it, to show what happened after the page was read. */
+    /** A page sends this time back, so that the events after it can be shown as new. */
     public Instant newestEventAt() {
         return events.getLast().at();
     }
@@ -89,9 +88,7 @@ record RefundView(
         return RefundState.of(refund().state());
     }
 
-    /**
-     * Why the refund waits, as the inbox names it, such as {@code paid_twice} or {@code held_approval}; null if there is no such reason.
-     */
+    /** Why the refund waits, as the inbox names it, such as {@code paid_twice} or {@code held_approval}; null if there is no reason. */
     public @Nullable String cause() {
         if (inboxItem != null) {
             return inboxItem.reason();
@@ -103,7 +100,7 @@ record RefundView(
         return inboxItem != null && inboxItem.reason().equals(WorkList.LOW_BALANCE);
     }
 
-    /** The provider's newest refusal, failure or explained error; null if there is none, or if a later send was accepted. */
+    /** The provider's newest reply that refuses or fails the refund or explains an error; null if none, or if it is now paid or pending. */
     public @Nullable Observation refusal() {
         return state() == RefundState.SUCCEEDED || (isPending() && !state().isClosed())
                 ? null
@@ -181,27 +178,27 @@ record RefundView(
         return standing.laterRefunds().stream().limit(MAX_LISTED).toList();
     }
 
-    /** Whether the refund's {@link #cause} is an open case, which is decided on the payment's page. */
+    /** Whether the refund is in the inbox because of an open question about its money, which is decided on the payment's page. */
     public boolean waitsForCase() {
-        return standing.cases().stream().anyMatch(stored -> !stored.accepted() && isInboxCause(stored));
+        return standing.cases().stream().anyMatch(stored -> !stored.accepted() && isReasonForInboxEntry(stored));
     }
 
-    /** The open cases other than the one that is the refund's {@link #cause}. */
+    /** The open questions about the refund's money, except the one under which the inbox lists the refund. */
     public List<ReviewState.StoredCase> furtherCases() {
         return standing.cases().stream()
-                .filter(stored -> !stored.accepted() && !isInboxCause(stored))
+                .filter(stored -> !stored.accepted() && !isReasonForInboxEntry(stored))
                 .toList();
     }
 
-    private boolean isInboxCause(ReviewState.StoredCase stored) {
+    private boolean isReasonForInboxEntry(ReviewState.StoredCase stored) {
         return inboxItem != null
                 && proposal() == null
                 && inboxItem.reason().equals(stored.reason().word());
     }
 
     /**
-     * The payment's refunded totals around our send. Null unless the refund was sent to a provider without idempotency
-     * keys, and is still open or was looked up after the send.
+     * The payment's refunded total at the provider, before and after we sent this refund. Null unless the provider has no idempotency keys,
+     * and the refund was sent and is still open or was looked up afterwards.
      */
     public @Nullable TotalsAroundSend totalsAroundSend() {
         TotalsAroundSend totals = TotalsAroundSend.of(details);
@@ -220,9 +217,7 @@ record RefundView(
         return standing.cases().stream().anyMatch(stored -> !stored.accepted() && stored.reason() == reason);
     }
 
-    /**
-     * Whether an outflow of this kind, confirmed or only reported, is recorded as paying this refund and has not failed or been dismissed.
-     */
+    /** Whether money of this kind is recorded, even unverified, as paying this refund, and has not failed or been dismissed. */
     boolean hasUnreversedOutflow(Outflow.Kind kind) {
         return outflows(kind).findAny().isPresent();
     }
@@ -233,19 +228,19 @@ record RefundView(
                 .filter(own -> own.kind() == kind && own.lowersBalance());
     }
 
-    /** This refund's outflows that the provider has confirmed as paid or pending, and has not contradicted since. */
-    private Stream<Outflow> confirmedByProvider() {
+    /** This refund's payouts that the provider or two operators have confirmed as paid or pending, and that no later report contradicts. */
+    private Stream<Outflow> verifiedPayouts() {
         return outflows(Outflow.Kind.REFUND)
                 .filter(own -> own.isConfirmed() && !own.status().hasContradictingHint());
     }
 
     boolean isPaidByProvider() {
-        return confirmedByProvider().anyMatch(own -> !own.isPending());
+        return verifiedPayouts().anyMatch(own -> !own.isPending());
     }
 
-    /** The amount that the provider has confirmed, or else the amount that we recorded as paid, or else the requested amount. */
+    /** The amount of the refund's verified payout, or else the amount that we recorded as paid, or else the requested amount. */
     Money paidAmount() {
-        return confirmedByProvider()
+        return verifiedPayouts()
                 .flatMap(own -> Stream.ofNullable(own.amount()))
                 .findFirst()
                 .orElseGet(this::recordedAmount);
@@ -259,12 +254,11 @@ record RefundView(
 
     /** Whether the provider has accepted this refund and not finished it. */
     boolean isPending() {
-        // A provider without idempotency keys reports "pending" for the whole payment, even if somebody else made the
-        // pending refund. So
-        // that reply applies only if the provider gave this refund an id or answered our send with "pending".
+        // A provider without idempotency keys reports "pending" for the whole payment, even for somebody else's refund.
+        // So that reply applies only if the provider gave this refund an id or answered our send with "pending".
         boolean isOurs =
                 refund().providerRefundId() != null || sends().anyMatch(send -> "pending".equals(send.outcome()));
-        return confirmedByProvider().anyMatch(Outflow::isPending)
+        return verifiedPayouts().anyMatch(Outflow::isPending)
                 || (isOurs && pendingReply().isPresent());
     }
 
@@ -319,8 +313,8 @@ record RefundView(
     }
 
     /**
-     * Whether the proposal disagrees with the provider: it records the refund as paid with an id or an amount that the provider has not
-     * reported, or treats the refund as unpaid although the provider's answer suggests otherwise.
+     * Whether the decision that awaits approval disagrees with the provider: it records the refund as paid with an id or an amount that
+     * the provider has not reported, or treats the refund as unpaid although the provider's answer suggests otherwise.
      */
     public boolean contradictsReport() {
         ResolutionRow proposal = proposal();
@@ -356,8 +350,7 @@ record RefundView(
     /** The newest line of a settlement file that has another amount than our records; null if there is none. */
     public @Nullable Observation differingLine() {
         Money recorded = recordedAmount();
-        // A line in another currency may just be a converted payout, so it is shown only if it was stored as a
-        // mismatch.
+        // A line in another currency may be a converted payout, so it is shown only if it was stored as a mismatch.
         return details.evidence().reversed().stream()
                 .filter(RefundView::hasAmount)
                 .filter(seen -> seen.kind().equals("settlement")
@@ -372,10 +365,7 @@ record RefundView(
         return seen.amountMinor() != null && seen.currency() != null && Money.isCurrency(seen.currency());
     }
 
-    /**
-     * The proposed decision that waits for approval, even if it is outdated; null if there is none. The approval of a
-     * new refund is left out, because it has a page of its own.
-     */
+    /** An operator's decision that awaits approval, even an outdated one; null if none. A new refund's approval has its own page. */
     public @Nullable ResolutionRow proposal() {
         Long id = standing.proposal() != null || inboxItem == null ? standing.proposal() : inboxItem.awaitingApproval();
         return details.resolutions().stream()
@@ -395,12 +385,10 @@ record RefundView(
                 && !TransitionCause.PAID_ANOTHER_WAY.word().equals(refund().failureCode());
     }
 
-    /** Whether any of the refund's state transitions had this cause. */
     boolean hadTransition(TransitionCause cause) {
         return details.transitions().stream().anyMatch(change -> change.cause().equals(cause.word()));
     }
 
-    /** The query string that selects this refund in the desk's addresses. */
     public String queryString() {
         return "?caller=" + refund().caller() + "&key=" + CurrentUser.encode(refund().operationKey());
     }

@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A chart of one provider's sends in the last 24 hours, as stacked SVG bars in a box of 240 by 40 units. Templates call
- * the public methods.
+ * A chart of the refund requests sent to one provider in the last 24 hours, as stacked SVG bars. Templates call the public methods.
  *
  * @param hours the counts of the hours in which something was sent
  */

@@ -168,8 +168,8 @@ final class Timeline {
                 ? user.money(seen.amountMinor(), seen.currency())
                 : null;
 
-        // If this call read the payment's refunded total, the title shows that amount, and the refund id may be made
-        // up. So show neither.
+        // If the provider answered with the payment's refunded total, the title shows that, and the refund id may be
+        // our own placeholder. So the detail stays empty.
         String detail = total == null ? join(" · ", amount, seen.providerRefundId()) : "";
         String payload = withPayload ? StringUtils.truncate(seen.payload(), MAX_PAYLOAD_LENGTH) : null;
         String explanation = Objects.requireNonNullElse(seen.reason(), "");
@@ -194,8 +194,7 @@ final class Timeline {
 
     private void addOtherPayout(Outflow outflow) {
         Instant since = outflow.countedAt();
-        // Refunds that another system made and the shop only reported are left out: their time is that of the report,
-        // not of the payout.
+        // Earlier refunds by another system are left out: their time is when the shop told us, not when they were paid.
         if (!outflow.isHistory()
                 && since != null
                 && since.isAfter(details.refund().createdAt())) {
@@ -209,8 +208,7 @@ final class Timeline {
         for (ResolutionRow decided :
                 resolutions.subList(Math.max(0, resolutions.size() - MAX_DECISIONS), resolutions.size())) {
             // A new refund that needs approval is stored as a proposal to send it. Only its approval gets an event
-            // here: the proposal
-            // already appears as the refund's request, and a rejection as its cancellation.
+            // here, because the proposal appears as the request, and a rejection as the cancellation.
             if (decided.resolution().equals(Resolution.SEND_WORD)) {
                 if (decided.approvedAt() != null) {
                     events.add(new Event(
@@ -260,8 +258,7 @@ final class Timeline {
             }
             case "taken_over", "reopened", "send_again" -> add(change.at(), "", message(title), null);
             default -> {
-                // Other changes get no event, because the events of the request, the provider calls and the decisions
-                // already show them.
+                // The events of the request, the provider calls and the decisions already show the other changes.
             }
         }
     }

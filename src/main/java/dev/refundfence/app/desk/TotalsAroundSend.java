@@ -57,8 +57,7 @@ record TotalsAroundSend(
         return new Reading(Objects.requireNonNull(claim.refundedMinor()), at, "pending".equals(claim.outcome()));
     }
 
-    // Prefers the id that the provider gave our refund, then that of a refund which may be ours, then a placeholder
-    // made from our key.
+    // Prefers the provider's id of our refund, then that of a refund which may be ours, then a placeholder of ours.
     private static String bookingId(RefundDetails details) {
         return Stream.concat(
                         Stream.ofNullable(details.refund().providerRefundId()),

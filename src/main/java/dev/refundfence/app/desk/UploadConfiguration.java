@@ -16,10 +16,7 @@ import org.springframework.util.StringUtils;
 import org.springframework.web.context.WebApplicationContext;
 import org.springframework.web.servlet.DispatcherServlet;
 
-/**
- * Configures the forms that upload a file. They have a servlet of their own, so that no other path makes the server
- * parse or store a multipart body.
- */
+/** Gives the forms that upload a file a servlet of their own, so that no other path makes the server parse a multipart body. */
 @Configuration(proxyBeanMethods = false)
 class UploadConfiguration {
 
@@ -28,7 +25,6 @@ class UploadConfiguration {
     private static final Set<String> PATHS =
             Set.of(BatchFileController.UPLOAD_PATH, ReconciliationController.UPLOAD_PATH);
 
-    // The bytes allowed for the multipart headers and the form's other fields.
     private static final int MULTIPART_OVERHEAD_BYTES = 2_000;
     private static final int MAX_BYTES_IN_MEMORY = 65_536;
 

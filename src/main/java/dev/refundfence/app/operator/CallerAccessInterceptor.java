@@ -29,8 +29,7 @@ import org.springframework.web.servlet.HandlerMapping;
 public final class CallerAccessInterceptor implements HandlerInterceptor {
 
     // The path patterns that a limited operator may use, exactly as the controllers spell them. Add one only if rules 2
-    // and 3 of the class
-    // comment keep it away from other callers' data.
+    // and 3 above keep it away from other callers' data.
     private static final Set<String> ALLOWED_ROUTES = Set.of(
             "/desk",
             "/desk/",
@@ -86,8 +85,7 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
             "/operator/v1/batches/{id}/resume",
             "/operator/v1/batches/{id}/cancel");
 
-    // Values of the parameter "cause" of /desk/many whose lists mix the entries of all callers, so a limited operator
-    // may not open them.
+    // The /desk/many lists with these causes mix the entries of all callers, so a limited operator may not open them.
     private static final Set<String> CROSS_CALLER_CAUSES = Set.of("orphans", "events");
 
     /** Whether this thread serves an operator who may not see all callers. */

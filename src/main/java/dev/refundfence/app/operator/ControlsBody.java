@@ -30,9 +30,8 @@ public record ControlsBody(
         @Nullable String changedAt,
         @Nullable String reason) {
 
-    // In requests per second. The minimum is the least that the database column (three decimals) holds. The maximum is
-    // far above any
-    // provider's limit.
+    // In requests per second. The database column holds three decimals, and the maximum is far above any provider's
+    // limit.
     private static final double MIN_RATE = 0.001;
     private static final double MAX_RATE = 100_000;
 

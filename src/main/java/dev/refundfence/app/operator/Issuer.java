@@ -58,9 +58,8 @@ record Issuer(ClientRegistration registration, JwtDecoder idTokenDecoder, JwtDec
             JWKSource<SecurityContext> keys, SsoProperties settings, OAuth2TokenValidator<Jwt> audience) {
         NimbusJwtDecoder decoder = NimbusJwtDecoder.withJwkSource(keys)
                 .jwsAlgorithms(allowed -> allowed.addAll(List.of(SignatureAlgorithm.values())))
-                // Spring replaces a missing iat by one second before exp, so an old token would pass the maximum-age
-                // check just before it
-                // expires. This verifier runs before that replacement, and requires iat.
+                // Spring replaces a missing iat (issued at) by one second before exp, so an old token would pass the
+                // maximum-age check just before it expires. This verifier runs earlier, and requires iat.
                 .jwtProcessorCustomizer(processor ->
                         processor.setJWTClaimsSetVerifier(new DefaultJWTClaimsVerifier<>(null, Set.of("sub", "iat"))))
                 .build();

@@ -38,13 +38,9 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
     /** The most failed logins per minute from one address. */
     static final int MAX_FAILURES_PER_ADDRESS = 20;
 
-    /**
-     * The most failed logins per minute for one name. It does not block an operator who has logged in from the same
-     * address before.
-     */
+    /** The most failed logins per minute for one name. It does not block an operator who has logged in from the same address before. */
     static final int MAX_FAILURES_PER_NAME = 10;
 
-    /** How many logins may wait for the hashing thread. */
     static final int HASHING_QUEUE_SIZE = 8;
 
     /** After this time the limits per address and per name each allow one more login attempt. */
@@ -112,8 +108,7 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
         Operator operator = operators.get(name);
         String given = digest(PLAIN_TEXT_PREFIX + password);
         // A {noop} password is a generated secret and cannot be guessed. So a correct one bypasses the failed-login
-        // limits, and an
-        // attacker's wrong guesses cannot lock its owner out.
+        // limits, and an attacker's wrong guesses cannot lock its owner out.
         if (given.equals(digest(operator == null ? "" : operator.password())) && operator != null) {
             return operator;
         }
@@ -121,7 +116,7 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
         Bucket byAddress = failureBucket(subscriberNetwork(address), MAX_FAILURES_PER_ADDRESS);
         Bucket byName;
         synchronized (this) {
-            // Count this as a failure of the address until it succeeds, or guesses against the cached password would be
+            // Count a failure now and undo it on success. Otherwise guesses against the cached password would be
             // unlimited.
             consumeOrThrow(byAddress);
             if (given.equals(verifiedPasswordDigests.getIfPresent(login)) && operator != null) {
@@ -155,10 +150,7 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
         return type == UsernamePasswordAuthenticationToken.class;
     }
 
-    /**
-     * Counts a single sign-on as a failed login until {@link #signOnSucceeded} undoes that. Returns false if the
-     * address has reached its limit.
-     */
+    /** Counts a single sign-on as a failed login until {@link #signOnSucceeded} undoes that. False if the IP address is at its limit. */
     public boolean tryBeginSignOn(String address) {
         return failureBucket(subscriberNetwork(address), MAX_FAILURES_PER_ADDRESS)
                 .tryConsume(1);
@@ -209,10 +201,7 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
                 : 0;
     }
 
-    /**
-     * Reduces an IPv6 address to its /64, which one subscriber owns. Takes the format of {@code
-     * InetAddress.getHostAddress}.
-     */
+    /** Reduces an IPv6 address, as {@code InetAddress.getHostAddress} formats it, to its /64, which one subscriber owns. */
     private static String subscriberNetwork(String address) {
         return address.replaceFirst("^((?:\\p{XDigit}+:){4}).*", "$1");
     }

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pauses and resumes sending refunds to a provider, and sets its rate limit. A resume can also adopt the database: an operator accepts it
- * although a failover or restore may have lost its last commits. The controller checks the operator's role. Refusals are thrown as
+ * Pauses and resumes sending refunds to a provider, and sets its rate limit. With a resume an operator can also accept a database that a
+ * failover or restore may have left without its last commits. The controller checks the operator's role. Refusals are thrown as
  * {@link ProblemException}. Thread-safe.
  */
 public final class ProviderService {
@@ -37,7 +37,7 @@ public final class ProviderService {
         changeControls(provider, new ControlsBody(true, null, null, null, null, null, reason), operator);
     }
 
-    /** Resumes sends. Refused if the pause's {@code changedAt} is no longer {@code seen}, or if the database may have lost commits. */
+    /** Resumes sending. Refused if the pause has changed since the time {@code seen}, or if the database may have lost commits. */
     public void resume(String provider, Instant seen, String reason, String operator) {
         changeControls(provider, new ControlsBody(false, null, null, null, null, seen.toString(), reason), operator);
     }
@@ -74,9 +74,7 @@ public final class ProviderService {
         return failoverMonitor.restoreQuestion();
     }
 
-    /**
-     * Records that the database was not restored from a backup after {@code since}, and resumes the providers paused until that was known.
-     */
+    /** Records that the database was not restored from a backup after {@code since}, and resumes the providers paused on that suspicion. */
     public void confirmNotRestored(Instant since, @Nullable String reason, String operator) {
         try {
             if (!failoverMonitor.confirmNotRestored(
@@ -96,12 +94,11 @@ public final class ProviderService {
     }
 
     // Runs before a resume. As the body asks, accepts a database that may have lost commits, or confirms that it was
-    // not restored. If one
-    // of these is needed and the body has neither, refuses the resume, because no send could begin anyway.
+    // not restored. If one is needed and the body has neither, refuses the resume, because no refund could be sent
+    // anyway.
     private void applyDatabaseDecision(ProviderControl before, ControlsBody body, ProviderControl.AuditInfo by) {
         Instant notRestoredSince = body.parseNotRestoredSince();
-        // First check that the operator saw the current pause, because both decisions below lift pauses and cannot be
-        // undone.
+        // Check first that the operator saw the current pause, because both decisions below lift pauses irreversibly.
         if ((body.acceptsNewDatabase() || notRestoredSince != null) && before.hasUnseenPause(body.parseChangedAt())) {
             throw pauseChangedProblem();
         }
@@ -157,9 +154,8 @@ public final class ProviderService {
                         + " are paused, and repeat their changed_at");
     }
 
-    // The provider's pause state and rate limit, or a 404. A provider that is no longer configured is found if it has
-    // stored controls, so
-    // that its pause can still be lifted.
+    // The provider's pause state and rate limit, or a 404. A provider that is no longer configured is still found if
+    // these are stored, so that its pause can be lifted.
     public ProviderControl controlsOrThrow(String provider) {
         ProviderControl now = controls.get(provider);
         if (providers.find(provider) == null && now.changedBy() == null) {

@@ -21,7 +21,7 @@ public final class RefundRequestService {
         this.requests = requests;
     }
 
-    /** One refund that an operator requests on behalf of a caller. The approver reads its {@code reason}. */
+    /** One refund that an operator requests in the name of a calling service. The approving operator reads its {@code reason}. */
     public record OperatorRefund(
             String caller,
             String operationKey,

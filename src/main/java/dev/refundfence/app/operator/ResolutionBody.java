@@ -40,14 +40,12 @@ public record ResolutionBody(
         @Nullable String disputeId) {
 
     /**
-     * The maximum length of the fields evidence and reason, in characters: enough for a reference and a sentence, and short enough to
-     * discourage pasting secrets.
+     * The most characters of evidence and of reason: enough for a reference and a sentence, and few enough to discourage pasting secrets.
      */
     static final int MAX_TEXT_LENGTH = 500;
 
     private static final int MAX_ID_LENGTH = 255;
 
-    /** A body with only the four mandatory fields, for resolutions that need no id or amount. */
     public static ResolutionBody withoutDetails(
             @Nullable String resolution, String version, @Nullable String evidence, @Nullable String reason) {
         return new ResolutionBody(resolution, version, evidence, reason, null, null, null, null, null, null);

@@ -47,7 +47,7 @@ public final class ReviewService {
         return outcomeOrThrow(resolutions.propose(body.toProposal(subject, operator), mode));
     }
 
-    /** Approves another operator's proposed decision. {@code effect} must repeat the text, shown to the approver, of what it does. */
+    /** Approves another operator's proposed decision. {@code effect} must equal the description of it that the approver was shown. */
     public Outcome approve(long id, String effect, String operator) {
         return outcomeOrThrow(resolutions.approve(id, effect, operator, mode));
     }
@@ -68,7 +68,6 @@ public final class ReviewService {
         return outcome;
     }
 
-    /** Converts the store's refusal of a decision into the HTTP problem that the operator sees. */
     public static ProblemException toProblem(ResolutionAnswer.Refused refused) {
         ProblemCode code = refused.obstacle() == ResolutionAnswer.Obstacle.NOT_FOUND
                 ? RequestProblem.NOT_FOUND

@@ -74,7 +74,6 @@ public final class SingleSignOn {
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
     private static final Duration DISCOVERY_RETRY_DELAY = Duration.ofSeconds(5);
 
-    // The most characters of an issuer's error text that are logged or shown.
     private static final int MAX_ERROR_LENGTH = 1_000;
 
     private final SsoProperties settings;
@@ -88,7 +87,6 @@ public final class SingleSignOn {
     /**
      * What a session of the operators' web UI keeps of a login.
      *
-     * @param scopes the OAuth scopes that were granted
      * @param receivedAt when the issuer answered, by this machine's clock
      */
     public record Grant(Claims claims, String refreshToken, Set<String> scopes, Instant receivedAt)
@@ -156,7 +154,6 @@ public final class SingleSignOn {
         return issuer().idTokenDecoder();
     }
 
-    /** Turns a login that Spring Security has verified into what the session keeps. */
     public Grant toGrant(OidcUser user, OAuth2AuthorizedClient client) {
         OAuth2RefreshToken refresh = client.getRefreshToken();
         if (refresh == null) {
@@ -237,7 +234,7 @@ public final class SingleSignOn {
         return toOperator(validClaims(accessToken.getClaims()));
     }
 
-    /** The operator with these claims, less any role or caller that a newer token of the account lacks. */
+    /** The operator with these claims. Roles and visible callers that a newer token of the same account lacks are left out. */
     public AuthenticatedOperator toOperator(Claims claims) {
         List<String> authorities = accounts.rolesStillHeld(claims);
         if (authorities == null) {
@@ -287,9 +284,9 @@ public final class SingleSignOn {
         if (groups != null) {
             return groups instanceof Collection<?> several ? several : List.of(groups);
         }
-        boolean isOverage = token.get("_claim_names") instanceof Map<?, ?> elsewhere && elsewhere.containsKey(claim);
+        boolean tooManyGroups = token.get("_claim_names") instanceof Map<?, ?> omitted && omitted.containsKey(claim);
         throw loggedCredentialsInvalid("the issuer did not send the claim " + claim + " (refunds.sso.groups-claim); "
-                + (isOverage
+                + (tooManyGroups
                         ? "Entra ID leaves it out for people in too many groups, so your administrator must limit it to"
                                 + " the groups that are assigned to this application, or use app roles"
                         : "your administrator must add it to the tokens, or its scope to refunds.sso.scopes"));
@@ -302,8 +299,7 @@ public final class SingleSignOn {
             throw credentialsInvalid("the token is refused: " + describe(e));
         } catch (JwtException e) {
             // RateLimitReachedException means that the issuer's keys were loaded just now and lack the token's key.
-            // That is the token's
-            // fault, and no outage of the issuer.
+            // That is the token's fault, not an outage.
             throw e.getCause() instanceof RateLimitReachedException
                     ? credentialsInvalid("the token's key is unknown")
                     : issuerUnavailable("its keys cannot be read: " + describe(e));
@@ -328,9 +324,7 @@ public final class SingleSignOn {
         return known;
     }
 
-    /**
-     * The failure as one bounded line. The issuer's {@code error} and {@code error_description} in it are untrusted.
-     */
+    /** The failure as one line of limited length, because the issuer's {@code error} and {@code error_description} in it are untrusted. */
     private static String describe(Throwable failure) {
         String text = failure instanceof OAuth2AuthenticationException login
                 ? login.getError().toString()
