@@ -26,8 +26,8 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
 /**
- * The endpoints for batches (uploaded files of refunds) that the callers' API and the operator API share. A caller finds only its own
- * batches. Ids and query parameters are passed in as unvalidated text, and every refusal is a {@link ProblemException}. Thread-safe.
+ * The endpoints for batches (uploaded files of refunds) that the API for callers (client services) and the operator API share. A caller
+ * finds only its own batches. Ids and query parameters arrive unvalidated, and every refusal is a {@link ProblemException}. Thread-safe.
  */
 @Component
 public final class BatchApi {
@@ -101,7 +101,7 @@ public final class BatchApi {
         return toResponse(actor, batches.cancel(parseId(id), actor, reason));
     }
 
-    /** Streams the uploaded lines with their outcomes as CSV. A later failure cuts the connection, so that no part looks complete. */
+    /** Streams the lines with their outcomes as CSV. A failure midway cuts the connection, so a partial file never looks complete. */
     public void sendResult(Actor actor, String id, HttpServletResponse response) throws IOException {
         Batch batch = findVisibleOrThrow(actor, id);
         if (!BatchFileService.hasResult(batch)) {
@@ -126,8 +126,7 @@ public final class BatchApi {
     }
 
     private BatchResponse toResponse(Actor actor, Batch found) {
-        // Re-read the batch together with its line counts, so that the response never shows an ended batch with waiting
-        // lines.
+        // Read the batch and its line counts together, so an ended batch is never shown with waiting lines.
         BatchReports.Progress progress = reports.progress(found.id());
         Batch batch = progress.batch();
         return BatchResponse.of(

@@ -123,8 +123,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
         List<String> cells = undamagedCells(row);
         nextRow = csv.next();
         // A last line without a line break may be cut off: 105.00 may have become 10. Such a line is accepted only if
-        // its last cell is a
-        // complete three-letter currency.
+        // its last cell is a complete three-letter currency.
         String unfinished = nextRow == null ? csv.unfinishedColumn(row) : "";
         if (!unfinished.isEmpty()
                 && !(unfinished.equals("currency") && row.text("currency").length() == 3)) {

@@ -50,7 +50,6 @@ public final class BatchFileService {
      * Idempotent.
      *
      * @param operator the uploader, whose role {@code reviewer} is already checked; null if the caller itself uploads
-     * @param name the file's name, for display
      * @throws RefusedFileException if the file is damaged, cut off or has too many lines
      * @throws ProblemException if the caller is unknown, the uploader or four others are already uploading, or the
      *     bytes break off or exceed {@link #MAX_BYTES}
@@ -103,7 +102,6 @@ public final class BatchFileService {
         }
     }
 
-    /** Whether the result file can be written, which needs every line to be checked. */
     public static boolean hasResult(Batch batch) {
         return batch.checkedLines() == batch.lines();
     }

@@ -84,7 +84,7 @@ public record BatchResponse(
      * @param currency The currency.
      * @param lines How many lines.
      * @param amountMinor Their sum.
-     * @param balanceCovers Whether the balance at the provider covered the sum at the check, if the provider shows its balance.
+     * @param balanceCovers Whether our balance at the provider covered the sum when the lines were checked, if the provider shows it.
      */
     public record BatchTotal(
             String provider,
@@ -108,7 +108,7 @@ public record BatchResponse(
      * How far a batch has come.
      *
      * @param outcomes How many lines are {@code paid}, {@code waiting}, {@code needs_person}, {@code failed}, {@code cancelled}, {@code refused} and {@code skipped}.
-     * @param needsPerson How many lines need a person, by cause.
+     * @param needsPerson How many lines wait for an operator's decision, by cause.
      * @param expectedEnd An estimate of when no line will be waiting, while the batch runs.
      */
     public record BatchProgress(
@@ -148,8 +148,8 @@ public record BatchResponse(
      * @param paymentId The id under which its payment is registered, or will be.
      * @param amountMinor Its amount, as a number even if the file says {@code all}.
      * @param currency The amount's currency.
-     * @param verdict The result of its check, such as {@code ready} or {@code refused}.
-     * @param outcome What has become of it.
+     * @param verdict The result of validating the line before the batch starts, such as {@code ready} or {@code refused}.
+     * @param outcome What has become of it so far, such as {@code paid} or {@code waiting}.
      * @param code Why it is refused, has failed or is in review.
      * @param detail A message for people that names the wrong column and how to fix it.
      */

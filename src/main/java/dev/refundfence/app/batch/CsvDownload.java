@@ -16,7 +16,6 @@ public final class CsvDownload {
 
     private CsvDownload() {}
 
-    /** Writes a whole CSV file, and leaves the stream open. */
     public interface Body {
         void write(OutputStream bytes) throws IOException;
     }
@@ -39,10 +38,8 @@ public final class CsvDownload {
                 throw failure;
             }
             LOG.error("The download of {} broke off", fileName, failure);
-            // Do not attach the cause. A lost database connection has an EOFException among its causes, which Spring
-            // mistakes for a
-            // disconnected client. Spring would then end the response normally, and the truncated file would look
-            // complete.
+            // Do not attach the cause. A lost database connection causes an EOFException, which Spring mistakes for a
+            // disconnected client. It would end the response normally, and the truncated file would look complete.
             throw new IOException("the download of " + fileName + " broke off");
         }
     }

@@ -2,7 +2,7 @@ package dev.refundfence.app.batch;
 
 import dev.refundfence.core.LowerCaseEnum;
 
-/** The validation errors of one line of a file. In lower case, each is a stable code in the preview and the result. */
+/** The validation errors of one line of an uploaded file of refunds. In lower case, each is a stable code that is shown with the line. */
 public enum LineError implements LowerCaseEnum {
     /** A spreadsheet has turned an id into a number such as 8.81E+15. */
     ID_DAMAGED,

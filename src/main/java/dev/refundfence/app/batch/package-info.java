@@ -1,4 +1,4 @@
-/** Parses batch files, writes their result files, and holds the batch endpoints that both HTTP APIs share. */
+/** Parses uploaded files of refunds (batches), writes their outcomes as CSV, and holds the batch endpoints that both APIs share. */
 @NullMarked
 package dev.refundfence.app.batch;
 

@@ -37,7 +37,6 @@ public record Finding(Promise promise, Verdict verdict, String text) {
         BROKEN,
         NOT_CHECKABLE;
 
-        /** The verdict as it is printed, such as {@code not checkable}. */
         public String word() {
             return name().toLowerCase(Locale.ROOT).replace('_', ' ');
         }

@@ -109,7 +109,7 @@ public final class ProviderCheck {
                     testPayment.provider(), gateway.account(), testPayment.payment(), new Money(0, "EUR"), null, null));
             findings.put(Promise.PREREQUISITES, Prerequisites.check(gateway, result.read()));
             if (!(result.read() instanceof PaymentRead.Described shown)) {
-                addCredentialsFinding(((PaymentRead.NoAnswer) result.read()).notSent());
+                setCredentialsFinding(((PaymentRead.NoAnswer) result.read()).notSent());
                 return null;
             }
             if (currency != null && !currency.equals(shown.captured().currency())) {
@@ -118,12 +118,12 @@ public final class ProviderCheck {
             currency = shown.captured().currency();
             earlierRefunds = result.refunds().size();
         } else if (contract.capabilities().webhookIsProof()) {
-            addFinding(
+            setFinding(
                     Promise.PREREQUISITES,
                     NOT_CHECKABLE,
                     "This provider reports a refund's result only by webhook, so --listen must receive one.");
         } else {
-            addFinding(Promise.PREREQUISITES, KEPT, "This provider has none.");
+            setFinding(Promise.PREREQUISITES, KEPT, "This provider has none.");
         }
         if (currency == null || !Money.isCurrency(currency)) {
             throw new IllegalArgumentException("--currency must name the payment's currency, such as EUR, because "
@@ -168,38 +168,38 @@ public final class ProviderCheck {
         progress.accept("refunding " + send.amount());
         ProviderOutcome outcome = gateway.send(send).outcome();
         if (outcome instanceof NotSent notSent) {
-            addCredentialsFinding(notSent);
+            setCredentialsFinding(notSent);
             return null;
         }
         if (outcome instanceof Unknown) {
-            addFinding(
+            setFinding(
                     Promise.CREDENTIALS,
                     NOT_CHECKABLE,
                     "The refund's result is " + outcome.text() + ". Check base-url.");
             return null;
         }
-        addFinding(Promise.CREDENTIALS, KEPT, "Every request that a refund needs was allowed.");
+        setFinding(Promise.CREDENTIALS, KEPT, "Every request that a refund needs was allowed.");
         if (outcome instanceof ProviderOutcome.Mismatch) {
-            addFinding(
+            setFinding(
                     Promise.AMOUNTS,
                     BROKEN,
                     "We asked for " + send.amount() + "; " + outcome.text() + ". " + ADVICE_REPORT);
         } else if (outcome instanceof Declined || outcome instanceof Failed || outcome.namedRefundId() == null) {
-            addFinding(
+            setFinding(
                     Promise.AMOUNTS,
                     NOT_CHECKABLE,
                     "The refund's result is " + outcome.text() + ". " + ADVICE_OTHER_PAYMENT);
         } else {
-            addFinding(
+            setFinding(
                     Promise.AMOUNTS, KEPT, "The reply repeats it. The dashboard must show " + send.amount() + " too.");
             return outcome.namedRefundId();
         }
         return null;
     }
 
-    private void addCredentialsFinding(NotSent notSent) {
+    private void setCredentialsFinding(NotSent notSent) {
         boolean isRefused = notSent.reason() == StopReason.CREDENTIALS_REFUSED;
-        addFinding(
+        setFinding(
                 Promise.CREDENTIALS,
                 isRefused ? BROKEN : NOT_CHECKABLE,
                 notSent.text() + (isRefused ? ". Check the key and its rights." : ". Check --payment and base-url."));
@@ -207,21 +207,21 @@ public final class ProviderCheck {
 
     private void checkResend(SendRequest send, String id) {
         if (!contract.key().resend().isAllowed()) {
-            addFinding(Promise.KEY, NOT_CHECKABLE, "The contract promises nothing, so no refund is ever sent twice.");
+            setFinding(Promise.KEY, NOT_CHECKABLE, "The contract promises nothing, so no refund is ever sent twice.");
             return;
         }
         progress.accept("sending the same request again");
         ProviderResult again = gateway.send(send);
         if (id.equals(again.outcome().namedRefundId())) {
-            addFinding(Promise.KEY, KEPT, "Both requests gave " + id + ". How long the key is kept was not checked.");
+            setFinding(Promise.KEY, KEPT, "Both requests gave " + id + ". How long the key is kept was not checked.");
         } else if (isUnanswered(again)) {
-            addFinding(
+            setFinding(
                     Promise.KEY,
                     NOT_CHECKABLE,
                     "The second request's result is " + again.outcome().text() + ". Try again.");
         } else {
             String named = again.outcome().namedRefundId();
-            addFinding(
+            setFinding(
                     Promise.KEY,
                     BROKEN,
                     "The first request gave " + id + ", the second "
@@ -245,23 +245,23 @@ public final class ProviderCheck {
         String id = droppedOutcome.namedRefundId();
         Optional<LookupWay> way = contract.lookup().bestWay(false);
         if (id == null) {
-            addFinding(
+            setFinding(
                     Promise.LOST_REPLY,
                     NOT_CHECKABLE,
                     "The second refund's result is " + droppedOutcome.text() + ". Try again.");
         } else if (way.isPresent()) {
             pollUntilVisible(send, way.get(), id, sentAt);
         } else {
-            addFinding(Promise.DELAY, NOT_CHECKABLE, "This provider has no look-up.");
+            setFinding(Promise.DELAY, NOT_CHECKABLE, "This provider has no look-up.");
             if (!contract.key().resend().isAllowed()) {
-                addFinding(
+                setFinding(
                         Promise.LOST_REPLY,
                         NOT_CHECKABLE,
                         "Without a look-up or a key, a webhook or a person must tell.");
             } else if (id.equals(gateway.send(send).outcome().namedRefundId())) {
-                addFinding(Promise.LOST_REPLY, KEPT, "The resend gave the same refund, " + id + ".");
+                setFinding(Promise.LOST_REPLY, KEPT, "The resend gave the same refund, " + id + ".");
             } else {
-                addFinding(Promise.LOST_REPLY, BROKEN, "The resend did not give " + id + ". " + ADVICE_REPORT);
+                setFinding(Promise.LOST_REPLY, BROKEN, "The resend did not give " + id + ". " + ADVICE_REPORT);
             }
         }
     }
@@ -276,11 +276,11 @@ public final class ProviderCheck {
             boolean shows = id.equals(found.namedRefundId());
             if (shows || found instanceof ProviderOutcome.Ambiguous) {
                 long seconds = Duration.ofNanos(System.nanoTime() - sentAt).toSeconds() + 1;
-                addFinding(
+                setFinding(
                         Promise.DELAY,
                         KEPT,
                         "It showed within " + seconds + " s; " + promised.toSeconds() + " s are allowed.");
-                addFinding(
+                setFinding(
                         Promise.LOST_REPLY,
                         shows ? KEPT : BROKEN,
                         shows ? "Our key found " + id + "." : "It is listed without our key. " + ADVICE_REPORT);
@@ -288,9 +288,9 @@ public final class ProviderCheck {
             }
             boolean isLate = found instanceof NotFound && waited.compareTo(promised) >= 0;
             if (isLate || waited.compareTo(testPayment.maxWait()) >= 0) {
-                addFinding(Promise.LOST_REPLY, NOT_CHECKABLE, "The refund has not shown; see the next row.");
+                setFinding(Promise.LOST_REPLY, NOT_CHECKABLE, "The refund has not shown; see the next row.");
                 String seen = "After " + waited.toSeconds() + " s the result is: " + found.text() + ". ";
-                addFinding(
+                setFinding(
                         Promise.DELAY,
                         isLate ? BROKEN : NOT_CHECKABLE,
                         seen
@@ -305,15 +305,15 @@ public final class ProviderCheck {
 
     private void checkLookUpById(String id) {
         if (!contract.lookup().ways().contains(LookupWay.PROVIDER_ID)) {
-            addFinding(Promise.BY_ID, NOT_CHECKABLE, "This provider has no look-up by id.");
+            setFinding(Promise.BY_ID, NOT_CHECKABLE, "This provider has no look-up by id.");
             return;
         }
         progress.accept("looking the first refund up by its id");
         ProviderResult found = gateway.find(id);
         if (!found.reports().isEmpty()) {
-            addFinding(Promise.BY_ID, KEPT, "So a refund from the dashboard can be confirmed.");
+            setFinding(Promise.BY_ID, KEPT, "So a refund from the dashboard can be confirmed.");
         } else {
-            addFinding(
+            setFinding(
                     Promise.BY_ID,
                     BROKEN,
                     id + ": " + found.outcome().text() + ". Each refund from the dashboard would need two operators. "
@@ -324,14 +324,14 @@ public final class ProviderCheck {
     private void awaitWebhook(@Nullable WebhookListener listener, SendRequest send, String id)
             throws InterruptedException {
         if (listener == null) {
-            addFinding(
+            setFinding(
                     Promise.WEBHOOK,
                     NOT_CHECKABLE,
                     "Give --listen PORT, and forward the test webhooks there through a tunnel.");
             return;
         }
         progress.accept("waiting for the first refund's webhook");
-        addFinding(
+        setFinding(
                 Promise.WEBHOOK,
                 BROKEN,
                 "None came for " + id + ". Check its address and events, or give a longer --wait.");
@@ -339,7 +339,7 @@ public final class ProviderCheck {
         WebhookMessage message = listener.next(testPayment.maxWait());
         for (; message != null; message = listener.next(Duration.ofNanos(end - System.nanoTime()))) {
             if (message instanceof WebhookMessage.Rejected rejected) {
-                addFinding(Promise.WEBHOOK, BROKEN, "One was refused: " + rejected.why() + ".");
+                setFinding(Promise.WEBHOOK, BROKEN, "One was refused: " + rejected.why() + ".");
             } else if (message instanceof Authentic(ProviderEvent event)
                     && id.equals(event.refundRef().providerRefundId())) {
                 checkWebhookContent(event, send);
@@ -350,30 +350,29 @@ public final class ProviderCheck {
 
     private void checkWebhookContent(ProviderEvent event, SendRequest send) {
         ProviderOutcome reported = event.outcomeFor().apply(send);
-        addFinding(
+        setFinding(
                 Promise.WEBHOOK,
                 KEPT,
                 "It is authentic" + (event.isChangeNotice() ? "." : ", and says " + reported.text() + "."));
         if (!contract.capabilities().readsPayment() && contract.capabilities().webhookIsProof()) {
-            addFinding(Promise.PREREQUISITES, KEPT, "The webhook that ends a refund arrives.");
+            setFinding(Promise.PREREQUISITES, KEPT, "The webhook that ends a refund arrives.");
         }
         if (reported instanceof ProviderOutcome.Mismatch) {
-            addFinding(Promise.AMOUNTS, BROKEN, "The webhook says " + reported.text() + ". " + ADVICE_REPORT);
+            setFinding(Promise.AMOUNTS, BROKEN, "The webhook says " + reported.text() + ". " + ADVICE_REPORT);
         }
         if (reported instanceof Failed) {
-            addFinding(
+            setFinding(
                     Promise.AMOUNTS, NOT_CHECKABLE, "The refund has " + reported.text() + ". " + ADVICE_OTHER_PAYMENT);
         }
-        // At a provider that cannot be searched without its own refund id, only our idempotency key in the webhook
-        // identifies a refund
-        // whose reply was lost.
+        // If the provider's refunds can be looked up only by its own id, then only our idempotency key in the webhook
+        // identifies a refund whose reply was lost.
         if (!contract.lookup().findsWithoutId()
                 && !send.providerKey().value().equals(event.refundRef().providerKey())) {
-            addFinding(Promise.LOST_REPLY, BROKEN, "The webhook lacks our key. " + ADVICE_REPORT);
+            setFinding(Promise.LOST_REPLY, BROKEN, "The webhook lacks our key. " + ADVICE_REPORT);
         }
     }
 
-    private void addFinding(Promise promise, Verdict verdict, String text) {
+    private void setFinding(Promise promise, Verdict verdict, String text) {
         findings.put(promise, new Finding(promise, verdict, text));
     }
 }

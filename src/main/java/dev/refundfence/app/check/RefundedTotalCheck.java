@@ -32,8 +32,7 @@ import java.util.stream.Stream;
  */
 public final class RefundedTotalCheck {
 
-    // The pause between reads of the payment. Providers without keys refuse all calls for a time if an account calls
-    // too often.
+    // Providers without idempotency keys refuse all calls for a time if an account calls too often.
     private static final Duration READ_INTERVAL = Duration.ofSeconds(5);
 
     private final ProviderGateway gateway;
@@ -53,18 +52,17 @@ public final class RefundedTotalCheck {
         this.progress = progress;
     }
 
-    /** Runs the check, and returns a finding for each guarantee ({@link Promise}) that applies to a provider without idempotency keys. */
     public List<Finding> run() throws InterruptedException {
         PaymentRead read = readPayment();
         findings.put(Promise.PREREQUISITES, Prerequisites.check(gateway, read));
         switch (read) {
             case PaymentRead.NoAnswer(ProviderOutcome.NotSent why, var hint) ->
-                addFinding(
+                setFinding(
                         Promise.CREDENTIALS,
                         why.reason() == StopReason.CREDENTIALS_REFUSED ? BROKEN : NOT_CHECKABLE,
                         why.text() + ". Check the keys, --payment, --captured and base-url.");
             case PaymentRead.Described shown -> {
-                addFinding(Promise.CREDENTIALS, KEPT, "The payment can be read.");
+                setFinding(Promise.CREDENTIALS, KEPT, "The payment can be read.");
                 if (shown.unsupportedReason() == null) {
                     refundAndCheckTotal(shown.captured(), Objects.requireNonNull(shown.total()));
                 }
@@ -92,12 +90,12 @@ public final class RefundedTotalCheck {
     private void refundAndCheckTotal(Money shown, RefundedTotal before) throws InterruptedException {
 
         if (!shown.equals(captured)) {
-            addFinding(
+            setFinding(
                     Promise.AMOUNTS,
                     BROKEN,
                     "The provider shows the payment as " + shown + ", not as " + captured + ". Check --captured.");
         } else if (before.capture() != RefundedTotal.Capture.DONE || before.pending()) {
-            addFinding(
+            setFinding(
                     Promise.AMOUNTS,
                     NOT_CHECKABLE,
                     "No refund was made: "
@@ -106,7 +104,7 @@ public final class RefundedTotalCheck {
         } else if (contract.account()
                 .timeUntilBatchEnds(Instant.now(), contract.longestCall())
                 .isPositive()) {
-            addFinding(
+            setFinding(
                     Promise.AMOUNTS,
                     NOT_CHECKABLE,
                     "No refund is made during the daily batch, "
@@ -121,7 +119,7 @@ public final class RefundedTotalCheck {
             if (outcome instanceof ProviderOutcome.Succeeded || outcome instanceof ProviderOutcome.Pending) {
                 awaitHigherTotal(before, amount);
             } else {
-                addFinding(
+                setFinding(
                         Promise.AMOUNTS,
                         outcome instanceof ProviderOutcome.Mismatch ? BROKEN : NOT_CHECKABLE,
                         "The refund's result is " + outcome.text() + ".");
@@ -137,29 +135,29 @@ public final class RefundedTotalCheck {
             long rise = now == null ? 0 : now.minor() - before.minor();
             if (rise != 0) {
                 Verdict verdict = rise == amount.minor() ? KEPT : BROKEN;
-                addFinding(
+                setFinding(
                         Promise.AMOUNTS,
                         verdict,
                         "We asked for " + amount + ", and the total rose by " + new Money(rise, amount.currency())
                                 + ".");
-                addFinding(
+                setFinding(
                         Promise.LOST_REPLY,
                         verdict,
                         verdict == KEPT
                                 ? "The total shows the refund, without its reply."
                                 : "Do not go live; report it, with the output of --json.");
-                addFinding(Promise.DELAY, KEPT, "It showed within " + (waited.toSeconds() + 1) + " s.");
+                setFinding(Promise.DELAY, KEPT, "It showed within " + (waited.toSeconds() + 1) + " s.");
                 return;
             }
             boolean isLate = now != null
                     && !now.pending()
                     && waited.compareTo(contract.lookup().visibilityDelay()) >= 0;
             if (isLate || waited.compareTo(testPayment.maxWait()) >= 0) {
-                addFinding(
+                setFinding(
                         Promise.AMOUNTS,
                         NOT_CHECKABLE,
                         "The refund was accepted, and has not shown; the dashboard must show " + amount + ".");
-                addFinding(
+                setFinding(
                         Promise.DELAY,
                         isLate ? BROKEN : NOT_CHECKABLE,
                         "After " + waited.toSeconds() + " s the total is unchanged. "
@@ -170,7 +168,7 @@ public final class RefundedTotalCheck {
         }
     }
 
-    private void addFinding(Promise promise, Verdict verdict, String text) {
+    private void setFinding(Promise promise, Verdict verdict, String text) {
         findings.put(promise, new Finding(promise, verdict, text));
     }
 }

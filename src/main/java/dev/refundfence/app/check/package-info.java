@@ -1,4 +1,4 @@
-/** Checks a provider's promises against the user's own test account. */
+/** Checks, against the user's own test account, that a payment provider gives the guarantees that we rely on. */
 @NullMarked
 package dev.refundfence.app.check;
 

@@ -71,7 +71,6 @@ final class ApiClient {
         return CallerLogin.find(System.getenv(), LocalStack.folder()).apiClient();
     }
 
-    /** Percent-encodes a path segment or a parameter's value. */
     static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }

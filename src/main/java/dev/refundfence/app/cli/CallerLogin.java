@@ -39,7 +39,6 @@ record CallerLogin(String url, String caller, String secret) {
         });
     }
 
-    /** Omits the secret. */
     @Override
     public String toString() {
         return caller + " at " + url;

@@ -1,8 +1,6 @@
 package dev.refundfence.app.cli;
 
-/** The exit statuses of all commands. */
 public final class ExitStatus {
-    /** The command succeeded. */
     public static final int SUCCESS = 0;
 
     /** The command was refused or found an error. */

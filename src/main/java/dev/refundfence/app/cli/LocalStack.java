@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 public final class LocalStack {
     /** A caller's name and signing secret, or an operator's name and password. */
     record Login(String name, String secret) {
-        /** Omits the secret. */
         @Override
         public String toString() {
             return name;

@@ -76,7 +76,6 @@ public final class Main implements Runnable {
         }
     }
 
-    /** The command line as {@link #main} runs it. */
     public static CommandLine commandLine() {
         CommandLine line = new CommandLine(new Main());
         line.setExecutionExceptionHandler(Main::handleException);
@@ -87,7 +86,6 @@ public final class Main implements Runnable {
         return line;
     }
 
-    /** Called when no command is given, which is a usage error. */
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "Which command?");

@@ -60,7 +60,6 @@ record OperatorLogin(String url, String name, String authorization) {
                 (headers, method, address, bodySha256) -> headers.set(HttpHeaders.AUTHORIZATION, authorization));
     }
 
-    /** Omits the credentials. */
     @Override
     public String toString() {
         return name + " at " + url;

@@ -40,7 +40,6 @@ import picocli.CommandLine.Parameters;
         })
 final class ProviderCheckCommand extends PrintingCommand {
 
-    /** The command {@code provider}, which only holds the subcommand {@code check}. */
     @Command(
             name = "provider",
             mixinStandardHelpOptions = true,

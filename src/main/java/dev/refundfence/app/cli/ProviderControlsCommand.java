@@ -24,7 +24,7 @@ abstract class ProviderControlsCommand extends PrintingCommand {
     /** The fields to send to the operator API; empty to only show the current controls. */
     abstract Map<String, Object> changedControls();
 
-    /** Sends the change, and returns the provider's new controls. */
+    /** Sends the change to the operator API, and returns the provider's new controls. */
     JsonNode update(ApiClient api, String path, Map<String, Object> changedControls) {
         return api.put(path, changedControls);
     }

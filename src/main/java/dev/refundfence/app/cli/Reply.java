@@ -5,7 +5,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
-/** An HTTP response from the application. */
 record Reply(int status, String body) {
 
     boolean isSuccess() {

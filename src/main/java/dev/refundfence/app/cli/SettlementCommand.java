@@ -37,8 +37,7 @@ final class SettlementCommand extends PrintingCommand {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final int POLLS_PER_PROGRESS_LINE = 5;
 
-    // Progress is printed only for a file that is larger than this.
-    private static final long LARGE_FILE_BYTES = 1_000_000;
+    private static final long SHOW_PROGRESS_ABOVE_BYTES = 1_000_000;
 
     @Parameters(index = "0", paramLabel = "PROVIDER", description = "The provider's name in the configuration.")
     private String provider;
@@ -71,7 +70,7 @@ final class SettlementCommand extends PrintingCommand {
     public Integer call() throws IOException, InterruptedException {
         checkOptions();
         InputFile input = InputFile.of(file);
-        boolean isLarge = input.size() > LARGE_FILE_BYTES;
+        boolean isLarge = input.size() > SHOW_PROGRESS_ABOVE_BYTES;
         ApiClient api = ApiClient.forOperator();
         if (isLarge) {
             // Checks the login and the provider with a small request first. The HTTP client would miss a refusal that
@@ -110,8 +109,7 @@ final class SettlementCommand extends PrintingCommand {
                 + (expectedRefundCount == null ? "" : "&refunds=" + expectedRefundCount);
         Reply reply = api.upload(path, input, sent -> {});
         // A refused file gets exit status 2 through IllegalArgumentException, because 1 means that the file and our
-        // records have an
-        // unexplained difference.
+        // records have an unexplained difference.
         if (reply.code().equals(OperatorProblem.FILE_DOUBTFUL.word())) {
             throw new IllegalArgumentException(reply.detail() + ". If the file is right, add --force");
         }

@@ -114,7 +114,7 @@ final class Submit implements Callable<Integer> {
                 "paying",
                 Submit::hasAutomaticWorkLeft,
                 now -> now.path("lines").asLong() - countWithOutcome(now, "waiting"));
-        return reportResult(api, batch);
+        return reportAndSaveResult(api, batch);
     }
 
     private Reply upload(ApiClient api, InputFile input) throws IOException {
@@ -132,7 +132,6 @@ final class Submit implements Callable<Integer> {
         return throwIfTemporaryError(reply);
     }
 
-    /** Returns the reply, or throws {@link NoResponseException} for a temporary error that is worth a retry. */
     private static Reply throwIfTemporaryError(Reply reply) {
         if (reply.status() >= 500 || reply.status() == 429 || reply.code().equals("replayed_request")) {
             throw new NoResponseException(
@@ -235,8 +234,7 @@ final class Submit implements Callable<Integer> {
     }
 
     // --yes alone does not confirm lines whose payments already have a refund of that amount. Nobody reads a script's
-    // preview, and the same
-    // refunds, exported again under new idempotency keys, would be paid twice.
+    // preview, and the same refunds, exported again under new idempotency keys, would be paid twice.
     private boolean isConfirmed(JsonNode batch) throws IOException {
         if (yes || !Ansi.AUTO.enabled() || file.equals("-")) {
             return yes && (payLikelyDuplicates || !hasLikelyDuplicates(batch));
@@ -263,8 +261,7 @@ final class Submit implements Callable<Integer> {
                 + batch.path("caller").asString();
     }
 
-    /** Prints where the batch stands, saves its result, and returns the exit status. */
-    private int reportResult(ApiClient api, JsonNode batch) throws IOException {
+    private int reportAndSaveResult(ApiClient api, JsonNode batch) throws IOException {
         print(batch.path("state").asString()
                 + (hasState(batch, "paused")
                         ? " ("
@@ -284,9 +281,8 @@ final class Submit implements Callable<Integer> {
         if (!batch.hasNonNull("ended_at")) {
             return ExitStatus.NEEDS_OPERATOR;
         }
-        // A line is skipped if an earlier refund has its idempotency key. Only the result file, and not the batch's
-        // outcome counts, shows
-        // whether that refund has succeeded, so paid lines are counted in the file.
+        // A line is skipped if an earlier refund has its idempotency key. Only the result file shows whether that
+        // refund has succeeded, so paid lines are counted there and not in the batch's outcome counts.
         long unpaid = batch.path("lines").asLong() - countSucceededLines(saved);
         print(unpaid == 0 ? "every line is paid" : unpaid + " lines are not paid; the result says why");
         return unpaid == 0 ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
@@ -297,7 +293,6 @@ final class Submit implements Callable<Integer> {
                 ? resultFile
                 : Path.of((file.equals("-") ? "batch-" + batch.path("id") : file.replaceFirst("(?i)\\.csv$", ""))
                         + ".result.csv");
-        // The download has a temporary name until it is complete.
         Path part = target.resolveSibling(target.getFileName() + ".part");
         try {
             Files.write(part, new byte[0]);

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
-/** Runs the {@link BatchRunner}. Validating uploaded files has a thread of its own, because it may wait for providers. */
+/** Runs the {@link BatchRunner} for uploaded files of refunds. Validation has its own thread, because it may wait for providers. */
 @Component
 final class BatchThreads implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(BatchThreads.class);

@@ -55,7 +55,7 @@ public final class Dispatcher {
         this.client = client;
     }
 
-    /** Starts the thread that admits due work ten times a second. Call it once. */
+    /** Starts the thread that picks up due refunds and look-ups ten times a second. Call it once. */
     public void start() {
         Thread.ofPlatform().daemon().name("dispatcher").start(this::dispatchUntilStopped);
     }
@@ -137,8 +137,8 @@ public final class Dispatcher {
         }
     }
 
-    // Terminates a run that has not claimed its admitted refund. Temporal keeps giving a run's tasks to the same
-    // worker, even one that hangs or cannot reach the database; a new run may get another worker.
+    // Terminates a workflow run that was started for a due refund, but has not claimed it in time. Temporal keeps
+    // giving a run's tasks to the same worker, even one that hangs; a new run may get another worker.
     private void terminateIfStuck(Admissions.AdmittedRefund refund) {
         RefundKey key = refund.request().key();
         try {
@@ -147,7 +147,7 @@ public final class Dispatcher {
             // Check the database last: during an outage of Temporal, describe() blocks, and the run may claim its
             // refund meanwhile.
             if (run.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING
-                    && !awaitsAFreeWorker(run.getRawDescription())
+                    && !isWaitingForFreeWorker(run.getRawDescription())
                     && admissions.isUnclaimed(refund)) {
                 client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
                                 .setWorkflowExecution(run.getExecution())
@@ -160,14 +160,14 @@ public final class Dispatcher {
         }
     }
 
-    private static boolean awaitsAFreeWorker(DescribeWorkflowExecutionResponse run) {
+    private static boolean isWaitingForFreeWorker(DescribeWorkflowExecutionResponse run) {
         var task = run.getPendingWorkflowTask();
         return task.getAttempt() == 1
                 && task.getState() == PendingWorkflowTaskState.PENDING_WORKFLOW_TASK_STATE_SCHEDULED;
     }
 
     private void lookUp(Admissions.LookUp lookUp) {
-        // If the look-up throws (say, the database fails), pause the provider's other look-ups as if it had refused.
+        // If the look-up throws (say, the database fails), pause all look-ups at this provider, as after a refusal.
         Duration pause = OutflowCalls.PAUSE_AFTER_REFUSAL;
         String provider = lookUp.permits().provider();
         Long outflowId = lookUp.outflowId();

@@ -1,4 +1,4 @@
-/** The dispatcher, which starts and wakes workflows at the pace of the providers, and the sweep, which does the housekeeping. */
+/** The dispatcher, which starts and wakes workflows within the providers' rate limits, and periodic housekeeping. */
 @NullMarked
 package dev.refundfence.app.dispatch;
 

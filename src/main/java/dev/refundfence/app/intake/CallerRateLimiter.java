@@ -21,7 +21,7 @@ final class CallerRateLimiter implements CallerRequestLimits {
     private final Map<String, Bucket> buckets;
     private final Bulkhead bulkhead;
 
-    /** {@code perSecond}: each caller's limit by its name; more than zero. */
+    /** {@code perSecond}: each caller's requests per second, by the caller's name; more than zero. */
     CallerRateLimiter(Map<String, Integer> perSecond, Bulkhead bulkhead) {
         this.bulkhead = bulkhead;
         buckets = perSecond.entrySet().stream()

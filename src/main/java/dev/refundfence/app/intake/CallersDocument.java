@@ -37,8 +37,7 @@ class CallersDocument {
 
     static final String GROUP = "callers";
 
-    // The fields of a refund in the API that a refund in an event does not have.
-    private static final List<String> NOT_IN_EVENTS = List.of(
+    private static final List<String> FIELDS_NOT_IN_EVENTS = List.of(
             "reason",
             "metadata",
             "bulk",
@@ -100,12 +99,12 @@ class CallersDocument {
     private static Schema<?> refundEventSchema(Schema<?> refund) {
         Schema<?> data = new ObjectSchema();
         refund.getProperties().forEach((name, field) -> {
-            if (!NOT_IN_EVENTS.contains(name)) {
+            if (!FIELDS_NOT_IN_EVENTS.contains(name)) {
                 data.addProperty(name, field);
             }
         });
         return data.required(refund.getRequired().stream()
-                .filter(name -> !NOT_IN_EVENTS.contains(name))
+                .filter(name -> !FIELDS_NOT_IN_EVENTS.contains(name))
                 .toList());
     }
 

@@ -32,7 +32,6 @@ import org.springframework.web.accept.HeaderContentNegotiationStrategy;
 import org.springframework.web.servlet.config.annotation.ContentNegotiationConfigurer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Wires the callers' HTTP API: authentication, rate limits and the OpenAPI document. */
 @Configuration(proxyBeanMethods = false)
 @Import({ProblemErrorController.class, HeaderLimitFilter.class})
 class IntakeConfiguration implements WebMvcConfigurer {
@@ -51,7 +50,7 @@ class IntakeConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    SignedPaths signedCalls(RefundsProperties properties, SeenNonces nonces, Bulkhead bulkhead) {
+    SignedPaths callerAuthentication(RefundsProperties properties, SeenNonces nonces, Bulkhead bulkhead) {
         Map<String, List<SigningSecret>> secrets = new HashMap<>();
         Map<String, Integer> perSecond = new HashMap<>();
         Map<String, String> callersByKeyHash = new HashMap<>();

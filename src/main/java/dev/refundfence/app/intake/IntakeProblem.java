@@ -22,9 +22,7 @@ enum IntakeProblem implements ProblemCode {
      * again.
      */
     RATE_LIMITED(429, "Too many requests"),
-    /**
-     * The caller's name or the operation key is malformed. Use a key of 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ -}.
-     */
+    /** The caller's name or the operation key is malformed. Use a key of 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ -}. */
     IDEMPOTENCY_KEY_INVALID(400, "Idempotency-Key invalid"),
     /**
      * A field is malformed, or the provider cannot have a payment with this id or amount. Fix the field that
@@ -75,8 +73,8 @@ enum IntakeProblem implements ProblemCode {
      */
     EXCEEDS_REFUNDABLE(422, "More than what is left of the payment"),
     /**
-     * Too little is left of the payment for now, because another refund awaits its approval, or is reported but not confirmed. Retry later,
-     * with the same key.
+     * Too little is left of the payment for now: another refund awaits its approval, or a webhook, a file or one operator says that money
+     * went back to the customer, and that is not yet confirmed. Retry later, with the same key.
      */
     BALANCE_UNDECIDED(422, "More than what is left of the payment for now"),
     /**

@@ -321,7 +321,7 @@ class PaymentsController {
      *
      * @param kind One of {@code refund}, {@code dispute}, {@code transfer} and {@code unexplained}.
      * @param reference What identifies it, such as the provider's id of the refund or dispute.
-     * @param state One of {@code reported}, {@code confirmed} and {@code reversed}.
+     * @param state One of {@code reported} (only a webhook, a file or one operator says so), {@code confirmed} and {@code reversed}.
      * @param amountMinor Its amount, once that is known.
      * @param currency The currency of that amount.
      * @param countedMinor By how much it lowers the payment's refundable amount.

@@ -86,7 +86,6 @@ record RefundResponse(
         boolean replayed,
         String workflowId) {
 
-    /** {@code replayed}: whether the request repeats one that was already accepted. */
     static RefundResponse of(RefundQueries.RefundWithExtras stored, boolean replayed) {
         return of(stored, replayed, null);
     }

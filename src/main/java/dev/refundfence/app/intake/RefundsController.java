@@ -145,7 +145,7 @@ class RefundsController {
     }
 
     /**
-     * Stores the refund, or returns the one already stored under its key. To save a commit, it first tries to store the
+     * Stores the refund, or returns the one already stored under its idempotency key. To save a commit, it first tries to store the
      * signature's nonce in the refund's transaction. If that fails, the nonce is stored on its own.
      */
     private RefundResponse accept(RefundRequest refundRequest, @Nullable RequestNonce nonce) {
@@ -300,7 +300,6 @@ class RefundsController {
         private static final int DEFAULT_PAGE_SIZE = 100;
         private static final int MAX_PAGE_SIZE = 500;
 
-        /** Validates the parameters, and returns a filter that selects only this caller's refunds. */
         RefundFilter toFilter(String caller) {
             RefundState only = parse(state, RefundState::of, "state must be one of " + stateNames());
             var ids = new RefundFilter.Ids(
@@ -324,8 +323,7 @@ class RefundsController {
 
         private static @Nullable Instant parseTime(@Nullable String text, String name) {
             String errorMessage = name + " must look like 2026-06-14 or 2026-06-14T09:30:00Z";
-            // Accept only the years 1000 to 2999, because Instant.parse also takes years that the database cannot
-            // compare.
+            // Only the years 1000 to 2999: Instant.parse also takes years that the database cannot compare.
             String checked = validated(text, given -> given.matches("[12]\\d{3}-.*"), errorMessage);
             return parse(
                     checked, given -> Instant.parse(given.contains("T") ? given : given + "T00:00:00Z"), errorMessage);

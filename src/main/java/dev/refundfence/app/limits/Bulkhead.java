@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits how much work each principal (an authenticated caller, operator or provider) has in progress on this instance, so that
- * connections, threads and memory are left for the others (docs/explanation/security.md). A principal's share is the number of tasks of one
- * kind that it may run at once; its further tasks wait for one of those to end. Thread-safe.
+ * connections, threads and memory are left for the others (docs/explanation/security.md). Its further work waits. Thread-safe.
  */
 public final class Bulkhead implements ServletRequestListener {
 
@@ -34,18 +33,17 @@ public final class Bulkhead implements ServletRequestListener {
         /** Write requests. One principal may use two thirds of the write pool's connections. */
         WRITE(Databases.WRITE_CONNECTIONS * 2 / 3, "requests that write"),
         /**
-         * Refreshes of a session's roles. Each holds a database connection while it waits for the single sign-on's
-         * issuer, so a slow issuer could otherwise use up the pool.
+         * Refreshes of an operator's roles from single sign-on. Each holds a database connection while it waits for the identity provider.
          */
         ROLE_REFRESH(2, "checks of roles"),
         /** Uploads. A principal may have one file being received or stored. */
         UPLOAD(1, "file");
 
-        private final int share;
+        private final int limit;
         private final String noun;
 
-        Work(int share, String noun) {
-            this.share = share;
+        Work(int limit, String noun) {
+            this.limit = limit;
             this.noun = noun;
         }
     }
@@ -70,17 +68,17 @@ public final class Bulkhead implements ServletRequestListener {
 
     /** The right to one piece of work in progress. Any thread may close it, and more than once. */
     public static final class Permit implements AutoCloseable {
-        private final Semaphore share;
+        private final Semaphore semaphore;
         private final AtomicBoolean isHeld = new AtomicBoolean(true);
 
-        private Permit(Semaphore share) {
-            this.share = share;
+        private Permit(Semaphore semaphore) {
+            this.semaphore = semaphore;
         }
 
         @Override
         public void close() {
             if (isHeld.getAndSet(false)) {
-                share.release();
+                semaphore.release();
             }
         }
     }
@@ -109,7 +107,6 @@ public final class Bulkhead implements ServletRequestListener {
         }
     }
 
-    /** {@code maxWait}: how long work waits for a permit before it is refused. */
     public Bulkhead(Duration maxWait) {
         this.maxWait = maxWait;
     }
@@ -138,7 +135,7 @@ public final class Bulkhead implements ServletRequestListener {
         if (permit == null) {
             throw new ProblemException(
                     Refusal.TOO_MANY_AT_ONCE,
-                    "nothing was done, because " + who.kind() + " " + who.name() + " already has " + work.share + " "
+                    "nothing was done, because " + who.kind() + " " + who.name() + " already has " + work.limit + " "
                             + work.noun + " in progress; wait a moment, then send the same request again",
                     RETRY_AFTER);
         }
@@ -147,9 +144,9 @@ public final class Bulkhead implements ServletRequestListener {
 
     /** Null if no permit comes free in time. */
     private @Nullable Permit tryAcquire(Principal who, Work work) {
-        Semaphore share = semaphores.computeIfAbsent(new Key(who, work), key -> new Semaphore(work.share, true));
+        Semaphore semaphore = semaphores.computeIfAbsent(new Key(who, work), key -> new Semaphore(work.limit, true));
         try {
-            return share.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS) ? new Permit(share) : null;
+            return semaphore.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS) ? new Permit(semaphore) : null;
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             return null;

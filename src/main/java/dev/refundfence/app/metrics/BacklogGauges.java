@@ -121,8 +121,7 @@ class BacklogGauges {
                         low -> BigDecimal.valueOf(low.missingMinor(), Money.decimals(low.currency()))));
     }
 
-    // Reports zero for each review reason that has no open review, so that alerts and dashboards see a value instead of
-    // a gap.
+    // Report zero for reasons without an open review, so that alerts and dashboards see a value instead of a gap.
     private static Map<String, Long> withEveryReason(Map<String, Long> reviews) {
         Map<String, Long> every = new HashMap<>();
         Arrays.stream(ReviewReason.values()).forEach(reason -> every.put(reason.word(), 0L));

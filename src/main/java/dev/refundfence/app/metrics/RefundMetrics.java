@@ -14,9 +14,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.springframework.stereotype.Component;
 
-/**
- * Turns the events that the database layer reports about refunds into the meters listed in {@code docs/reference/metrics.md}. Thread-safe.
- */
+/** Turns the database layer's events about refunds into the meters of {@code docs/reference/metrics.md}. Thread-safe. */
 @Component
 class RefundMetrics implements Consumer<MetricEvent> {
 
@@ -61,7 +59,7 @@ class RefundMetrics implements Consumer<MetricEvent> {
             case MetricEvent.RefundRequested asked -> countRefundRequest(asked.answer());
             case MetricEvent.ClaimRequested claim ->
                 increment("refund.claims", "answer", claim.answer().result().word());
-            case MetricEvent.CallRequested call -> countRefusedCall(call.answer());
+            case MetricEvent.CallRequested call -> countCallIfRefused(call.answer());
             case MetricEvent.WriteRequested write -> {
                 if (write.answer().result() == WriteAnswer.Result.SUPERSEDED) {
                     increment("refund.stale.attempts.blocked", "cause", "write");
@@ -87,7 +85,7 @@ class RefundMetrics implements Consumer<MetricEvent> {
         }
     }
 
-    private void countRefusedCall(BeginAnswer answer) {
+    private void countCallIfRefused(BeginAnswer answer) {
         switch (answer) {
             case BeginAnswer.Begun begun -> {}
             case BeginAnswer.ReadFirst read -> {}
@@ -115,9 +113,8 @@ class RefundMetrics implements Consumer<MetricEvent> {
                     .register(registry)
                     .record(moved.sinceAccepted());
         } else if (ReviewReason.NO_RESEND_GUARANTEE.word().equals(moved.reviewReason())) {
-            // The provider may have forgotten our idempotency key, usually during an outage, so the refund went to
-            // manual review instead of
-            // being resent. No call was attempted, so countRefusedCall has not counted this expiry.
+            // The provider may have forgotten our idempotency key, so the refund went to review and was not resent. No
+            // call was attempted, so countCallIfRefused has not counted this expiry.
             increment("refund.key.expired");
         }
     }

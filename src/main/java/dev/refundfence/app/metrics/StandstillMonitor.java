@@ -48,7 +48,7 @@ public final class StandstillMonitor {
                 MultiGauge.builder("refund.queue.wait").baseUnit("seconds").register(registry);
     }
 
-    /** Checks now. Without a database nothing is reported here, because {@code refund.database.up} has its own alert. */
+    /** While the database is down no standstill is reported, because {@code refund.database.up} has its own alert. */
     @Scheduled(fixedRate = 15_000)
     public synchronized void check() {
         try {
@@ -82,7 +82,7 @@ public final class StandstillMonitor {
         return lastReport.stuckBatches();
     }
 
-    /** The standstills of the last check. Reads only memory. */
+    /** The causes for which due refunds were not being sent at the last check. Reads only memory. */
     public Map<Cause, List<Standstill>> byCause() {
         return lastReport.standstills().stream()
                 .collect(Collectors.groupingBy(Standstill::cause, TreeMap::new, Collectors.toList()));

@@ -47,7 +47,6 @@ public final class InstalledProviders {
         return FORMATS.containsKey(format) && FORMATS.get(format).hasEndMarker();
     }
 
-    /** The validation errors that loading the plugin jars has found. */
     static List<String> loadErrors() {
         return List.copyOf(LOAD_ERRORS);
     }

@@ -131,7 +131,6 @@ public record ProviderProperties(
         return errors;
     }
 
-    /** Omits the secrets. */
     @Override
     public String toString() {
         return "Provider[type=" + type + ", account=" + account + "]";

@@ -83,7 +83,6 @@ public record RefundsProperties(
     private static final String POSITIVE_RULE = "must be longer than zero, for example 30s";
     private static final String RETENTION_RULE = "must be 1d to 36500d";
 
-    /** Defaults each provider's {@code type} to its name. */
     public RefundsProperties {
         providers = new LinkedHashMap<>(providers);
         providers.replaceAll((name, provider) -> provider.withDefaultType(name));
@@ -214,7 +213,6 @@ public record RefundsProperties(
             limits = withUpperCaseCurrencies(limits);
         }
 
-        /** Omits the secrets. */
         @Override
         public String toString() {
             return "CallerSettings[" + secrets.size() + " secrets, requestsPerSecond=" + requestsPerSecond + "]";
@@ -244,7 +242,6 @@ public record RefundsProperties(
             Map<String, @Pattern(regexp = "https?://\\S+", message = "must be like https://host/{payment}") String>
                     dashboards) {
 
-        /** Omits the key. */
         @Override
         public String toString() {
             return "Desk[idleTimeout=" + idleTimeout + "]";
@@ -298,7 +295,6 @@ public record RefundsProperties(
             return person.isEmpty() ? name : person;
         }
 
-        /** Omits the password. */
         @Override
         public String toString() {
             return "Operator[name=" + name + ", roles=" + roles + "]";
@@ -353,7 +349,6 @@ public record RefundsProperties(
             return !url.isBlank() || !secret.isBlank();
         }
 
-        /** The receiver; empty if there is none. */
         public Optional<Webhook> receiver() {
             return isSet()
                     ? Optional.of(Webhook.of(Webhook.parseAddress(url), WebhookSecret.decode(secret)))

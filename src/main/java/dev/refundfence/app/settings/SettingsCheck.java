@@ -49,9 +49,7 @@ public final class SettingsCheck implements BindHandler {
         return check.errors;
     }
 
-    /**
-     * Binds and validates one provider's settings. Throws an {@link IllegalArgumentException} that lists all errors.
-     */
+    /** Binds and validates one provider's settings. Throws an {@link IllegalArgumentException} that lists all errors. */
     public static ProviderProperties bindProvider(Binder settings, String name) {
         SettingsCheck check = new SettingsCheck();
         ProviderProperties bound = settings.bind(

@@ -105,10 +105,9 @@ final class SettingsValidator {
                 key + currency + " must be an ISO 4217 code and 0 to " + Money.MAX_MINOR + " minor units"));
     }
 
-    /** Adds an error if parsing the setting throws. */
-    static void checkParses(List<String> errors, String key, Runnable reading) {
+    static void checkParses(List<String> errors, String key, Runnable parsing) {
         try {
-            reading.run();
+            parsing.run();
         } catch (IllegalArgumentException wrong) {
             errors.add(key + " " + wrong.getMessage());
         }

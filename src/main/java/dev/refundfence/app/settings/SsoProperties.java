@@ -77,7 +77,6 @@ public record SsoProperties(
         return !issuer.isEmpty();
     }
 
-    /** The roles of a member of these groups. */
     public List<String> rolesOf(Collection<?> groups) {
         return ROLES.stream()
                 .filter(role -> !Collections.disjoint(roles.getOrDefault(role, List.of()), groups))
@@ -125,7 +124,6 @@ public record SsoProperties(
         return errors;
     }
 
-    /** Omits the secret. */
     @Override
     public String toString() {
         return "Sso[issuer=" + issuer + ", clientId=" + clientId + "]";

@@ -26,7 +26,6 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
         this.exitCode = exitCode;
     }
 
-    /** Reports all configuration errors at once. */
     public static StartRefusedException wrongConfiguration(List<String> errors) {
         return new StartRefusedException(
                 EXIT_WRONG_CONFIGURATION, "The configuration is wrong:\n  - " + String.join("\n  - ", errors), null);
@@ -55,11 +54,7 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
         return Optional.empty();
     }
 
-    /**
-     * Reports a service that is unavailable or misconfigured.
-     *
-     * @param what names the service, its address and the fix
-     */
+    /** A required service is unavailable or misconfigured. {@code what} names the service, its address and the fix. */
     public static StartRefusedException serviceMissing(String what, @Nullable Throwable cause) {
         return new StartRefusedException(SERVICE_MISSING, what, cause);
     }
@@ -69,9 +64,7 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
         return exitCode;
     }
 
-    /**
-     * Keeps Spring from logging a start-up failure that the command line prints itself. Registered in {@code META-INF/spring.factories}.
-     */
+    /** Keeps Spring from logging a start-up failure that the command line prints itself. Listed in {@code META-INF/spring.factories}. */
     @Order(Ordered.HIGHEST_PRECEDENCE)
     static final class Reporter implements SpringBootExceptionReporter {
 

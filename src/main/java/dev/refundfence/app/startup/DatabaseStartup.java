@@ -28,8 +28,7 @@ public final class DatabaseStartup {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseStartup.class);
 
-    // A workflow step holds a connection for one short transaction. More connections would only wait for each other's
-    // locks.
+    // A workflow step holds a connection for one short transaction. More would only wait for each other's locks.
     private static final int POOL_SIZE = 20;
 
     private DatabaseStartup() {}
@@ -107,7 +106,7 @@ public final class DatabaseStartup {
         try {
             return List.of(Schema.accountHostOf(application));
         } catch (SQLException noLogin) {
-            // The migration does not need that user's password. If "%" is the wrong host, the grant reports it.
+            // Assume any host, so that a migration needs no application password. If that is wrong, GRANT fails.
             LOG.debug("granting to {}@% after error {}", application.user(), noLogin.getErrorCode());
             return List.of("%");
         }
@@ -126,7 +125,6 @@ public final class DatabaseStartup {
                 db.password());
     }
 
-    /** Turns a database failure at start-up into a message with the cause and the fix. */
     enum DatabaseAdvice {
         APPLICATION(
                 "REFUNDS_DB_USER and REFUNDS_DB_PASSWORD",

@@ -27,7 +27,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** Creates the gateways, the activities and the dispatcher. */
 @Configuration(proxyBeanMethods = false)
 @Import({
     PermitBalances.class,

@@ -66,7 +66,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** Creates the store's beans. The database is checked before any of them uses it. */
+/** Creates the beans that access the database. The database server's settings are checked before any of them uses it. */
 @Configuration(proxyBeanMethods = false)
 @Import({
     RefundQueries.class,
@@ -123,7 +123,7 @@ class StoreConfiguration {
         properties.callers().forEach((caller, callerSettings) -> {
             limits.put(caller, callerSettings.limits());
             if (callerSettings.limits().isEmpty()) {
-                // No limit may be intended, but a misspelt or empty setting looks the same, so warn.
+                // Having no limit may be intended, but a misspelt or empty setting looks the same, so warn.
                 LOG.warn("caller {} has no daily limit; set refunds.callers.{}.limits.<CURRENCY>", caller, caller);
             }
         });

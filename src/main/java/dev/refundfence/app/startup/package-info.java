@@ -1,4 +1,4 @@
-/** Wires the store, the providers and the activities, and checks the database before the application serves. */
+/** Wires database access, the payment providers and the Temporal activities, and checks the database before the application serves. */
 @NullMarked
 package dev.refundfence.app.startup;
 

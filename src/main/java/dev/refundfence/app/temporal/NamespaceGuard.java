@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * Runs the {@link FailoverMonitor} at start-up and regularly, and ends a process if Temporal's namespace is recorded as belonging to
- * another database. Otherwise the workers of two databases would take each other's workflow tasks. Thread-safe.
+ * Checks at start-up and regularly ({@link FailoverMonitor}) that our Temporal namespace is not recorded as used by another database, and
+ * ends the process if it is: the workers of two databases would take each other's workflow tasks. Thread-safe.
  */
 final class NamespaceGuard implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceGuard.class);
@@ -81,7 +81,7 @@ final class NamespaceGuard implements AutoCloseable {
     private State check() {
         State state;
         try {
-            state = stateOrRefuse(failoverMonitor.check());
+            state = throwIfOtherDatabaseOwnsNamespace(failoverMonitor.check());
         } catch (NamespaceBinding.UnavailableException unavailable) {
             // Temporal is unreachable, but the check of the database itself may have found that commits could be lost.
             pauseSendsIfCommitsMayBeLost();
@@ -99,7 +99,7 @@ final class NamespaceGuard implements AutoCloseable {
         }
         try {
             if (!mayStillOwnNamespace()) {
-                // A graceful shutdown would keep polling the other database's tasks. A crash loses nothing.
+                // A graceful shutdown would keep taking workflow tasks of the other database. A crash loses nothing.
                 Runtime.getRuntime().halt(StartRefusedException.SERVICE_MISSING);
             }
         } finally {
@@ -150,7 +150,7 @@ final class NamespaceGuard implements AutoCloseable {
         }
     }
 
-    private State stateOrRefuse(CheckResult found) {
+    private State throwIfOtherDatabaseOwnsNamespace(CheckResult found) {
         String advice = switch (found.state()) {
             case INTACT, RESTORE_SUSPECTED, UNADOPTED -> null;
             case OTHER_TABLES ->

@@ -70,11 +70,11 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
 
     @Override
     public NamespaceBinding.VersionedBinding read() {
-        Run run = describe(id);
+        Run run = findRun(id);
         if (run == null) {
             return new NamespaceBinding.VersionedBinding(null, null);
         }
-        Run adoption = describe(adoptionWorkflowId);
+        Run adoption = findRun(adoptionWorkflowId);
         if (adoption != null
                 && adoption.owner.tables().equals(run.owner.tables())
                 && adoption.owner.epoch() > run.owner.epoch()) {
@@ -88,7 +88,7 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
         boolean isAdoption =
                 owner.epoch() > (read.owner() == null ? 0 : read.owner().epoch());
         return replace(id, (Run) read.version(), owner)
-                && (!isAdoption || replace(adoptionWorkflowId, describe(adoptionWorkflowId), owner))
+                && (!isAdoption || replace(adoptionWorkflowId, findRun(adoptionWorkflowId), owner))
                 && owner.equals(read().owner());
     }
 
@@ -138,7 +138,7 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
         }
     }
 
-    private @Nullable Run describe(String workflowId) {
+    private @Nullable Run findRun(String workflowId) {
         try {
             WorkflowExecutionInfo run = service()
                     .describeWorkflowExecution(DescribeWorkflowExecutionRequest.newBuilder()

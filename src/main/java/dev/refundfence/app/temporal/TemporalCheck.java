@@ -56,7 +56,6 @@ public class TemporalCheck {
         this.namespace = namespace;
     }
 
-    /** Refuses the start, naming the fix, if the server cannot be used. */
     void requireUsable() {
         try {
             awaitNamespace(MAX_WAIT_AT_START);

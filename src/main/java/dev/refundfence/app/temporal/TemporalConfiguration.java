@@ -46,12 +46,11 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.core.NestedExceptionUtils;
 
-/** Configures Temporal: the connection, the data converter, and the worker's sizes. */
 @Configuration(proxyBeanMethods = false)
 class TemporalConfiguration {
 
-    // Few pollers suffice, because nearly all steps are local activities. The main exception is the step that claims a
-    // refund right after a caller's workflow update.
+    // Few pollers suffice, because nearly all workflow steps are local activities, which are not polled for. The main
+    // exception claims a refund right after a client has requested it by a workflow update.
     private static final int ACTIVITY_POLLERS = 4;
 
     // With the SDK's default of 5 pollers, the slowest requests of 32 concurrent clients take seconds.
@@ -209,7 +208,7 @@ class TemporalConfiguration {
                             orDefault(given.getMaxConcurrentActivityTaskPollers(), ACTIVITY_POLLERS))
                     // The default of one second fails healthy tasks on a cold or busy machine.
                     .setDefaultDeadlockDetectionTimeout(Duration.ofSeconds(10).toMillis())
-                    // Workflow tasks only: a database round trip costs more on a virtual thread.
+                    // Not for activities: a database round trip costs more on a virtual thread.
                     .setUsingVirtualThreadsOnWorkflowWorker(true);
         };
     }

@@ -23,9 +23,8 @@ class Workers implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
 
-    // Temporal's default time-out. A worker that stops cancels its polls, and loses a task that was already on its way.
-    // That task may be for a refund that this instance has claimed, and Temporal dispatches it again only after this
-    // time.
+    // Temporal's default. A stopping worker cancels its polls, and loses a task that was already on its way. That task
+    // may be for a refund that this instance has claimed, and Temporal resends it only after this time.
     private static final Duration WORKFLOW_TASK_TIMEOUT = Duration.ofSeconds(10);
 
     // How long a stop waits for claimed refunds to finish. Other workers take over the rest when their claims expire.

@@ -39,7 +39,6 @@ class RelayConfiguration {
                 outbox::prune);
     }
 
-    /** Adapts the outbox to the relay's interface. */
     record OutboxSource(Outbox outbox, Caller caller) implements EventSource {
 
         @Override

@@ -168,8 +168,8 @@ class WebhookController {
     private void store(Endpoint endpoint, ProviderEvent event) {
         String provider = endpoint.origin().provider();
         switch (inbox.store(endpoint.origin(), event)) {
-            // This is normal: a webhook that names only the provider's refund id often arrives before the reply to our
-            // send tells us that id.
+            // This is normal: a webhook with only the provider's refund id often arrives before the reply to our refund
+            // request tells us that id.
             case InboxAnswer.Unmatched stored
             when event.isChangeNotice() ->
                 LOG.info("{} named a refund that is not known yet: observation {}", provider, stored.observationId());

@@ -1,4 +1,4 @@
-/** Receives providers' webhooks and stores them as evidence, and delivers our own events to callers. */
+/** Receives and stores providers' webhooks, and delivers our own events to the services that request refunds. */
 @NullMarked
 package dev.refundfence.app.webhook;
 
