@@ -1,8 +1,8 @@
 package dev.refundfence.client;
 
 /**
- * The service does not accept this caller's name, secret or clock. Every call fails until that is fixed. Then repeat the failed call with
- * the same idempotency key.
+ * The service rejects this caller's signature, because the caller's name, secret or clock is wrong. Every call fails until that is fixed.
+ * Then repeat the failed call with the same idempotency key.
  */
 public final class CredentialsRefusedException extends RuntimeException {
 

@@ -155,7 +155,7 @@ public final class HttpRefundClient implements RefundClient {
         };
     }
 
-    /** The same caller's batches, which exist only over HTTP. */
+    /** A client for this caller's uploaded files of refunds. It is not part of {@link RefundClient}, because only HTTP offers uploads. */
     public BatchClient batches() {
         return new BatchClient(this);
     }

@@ -42,7 +42,10 @@ public record NewPayment(
         this(paymentId, provider, null, providerPaymentId, captured, List.of());
     }
 
-    /** For a caller that knows only the provider's id. That id also serves as {@link #paymentId}, and the provider is asked for the amount. */
+    /**
+     * For a caller that knows only the provider's id of the payment. That id also serves as {@link #paymentId}, and the service asks the
+     * provider for the captured amount.
+     */
     public NewPayment(String provider, String providerPaymentId) {
         this(providerPaymentId, provider, providerPaymentId, null);
     }

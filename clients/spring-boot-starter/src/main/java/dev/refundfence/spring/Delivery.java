@@ -56,8 +56,8 @@ final class Delivery {
     }
 
     /**
-     * Reads the status of a made-up key, so that a wrong secret shows at start-up and not at the first refund. Returns
-     * whether the signature was accepted.
+     * Asks Refund Fence for a made-up refund, so that a wrong secret shows at start-up and not at the first refund. Returns whether our
+     * signature was accepted.
      */
     boolean checkCredentials() {
         try {
@@ -119,8 +119,8 @@ final class Delivery {
                     claim,
                     "the refund service no longer knows it; unless it was cancelled, set its column delivered to false");
         } else {
-            // Refund Fence has lost the refund after the listeners received its outcome. It is not requested again,
-            // because after a FAILED they may have paid the customer under a new key.
+            // Refund Fence has lost the refund after the listeners received its outcome. It is not requested again: if
+            // that outcome was FAILED, the listeners may have paid the customer under a new key.
             retry(
                     claim,
                     "the refund service no longer knows it, although it had reported " + claim.lastNotifiedOutcome());
@@ -156,9 +156,9 @@ final class Delivery {
     }
 
     /**
-     * Whether the refund that is stored under the request's key is this request. Equal payment ids and amounts are
-     * enough. But a payment that the request carries may be stored under another id, such as ch_1 under pi_1. Then the
-     * amounts must be equal, and Refund Fence's answer must say that it has stored this request.
+     * Whether the refund that Refund Fence has under the request's key is this request. Normally payment id and amount must be equal. But
+     * if the request carries its payment, Refund Fence may store that under another id (Stripe's charge ch_1 as its payment intent pi_1).
+     * Then the amounts must be equal, and Refund Fence's answer must say that it has stored this request.
      */
     private static boolean isSameRefund(NewRefund request, Acceptance answer, Refund stored) {
         boolean isStored = answer instanceof Acceptance.Accepted

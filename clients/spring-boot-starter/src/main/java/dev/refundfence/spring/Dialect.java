@@ -2,7 +2,7 @@ package dev.refundfence.spring;
 
 /** The SQL that differs between the databases that can hold the outbox. */
 enum Dialect {
-    // The last query must tell database servers apart, and a host name can repeat, such as mysql-0 in two Kubernetes
+    // The last argument must tell database servers apart, and a host name can repeat, such as mysql-0 in two Kubernetes
     // namespaces. So it also selects the server's hardware address (the last 12 digits of UUID()) and server_uuid.
     // MariaDB has no server_uuid, and skips the versioned comment around it.
     MYSQL(
@@ -21,7 +21,6 @@ enum Dialect {
             "",
             "SELECT CONCAT(CURRENT_CATALOG, '.', CURRENT_SCHEMA), COALESCE(DATABASE_PATH(), 'memory')");
 
-    /** The resource that creates the table. */
     final String createTableScript;
 
     /** The clause that makes an INSERT ignore a duplicate key. In PostgreSQL that error would abort the transaction. */

@@ -21,8 +21,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * All SQL on the table {@code refund_outbox} in the application's database. A row is a payment registration or a refund request, which
- * background threads (the relay) send to Refund Fence. It is delivered once Refund Fence has stored it. Times come from the application's
- * clock, and decide only when work is done. Thread-safe.
+ * background threads (the relay) send to Refund Fence. A row counts as delivered once Refund Fence has stored its request. Times come from
+ * the application's clock, and decide only when work is done. Thread-safe.
  */
 final class Outbox {
 
@@ -69,7 +69,6 @@ final class Outbox {
             Duration waitingFor,
             Duration age) {
 
-        /** For the log: the kind, and the refund's key or the payment's id. */
         String label() {
             return kind + " " + (kind.equals(KIND_PAYMENT) ? paymentId : name);
         }
@@ -142,8 +141,8 @@ final class Outbox {
     }
 
     /**
-     * Inserts the row in the application's transaction. An existing row with that name is replaced only if it was
-     * refused, or if it is undelivered and its payment's registration was refused. Returns the body that is now stored.
+     * Inserts the row in the application's transaction, and returns the body that is now stored. An existing row with that name is replaced
+     * only if Refund Fence has refused it, or if it is undelivered and Refund Fence has refused its payment's registration.
      */
     String add(String kind, String name, String paymentId, String body) {
         requireTransaction();
@@ -174,7 +173,7 @@ final class Outbox {
                         kind,
                         name)
                 .isEmpty();
-        // Replacing the body is safe: the key stays the same, so at most one of the two requests is ever paid.
+        // Replacing a refund's body is safe: its idempotency key stays, so at most one of the two requests is paid.
         jdbc.update(
                 "UPDATE refund_outbox SET payment_id = ?, body = ?, refused = FALSE, attempt = attempt + 1, due_at = ?"
                         + " WHERE kind = ? AND name = ? AND (refused OR (? AND NOT delivered))",
@@ -196,7 +195,7 @@ final class Outbox {
                 paymentId);
     }
 
-    /** Runs in the application's transaction. A row that Refund Fence has accepted since it was read is kept. */
+    /** Deletes the row in the application's transaction, unless Refund Fence has accepted it since it was read. */
     void deleteIfRefused(PaymentRow row) {
         jdbc.update("DELETE FROM refund_outbox WHERE kind = 'payment' AND name = ? AND refused", row.name());
     }
@@ -281,7 +280,7 @@ final class Outbox {
                 paymentId));
     }
 
-    /** Has the refund polled now. A thread that is working on the row loses its claim, because it may have read the old state. */
+    /** Makes the refund's row due now. A thread that is working on it loses its claim, as it may have read an outdated status. */
     void makeDue(String key) {
         inOwnTransaction(() -> jdbc.update(
                 "UPDATE refund_outbox SET attempt = attempt + 1, due_at = ? WHERE kind = 'refund' AND name = ?",
@@ -322,7 +321,6 @@ final class Outbox {
                         problems)));
     }
 
-    /** Runs {@code work} in a READ COMMITTED transaction of the outbox's own transaction manager. */
     <T> T inOwnTransaction(Supplier<T> work) {
         return Objects.requireNonNull(ownTransactions.execute(status -> work.get()));
     }

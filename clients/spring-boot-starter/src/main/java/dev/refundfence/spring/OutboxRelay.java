@@ -68,8 +68,7 @@ public final class OutboxRelay implements SmartLifecycle {
     private boolean processNextDueRow(long dueBy) {
         Outbox.Claim claim = outbox.claim(dueBy, settings.lease());
         if (claim != null) {
-            // Sending a row joins the OpenTelemetry trace in which the row was added. Later polling does not, as it can
-            // last days.
+            // Sending a row joins the OpenTelemetry trace in which it was added. Polling does not, as it can last days.
             TraceParent.runIn(claim.delivered() ? null : claim.traceParent(), () -> delivery.processRow(claim));
         }
         return claim != null;

@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param enabled Whether the starter is on. If false, it has no beans, creates no table and sends nothing.
  * @param url The address of the refund service, such as {@code https://refunds.example}.
- * @param caller Required. This caller's name there.
+ * @param caller Required. This application's caller name at the refund service.
  * @param secret Required. This caller's signing secret.
  * @param timeout How long one call may take, retries included.
  * @param temporal used in place of {@code url} if its target is set
@@ -49,7 +49,7 @@ record RefundFenceProperties(
      *     need the same caller name.
      * @param lease How long other instances leave a claimed row alone, and so the delay after a crash. Keep it longer
      *     than three calls.
-     * @param watchFor Up to which age a closed refund is read again.
+     * @param watchFor Up to which age a closed refund is still polled, in case its outcome changes.
      * @param retention How long the row of a delivered payment, or of a succeeded refund that is no longer read, is kept.
      *     The rows of other refunds are never deleted.
      * @param createTable Whether the table {@code refund_outbox} is created at start-up if it is missing.

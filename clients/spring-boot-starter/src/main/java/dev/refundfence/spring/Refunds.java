@@ -92,8 +92,8 @@ public final class Refunds {
             throw new KeyReusedException(
                     "this is " + refund + ", but its key already names " + stored + ", which may be paid");
         }
-        // The refund's row keeps the first request. If this repeat adds a payment or further earlier refunds, they are
-        // stored as a registration of their own.
+        // The refund's row keeps the first request. If this repeat adds a payment, or more refunds made by other
+        // systems, they are stored as a separate payment registration.
         NewPayment carried = refund.payment();
         if (carried != null
                 && (stored.payment() == null

@@ -19,7 +19,6 @@ public record Caller(String value) {
         }
     }
 
-    /** Whether {@code value} has the form of a caller's name. */
     public static boolean isValid(String value) {
         return VALID_FORMAT.matcher(value).matches();
     }

@@ -5,10 +5,9 @@ import java.util.Locale;
 /** An enum whose constants are stored, logged and shown as their names in lower case: {@code MANUAL_REVIEW} as {@code manual_review}. */
 public interface LowerCaseEnum {
 
-    /** Implemented by {@link Enum#name}. */
     String name();
 
-    /** The value in columns, responses, logs and metric labels. */
+    /** The constant's name in lower case, as used in columns, responses, logs and metric labels. */
     default String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -15,10 +15,9 @@ public record OperationKey(String value) {
     public static final String FORMAT_DESCRIPTION =
             "1 to 128 characters of A-Z a-z 0-9 . _ : @ - (and not . or .. alone)";
 
-    /** The allowed characters and length, as a regular expression. */
     public static final String FORMAT_REGEX = "[A-Za-z0-9._:@-]{1,128}";
 
-    // "." and ".." are path segments, so such a refund could not be read over HTTP.
+    // "." and ".." are refused because URLs treat them as relative paths, so the refund could not be read over HTTP.
     private static final Pattern VALID_FORMAT = Pattern.compile("(?!\\.{1,2}$)" + FORMAT_REGEX);
 
     /** Throws {@link IllegalArgumentException} for a malformed key. */

@@ -24,7 +24,6 @@ public record ProviderKey(String value) {
     /** The longest key, in characters: the whole digest of 256 bits. */
     public static final int MAX_LENGTH = 52;
 
-    /** The length of a key in the form of a UUID. */
     public static final int UUID_LENGTH = 36;
 
     /** The key is used in URLs, so anything but {@code a-z 0-9 -} throws {@link IllegalArgumentException}. */

@@ -14,7 +14,6 @@ public final class Sha256 {
         return newDigest().digest(content);
     }
 
-    /** A new SHA-256 digest, for content that comes in parts. */
     public static MessageDigest newDigest() {
         try {
             return MessageDigest.getInstance("SHA-256");

@@ -26,7 +26,6 @@ public final class Truncate {
         return text == null ? null : text(text, length);
     }
 
-    /** At most the first {@code length} characters. */
     public static String text(String text, int length) {
         if (text.length() <= length) {
             return text;

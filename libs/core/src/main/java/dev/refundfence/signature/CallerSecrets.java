@@ -13,7 +13,6 @@ public final class CallerSecrets {
      * Returns the valid secrets of one caller.
      *
      * @param settingsPrefix the prefix of the settings that lists the callers
-     * @param caller the caller's name under that prefix
      * @param texts the configured secrets: one, or two during a rotation
      * @param errors receives one line for each validation error, naming the setting and the fix but never a secret
      */

@@ -42,9 +42,7 @@ public record Signable(
                 idempotencyKey);
     }
 
-    /**
-     * Whether the body with this SHA-256 matches {@code Content-Digest}. Without that header the body must be empty.
-     */
+    /** Whether the body with this SHA-256 matches {@code Content-Digest}. Without that header the body must be empty. */
     public boolean matchesBodyDigest(byte[] sha256) {
         return contentDigest == null
                 ? Arrays.equals(sha256, Sha256.digest(new byte[0]))

@@ -189,9 +189,7 @@ public final class SignatureVerifier {
         }
     }
 
-    /**
-     * The request breaks a rule of the signature format. The message goes to the sender, and never quotes the request.
-     */
+    /** The request breaks a rule of the signature format. The message goes to the sender, and never quotes the request. */
     private static final class BrokenRuleException extends Exception {
         private static final long serialVersionUID = 1L;
 

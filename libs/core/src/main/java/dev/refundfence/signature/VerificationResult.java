@@ -11,15 +11,12 @@ public sealed interface VerificationResult {
      */
     record Verified(String keyId, String nonce) implements VerificationResult {}
 
-    /**
-     * The request must be refused. {@code advice} names the broken rule and the fix, and does not reveal which callers
-     * exist.
-     */
+    /** The request must be refused. {@code advice} names the broken rule and the fix, and does not reveal which callers exist. */
     record Refused(Reason reason, String advice) implements VerificationResult {}
 
     /** The reasons, in the order in which they are checked. */
     enum Reason {
-        /** One of the two headers is missing. */
+        /** The header {@code Signature} or {@code Signature-Input} is missing. */
         SIGNATURE_MISSING,
         /** Wrong format, unknown caller, wrong secret, or signed for another request. */
         SIGNATURE_INVALID,

@@ -38,9 +38,7 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
     private final Consumer<OpenAPI> finalCustomizer;
     private final Map<String, Class<?>> recordTypesBySchemaName = new ConcurrentHashMap<>();
 
-    /**
-     * {@code codes}: the service's error codes besides {@link RequestProblem}. {@code finalCustomizer} may edit the result.
-     */
+    /** {@code codes}: the service's error codes besides {@link RequestProblem}. {@code finalCustomizer} may edit the finished document. */
     public ApiDocumentCustomizer(String title, List<? extends ProblemCode> codes, Consumer<OpenAPI> finalCustomizer) {
         this.finalCustomizer = finalCustomizer;
         this.title = title;

@@ -6,7 +6,6 @@ import jakarta.servlet.http.HttpServletRequest;
 @FunctionalInterface
 public interface CallerRequestLimits {
 
-    /** For services without a limit. */
     CallerRequestLimits UNLIMITED = (caller, request) -> {};
 
     /** Counts this request of the caller; throws a {@link ProblemException} if it exceeds a limit. */

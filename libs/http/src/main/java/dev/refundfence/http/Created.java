@@ -4,7 +4,6 @@ import java.net.URI;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
-/** Builds responses with status 201. */
 public final class Created {
 
     private Created() {}

@@ -33,7 +33,7 @@ public final class HeaderLimitFilter implements Filter {
         HttpServletRequest request = (HttpServletRequest) received;
         for (String name : Collections.list(request.getHeaderNames())) {
             // A repeated header is measured as a whole, because parsers join its values.
-            if (!isSetByBrowser(name)
+            if (!isCookieOrReferer(name)
                     && !isJwt(request, name)
                     && String.join(",", Collections.list(request.getHeaders(name)))
                                     .length()
@@ -43,9 +43,9 @@ public final class HeaderLimitFilter implements Filter {
             }
         }
         // Tomcat routes //refunds to the context path /refunds, and Spring then throws, so refuse it here.
-        String subPath = request.getServletContext().getContextPath();
-        if (!subPath.isEmpty() && !request.getRequestURI().startsWith(subPath)) {
-            refuse(response, "the path must begin with " + subPath);
+        String contextPath = request.getServletContext().getContextPath();
+        if (!contextPath.isEmpty() && !request.getRequestURI().startsWith(contextPath)) {
+            refuse(response, "the path must begin with " + contextPath);
             return;
         }
         chain.doFilter(withEnglishLocale(request), response);
@@ -77,7 +77,7 @@ public final class HeaderLimitFilter implements Filter {
 
     // A browser's Cookie and Referer are exempt, because a user cannot shorten them. Tomcat still limits all headers
     // together to 8 KiB.
-    private static boolean isSetByBrowser(String name) {
+    private static boolean isCookieOrReferer(String name) {
         return name.equalsIgnoreCase(HttpHeaders.COOKIE) || name.equalsIgnoreCase(HttpHeaders.REFERER);
     }
 }

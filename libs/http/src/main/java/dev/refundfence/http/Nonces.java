@@ -18,10 +18,10 @@ public interface Nonces {
     }
 
     /**
-     * How long a nonce must be kept. {@code window} is the allowed clock skew, so a signature dated that far ahead stays valid for twice as
+     * How long a nonce must be kept. A signature dated {@code maxClockSkew} ahead stays valid for twice as
      * long. The extra minute covers the difference between the verifier's clock and the database's.
      */
-    static Duration retention(Duration window) {
-        return window.multipliedBy(2).plusMinutes(1);
+    static Duration retention(Duration maxClockSkew) {
+        return maxClockSkew.multipliedBy(2).plusMinutes(1);
     }
 }

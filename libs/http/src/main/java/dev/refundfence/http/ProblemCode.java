@@ -8,10 +8,8 @@ import dev.refundfence.core.LowerCaseEnum;
  */
 public interface ProblemCode extends LowerCaseEnum {
 
-    /** The HTTP status of the response. */
     int status();
 
-    /** A short description. */
     String title();
 
     /** The problem with this code; {@code detail} names what is wrong and the fix. */

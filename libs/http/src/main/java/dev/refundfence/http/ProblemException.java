@@ -12,11 +12,7 @@ public final class ProblemException extends RuntimeException {
     private final Problem problem;
     private final @Nullable Duration retryAfter;
 
-    /**
-     * Creates a problem whose response has no Retry-After header.
-     *
-     * @param detail a sentence that names the field and the fix
-     */
+    /** Creates a problem without a Retry-After header. {@code detail} is a sentence that names the field and the fix. */
     public ProblemException(ProblemCode code, String detail) {
         this(code, detail, null);
     }

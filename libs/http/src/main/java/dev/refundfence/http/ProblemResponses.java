@@ -48,7 +48,7 @@ public abstract class ProblemResponses {
                 wrong.getHeaders());
     }
 
-    /** A malformed query or path variable. Tomcat and Spring notice these only when the handler is called. */
+    /** Tomcat and Spring notice a malformed query or path variable only when the controller's method is called. */
     @ExceptionHandler({
         InvalidParameterException.class,
         ServletRequestBindingException.class,
@@ -77,7 +77,7 @@ public abstract class ProblemResponses {
     ResponseEntity<Problem> unexpected(Exception failure, HttpServletRequest request, HttpServletResponse response)
             throws Exception {
         if (response.isCommitted()) {
-            // The server then cuts the connection, so that half a download does not look complete.
+            // The response has begun. Rethrowing cuts the connection, so that half a download does not look complete.
             throw failure;
         }
         LOG.error("Unexpected exception at {} {}", request.getMethod(), request.getRequestURI(), failure);
@@ -88,7 +88,6 @@ public abstract class ProblemResponses {
                 new HttpHeaders());
     }
 
-    /** Builds the response for a problem. */
     public static ResponseEntity<Problem> respond(Problem problem, HttpHeaders headers) {
         return ResponseEntity.status(problem.status())
                 .headers(headers)

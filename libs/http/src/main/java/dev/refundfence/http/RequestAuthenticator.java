@@ -28,7 +28,7 @@ public record RequestAuthenticator(
         String callerOf(HttpServletRequest request);
     }
 
-    /** The authenticated caller. {@code nonce} is not recorded yet, and is null if the request has a bearer key. */
+    /** The authenticated caller. {@code nonce} is not yet recorded as used, and is null if the request has an API key. */
     record Sender(String caller, @Nullable RequestNonce nonce) {}
 
     /**
@@ -58,7 +58,6 @@ public record RequestAuthenticator(
         };
     }
 
-    /** Whether the request's method is read-only. */
     public static boolean isReadOnly(HttpServletRequest request) {
         return request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
     }

@@ -1,8 +1,8 @@
 package dev.refundfence.http;
 
 /**
- * The nonce of a verified request, which is not recorded yet. A controller that asks for it by {@link SignedPaths#NONCE} may record it in
- * the transaction of its own work, which saves a commit. Whenever it does not, it must call {@link #recordOrRefuse} before it writes or
+ * The nonce of a request with a valid signature, not yet recorded as used. A controller that takes it by {@link SignedPaths#NONCE} may
+ * record it in the controller's own transaction, to save a commit. Otherwise it must call {@link #recordOrRefuse} before it writes or
  * answers.
  */
 public record RequestNonce(String caller, String path, String value, Nonces nonces) {

@@ -52,7 +52,6 @@ public final class RequestReader {
                 RequestProblem.BODY_TOO_LARGE, "a body has at most " + maxBytes + " bytes; this one has more");
     }
 
-    /** Refuses a request whose body is not declared as a CSV file. */
     public static void requireCsv(HttpServletRequest request) {
         if (!isCsv(request.getContentType())) {
             throw new ProblemException(

@@ -47,7 +47,7 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
     private final String pathPattern;
     private final RequestAuthenticator authenticator;
 
-    /** {@code pathPattern}: such as {@code /v1/**}. */
+    /** {@code pathPattern} selects the paths to authenticate, such as {@code /v1/**}. */
     public SignedPaths(String pathPattern, RequestAuthenticator authenticator) {
         this.pathPattern = pathPattern;
         this.authenticator = authenticator;

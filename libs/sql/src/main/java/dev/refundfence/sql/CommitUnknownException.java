@@ -10,7 +10,6 @@ public final class CommitUnknownException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** {@code cause} may be null. */
     public CommitUnknownException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

@@ -1,11 +1,6 @@
 package dev.refundfence.sql;
 
-/**
- * The result of a transaction's work, and whether to keep its writes.
- *
- * @param value what {@link TransactionRunner#run} returns
- * @param commits true for COMMIT, false for ROLLBACK
- */
+/** The value that {@link TransactionRunner#run} returns, and whether the transaction commits or rolls back. */
 public record TransactionResult<T>(T value, boolean commits) {
 
     public static <T> TransactionResult<T> commit(T value) {

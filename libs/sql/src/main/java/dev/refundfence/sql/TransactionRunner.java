@@ -39,7 +39,7 @@ public abstract class TransactionRunner {
     // violated CHECK.
     private static final Set<Integer> PERMANENT_ERRORS = Set.of(1267, 1364, 1366, 3819);
 
-    // These errors are in class 42 but temporary: too many connections, queries an hour or prepared statements.
+    // Temporary, although in SQLSTATE class 42: too many connections, queries per hour or prepared statements.
     private static final Set<Integer> QUOTA_ERRORS = Set.of(1203, 1226, 1461);
 
     private static final Logger LOG = LoggerFactory.getLogger(TransactionRunner.class);
@@ -98,8 +98,8 @@ public abstract class TransactionRunner {
     }
 
     /**
-     * Like {@link #write}, for data that a database failover may lose without harm, such as nonces. A subclass may override it to skip the
-     * extra write by which it detects lost commits.
+     * Like {@link #write}, for data that a database failover may lose without harm, such as nonces. A subclass that makes an extra write in
+     * each transaction, to detect commits lost in a failover, may override this to skip that write.
      */
     public <T> T writeHousekeeping(Function<DSLContext, T> work) {
         return write(work);
@@ -193,7 +193,7 @@ public abstract class TransactionRunner {
         if (errorCode(e) == DUPLICATE_KEY) {
             return new DuplicateKeyException(message, e);
         }
-        // Only a statement's failure can be permanent: a server that refuses a connection may be starting.
+        // A failure to connect never counts as permanent, because the server may only be starting.
         if (e instanceof DataAccessException && source instanceof SQLException refusal && isPermanent(refusal)) {
             LOG.error("database_refused: the database refused a statement, and a retry will not help: {}", message, e);
             return new StatementRefusedException("refused, and nothing was committed: " + message, e);

@@ -13,7 +13,6 @@ public final class BoundedReader extends FilterReader {
     private long lineLength;
     private int lastCharacter = -1;
 
-    /** Closing this reader closes {@code reader}. */
     public BoundedReader(Reader reader) {
         super(reader);
     }

@@ -27,7 +27,7 @@ public final class CsvFile implements Closeable {
 
     /** Reads the header. Open {@code text} with {@link TextFiles#open}. Throws {@link IllegalArgumentException} if there is no header. */
     public CsvFile(BufferedReader text) throws IOException {
-        // No column name contains one of these characters, so the first one in the file is the delimiter.
+        // No column name contains a comma, a semicolon or a tab, so the first of these in the file is the delimiter.
         delimiter = (char) TextFiles.preview(text)
                 .chars()
                 .filter(c -> ",;\t".indexOf(c) >= 0)
@@ -53,7 +53,7 @@ public final class CsvFile implements Closeable {
         if (names.stream().anyMatch(TextFiles::isUndecodable)) {
             throw new IOException(TextFiles.WRONG_ENCODING);
         }
-        return lowerCase(names);
+        return normalizeNames(names);
     }
 
     /** Stops treating text in a wrong encoding as an error. For a file whose free-text columns are not read. */
@@ -63,10 +63,10 @@ public final class CsvFile implements Closeable {
 
     /** Takes this row as the header of the following rows, for a file whose header is not its first row. */
     public void useAsHeader(CsvRow row) {
-        header = lowerCase(row.cells());
+        header = normalizeNames(row.cells());
     }
 
-    private static List<String> lowerCase(List<String> names) {
+    private static List<String> normalizeNames(List<String> names) {
         return names.stream()
                 .map(name -> name.replaceAll("\\h+", " ").strip().toLowerCase(Locale.ROOT))
                 .toList();

@@ -19,9 +19,8 @@ import org.jspecify.annotations.Nullable;
 public final class CsvWriter {
 
     // Matches where a spreadsheet would see a formula begin (OWASP, "CSV Injection"): before - = + @ or their
-    // full-width forms. A
-    // spreadsheet that expects another delimiter ignores our quotes, so a cell may also begin after such a delimiter or
-    // after a line break.
+    // full-width forms. A spreadsheet that expects another delimiter ignores our quotes, so a cell may also begin after
+    // such a delimiter or after a line break.
     private static final String FORMULA_START = "(?:^|(?<=[%s\\t\\r\\n]))(?=[\\h\\v\\p{C}\"]*[-=+@－＝＋＠])";
 
     private final Writer text;

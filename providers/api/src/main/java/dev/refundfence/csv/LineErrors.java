@@ -22,7 +22,6 @@ public final class LineErrors {
         return count;
     }
 
-    /** The first errors, each with its line number. */
     public List<String> firstErrors() {
         return List.copyOf(firstErrors);
     }

@@ -21,9 +21,7 @@ public final class TextFiles {
 
     private TextFiles() {}
 
-    /**
-     * Opens the text, skipping a byte order mark. Undecodable bytes are replaced, so that their line can be reported.
-     */
+    /** Opens the text, skipping a byte order mark. Undecodable bytes are replaced, so that their line can be reported. */
     public static BufferedReader open(Path file) throws IOException {
         return open(Files.newInputStream(file));
     }

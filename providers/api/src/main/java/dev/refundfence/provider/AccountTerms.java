@@ -26,8 +26,8 @@ public record AccountTerms(
     public static final AccountTerms DEFAULT = new AccountTerms(false, null);
 
     /** For an account whose {@code onlyRefunder} declaration, if it has one, was never renewed. */
-    public AccountTerms(boolean onlyRefunder, @Nullable DailyWindow noSends) {
-        this(onlyRefunder, Instant.EPOCH, noSends);
+    public AccountTerms(boolean onlyRefunder, @Nullable DailyWindow dailyBatch) {
+        this(onlyRefunder, Instant.EPOCH, dailyBatch);
     }
 
     /** A period that recurs every day, in local times of {@code zone}. */
@@ -46,10 +46,7 @@ public record AccountTerms(
         }
     }
 
-    /**
-     * The time until the daily batch is over, if a call of that duration that begins now would overlap the batch;
-     * otherwise zero.
-     */
+    /** The time until the daily batch is over, if a call of that duration that begins now would overlap it; otherwise zero. */
     public Duration timeUntilBatchEnds(Instant now, Duration callDuration) {
         if (dailyBatch != null) {
             LocalDate today = LocalDate.ofInstant(now, dailyBatch.zone());

@@ -8,8 +8,7 @@ import java.util.Set;
 /** Validates the fields of a {@link ProviderContract}. Each message names the field by its configuration key. */
 final class ContractValidation {
 
-    // Longer than any real value, and short enough that sums cannot overflow. A larger value probably has the wrong
-    // unit.
+    // Longer than any real setting (a larger one probably has the wrong unit), and too short for sums to overflow.
     static final Duration MAX_DURATION = Duration.ofDays(36_500);
 
     // ISO 4217 has at most four decimals, and no known provider uses more.

@@ -54,9 +54,7 @@ public record ParsedRefund(
         return LOCAL_ID_PREFIX + key.value();
     }
 
-    /**
-     * Returns a mismatch if payment, amount or key differ from what we sent; otherwise the outcome that this refund's status stands for.
-     */
+    /** Returns a mismatch if payment, amount or key differ from what we sent; otherwise the outcome for this refund's status. */
     public ProviderOutcome comparedWith(SendRequest send) {
         StringJoiner differences = new StringJoiner(", ");
         if (!providerPaymentId.equals(send.providerPaymentId())) {

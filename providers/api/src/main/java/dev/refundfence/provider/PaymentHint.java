@@ -22,7 +22,7 @@ public record PaymentHint(
     /** The {@code disputeId} of a chargeback for which the provider names no dispute. */
     public static final String ANY_DISPUTE = "";
 
-    /** A hint that reports no chargeback. */
+    /** For a statement about refunds only, without a chargeback. */
     public PaymentHint(List<String> providerPaymentIds, @Nullable Money refunded) {
         this(providerPaymentIds, refunded, null);
     }

@@ -49,9 +49,9 @@ public sealed interface PaymentRead {
             this(amount, null, false, RefundCoverage.UNEXPLAINED, null, total, Split.NONE);
         }
 
-        /** For a provider that lists refunds with their keys, when there is no hint and no split. */
-        public Described(Money captured, @Nullable String unsupported, boolean disputeOpen, RefundCoverage refunds) {
-            this(captured, unsupported, disputeOpen, refunds, null, null, Split.NONE);
+        /** For a provider that lists refunds with their idempotency keys, without a {@code hint} or a marketplace seller. */
+        public Described(Money captured, @Nullable String unsupported, boolean disputeOpen, RefundCoverage coverage) {
+            this(captured, unsupported, disputeOpen, coverage, null, null, Split.NONE);
         }
     }
 
@@ -106,7 +106,7 @@ public sealed interface PaymentRead {
                 all += minor;
                 unfailed += refund.status() == ReportedRefund.Status.FAILED ? 0 : minor;
             }
-            // A list that adds up to less than our own records is out of date, and may lack other refunds too.
+            // A provider's list that adds up to less than our own records is outdated, and may lack other refunds.
             return unfailed < totalMinor || all < Objects.requireNonNullElse(query.knownRefundedMinor(), 0L)
                     ? UNEXPLAINED
                     : EXPLAINED;

@@ -55,9 +55,7 @@ public final class PaymentReadException extends Exception {
         return Objects.requireNonNull(field);
     }
 
-    /**
-     * For a payment whose remaining amount, as the provider shows it, contradicts its refunds. {@code shown} quotes the provider's figures.
-     */
+    /** For a payment whose remaining amount at the provider contradicts its refunds. {@code shown} quotes the provider's figures. */
     public static PaymentReadException totalsDisagree(String shown) {
         return new PaymentReadException(new NotSent(StopReason.TOTAL_DIFFERS, shown, null));
     }

@@ -20,9 +20,7 @@ import org.jspecify.annotations.Nullable;
  * {@code refunds.providers.<name>.contract}. The values of the shipped providers are in {@code docs/reference/provider-contracts.md}.
  *
  * @param key how the provider treats our idempotency key
- * @param lookup how a refund can be looked up
  * @param timeLimits how often and how long a pending or unknown refund is looked up
- * @param httpLimits HTTP time-outs and the rate limit
  * @param capabilities whether we can rely on the provider's webhooks, and which amounts it takes
  * @param account when the provider's daily batch keeps us from sending, and who else refunds on the merchant's account
  */
@@ -35,8 +33,8 @@ public record ProviderContract(
         AccountTerms account) {
 
     /**
-     * A contract with {@link LookupWay#DIFFERENCE} must have no other way to look refunds up, must set {@code readsPayment}, and must not
-     * allow resends. Only such a contract may declare that nobody else refunds on the account ({@code onlyRefunder}).
+     * A contract that finds refunds only by the rise of the payment's refunded total ({@link LookupWay#DIFFERENCE}) must have no other way
+     * to look them up, must set {@code readsPayment}, and must not allow resends. Only such a contract may set {@code onlyRefunder}.
      */
     public ProviderContract {
         boolean byDifference = lookup.ways().contains(LookupWay.DIFFERENCE);
@@ -123,7 +121,7 @@ public record ProviderContract(
             };
         }
 
-        /** Whether one refusal applies to every request with that key. Such a refusal is final, whatever its cause. */
+        /** Whether the provider repeats a refusal for every later request with that key, even after its cause has been fixed. */
         public boolean storesRefusals() {
             return this == REPLAYS_EVERY_ANSWER;
         }
@@ -154,7 +152,6 @@ public record ProviderContract(
     /**
      * How the provider treats our idempotency key.
      *
-     * @param alphabet the allowed characters
      * @param length the maximum length, at least {@link ProviderKey#MIN_LENGTH}
      * @param life how long the provider keeps the key; zero if undocumented
      * @param resend what a repeated key does within that time
@@ -206,7 +203,7 @@ public record ProviderContract(
     public record LookupPromise(
             List<LookupWay> ways, Duration visibilityDelay, int notFoundTimes, Duration notFoundSpan, int maxRequests) {
 
-        /** Copies the list. Refuses negative times and counts below one: absence must never be confirmed without a look-up. */
+        /** Copies the list. Refuses negative times, and counts below one, which would declare a refund absent without looking it up. */
         public LookupPromise {
             ways = List.copyOf(ways);
             ContractValidation.requireNoDuplicates("lookup-ways", ways);
@@ -219,7 +216,7 @@ public record ProviderContract(
         /** For a provider without a look-up. */
         public static final LookupPromise NONE = new LookupPromise(List.of(), Duration.ZERO, 1, Duration.ZERO, 1);
 
-        /** These ways with the safe defaults: a refund may stay invisible for an hour. */
+        /** These ways with safe defaults: a refund may be invisible for an hour, and is absent once 3 look-ups over an hour miss it. */
         public static LookupPromise by(LookupWay... ways) {
             return new LookupPromise(List.of(ways), Duration.ofHours(1), 3, Duration.ofHours(1), 3);
         }
@@ -260,7 +257,7 @@ public record ProviderContract(
             Duration pendingFor,
             Duration unknownFor) {
 
-        /** The usual {@code pollingWithWebhooks}, which is enough if the provider repeats a webhook until we acknowledge it. */
+        /** The usual {@code pollingWithWebhooks}. Such rare polling is enough if the provider repeats a webhook until we acknowledge it. */
         public static final List<Duration> HOUR_THEN_DAILY = List.of(Duration.ofHours(1), Duration.ofDays(1));
 
         /** For a provider without webhooks. */
@@ -285,9 +282,7 @@ public record ProviderContract(
             return new TimeLimits(maxInFlight, polling, delays, pendingFor, unknownFor);
         }
 
-        /**
-         * The wait before the next look-up, after {@code lookUps} earlier ones, of something that no webhook reports, such as a capture.
-         */
+        /** The delay before we poll again for something that no webhook reports, such as a capture, after {@code lookUps} polls. */
         public Duration pollDelay(int lookUps) {
             return polling.get(Math.min(lookUps, polling.size() - 1));
         }
@@ -313,7 +308,6 @@ public record ProviderContract(
     /**
      * HTTP time-outs and the rate limit.
      *
-     * @param connectTimeout the time-out for connecting
      * @param readTimeout the time-out for the whole reply to one request
      * @param requestsPerSecond the rate limit, in HTTP requests: those of sends, look-ups and reads of payments together
      */
@@ -379,14 +373,14 @@ public record ProviderContract(
     }
 
     /**
-     * The longest that a look-up can take, or one request for the payment plus the send. An adapter may make more requests for the payment,
-     * which are not counted. A worker's exclusive claim on a refund always lasts longer than this.
+     * The time-out of the slowest call: a look-up, or a send with one request that fetches the payment first. Further requests for the
+     * payment are not counted. A worker's exclusive claim on a refund always lasts longer than this.
      */
     public Duration longestCall() {
         return exchangeTimeout(Math.max(showsOutflows() ? 2 : 1, lookup.maxRequests()));
     }
 
-    /** How many HTTP requests a send usually takes, including the read of the payment. */
+    /** How many HTTP requests sending a refund usually takes, including the one that fetches its payment first. */
     public int requestsPerSend() {
         return capabilities.readsPayment() ? 2 : 1;
     }
@@ -396,12 +390,12 @@ public record ProviderContract(
         return capabilities.readsPayment() || lookup.ways().contains(LookupWay.LIST_BY_PAYMENT);
     }
 
-    /** Whether nothing but the payment's refunded total shows what became of a send. */
+    /** Whether we can learn the outcome of a refund request only from the rise of the payment's refunded total at the provider. */
     public boolean looksUpByDifference() {
         return lookup.ways().contains(LookupWay.DIFFERENCE);
     }
 
-    /** Whether a refund that has failed can never pay under the same id. */
+    /** Whether a failed refund stays failed; false if the provider may execute it again under the same refund id. */
     public boolean isFailureFinal() {
         return key.resend() != Resend.EXECUTES_FAILED_AGAIN;
     }

@@ -23,11 +23,12 @@ public record ProviderEvent(
         @Nullable ReportedRefund refund) {
 
     /** An event that describes no refund. */
-    public ProviderEvent(String id, RefundRef about, Function<SendRequest, ProviderOutcome> meaning, Reply reply) {
-        this(id, about, meaning, reply, null);
+    public ProviderEvent(
+            String id, RefundRef refundRef, Function<SendRequest, ProviderOutcome> outcomeFor, Reply reply) {
+        this(id, refundRef, outcomeFor, reply, null);
     }
 
-    /** The outcome of an event that reports a change without saying what changed. */
+    /** The outcome of an event which says that a refund has changed, but not how. It is unknown until we look the refund up. */
     public static final ProviderOutcome.Unknown CHANGED = new ProviderOutcome.Unknown("changed");
 
     private static final ProviderOutcome.Unknown UNREADABLE = new ProviderOutcome.Unknown("unreadable_event");

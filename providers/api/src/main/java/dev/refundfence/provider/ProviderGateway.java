@@ -97,8 +97,8 @@ public interface ProviderGateway {
     ProviderResult send(SendRequest send);
 
     /**
-     * The overload that the application calls. Override it if a request carries a timestamp, or if the provider does
-     * not take an idempotency key again after a refusal.
+     * The overload that the application calls. Override it if a request carries a timestamp, or if the provider needs a new idempotency key
+     * after each refusal.
      */
     default ProviderResult send(SendRequest send, SendContext sending) {
         return send(send);
@@ -149,8 +149,7 @@ public interface ProviderGateway {
         PaymentRead read = switch (listed.outcome()) {
             case ProviderOutcome.NotFound whole ->
                 new PaymentRead.Described(any, null, false, PaymentRead.RefundCoverage.EXPLAINED);
-            // The list would be too long on every retry, so report the refunds as not accounted for. Operators can then
-            // have ours sent
+            // Retrying cannot shorten the list, so report the refunds as unexplained. Operators can then send ours
             // anyway.
             case ProviderOutcome.Unknown unknown
             when unknown.equals(RefundListSearch.TOO_LONG) ->
@@ -202,7 +201,6 @@ public interface ProviderGateway {
     /**
      * The result of a send or a look-up.
      *
-     * @param outcome the adapter's interpretation
      * @param reply the parts of the reply to store as evidence; null if there was no reply
      * @param reports the refunds that a look-up has shown besides ours
      * @param lockOut for how long the provider refuses all our calls, because we called too often; null if it does not

@@ -59,11 +59,9 @@ public record ProviderSettings(
         this(baseUrl, account, contract, webhookSecrets, values, () -> {});
     }
 
-    /**
-     * A copy that runs {@code charge} before each HTTP request, to count it towards the rate limit. It must not block.
-     */
-    public ProviderSettings withOnRequest(Runnable charge) {
-        return new ProviderSettings(baseUrl, account, contract, webhookSecrets, values, charge);
+    /** A copy that runs {@code onRequest}, which must not block, before each HTTP request, to count it towards the rate limit. */
+    public ProviderSettings withOnRequest(Runnable onRequest) {
+        return new ProviderSettings(baseUrl, account, contract, webhookSecrets, values, onRequest);
     }
 
     /** The value of a setting such as {@code api-key}, also if it is spelt {@code API_KEY}; empty if it is not set. */

@@ -23,7 +23,7 @@ public record RefundLabels(String orderNumber, String reason) {
         reason = oneLine(reason);
     }
 
-    /** The labels for the refund's first send. The settings must be valid. */
+    /** The order number and reason to put into the refund's request, as the settings select them. The settings must be valid. */
     public static RefundLabels of(SendRequest send, ProviderSettings settings) {
         CallerFields fields = send.callerFields();
         String source = settings.get(ORDER_NUMBER_FROM);
@@ -51,9 +51,7 @@ public record RefundLabels(String orderNumber, String reason) {
                 .flatMap(number -> Stream.of(new RefundLabels(number, ""), new RefundLabels(number, fields.reason())));
     }
 
-    /**
-     * Validates {@code order-number-from} and {@code send-reason}, and returns errors worded like those of {@link ProviderType#validate}.
-     */
+    /** Validates {@code order-number-from} and {@code send-reason}. Errors are worded like those of {@link ProviderType#validate}. */
     public static List<String> validate(ProviderType type, ProviderSettings settings) {
         if (!type.supportsLabels()) {
             return Stream.of(ORDER_NUMBER_FROM, SEND_REASON)

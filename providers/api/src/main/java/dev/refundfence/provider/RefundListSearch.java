@@ -45,7 +45,6 @@ public final class RefundListSearch {
      *
      * @param id the provider's id
      * @param reference the merchant reference, which is our key if the refund is ours; null if it has none
-     * @param amount the requested amount
      * @param createdAt when it was created, by the provider's clock; null if unknown, or if our refunds may lack our key
      * @param outcome the look-up's outcome if this is our refund
      * @param evidence what to store if this is our refund; null to store the page's reply
@@ -203,8 +202,8 @@ public final class RefundListSearch {
                 && !predatesOurRequest(refund.createdAt(), send.acceptedAt());
     }
 
-    private static boolean predatesOurRequest(@Nullable Instant madeAt, @Nullable Instant acceptedAt) {
-        return madeAt != null && acceptedAt != null && madeAt.isBefore(acceptedAt.minus(MAX_CLOCK_SKEW));
+    private static boolean predatesOurRequest(@Nullable Instant createdAt, @Nullable Instant acceptedAt) {
+        return createdAt != null && acceptedAt != null && createdAt.isBefore(acceptedAt.minus(MAX_CLOCK_SKEW));
     }
 
     private static Ambiguous ambiguous(List<ListedRefund> refunds) {

@@ -28,9 +28,7 @@ public record RefundedTotal(Capture capture, long minor, boolean pending, Map<St
         }
     }
 
-    /**
-     * Whether the payment is captured. If the adapter does not recognise the payment's status, it must not create a {@link RefundedTotal}.
-     */
+    /** Whether the payment is captured. An adapter that does not recognise the payment's status must create no {@link RefundedTotal}. */
     public enum Capture {
         /** The payment is authorised, or its capture is on its way to the bank. */
         AWAITED,

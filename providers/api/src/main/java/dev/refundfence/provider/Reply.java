@@ -47,8 +47,8 @@ public record Reply(
         this(statusWord, amount, payload, null, null);
     }
 
-    public Reply with(PaymentHint other) {
-        return new Reply(statusWord, amount, payload, providerRefundId, bankReference, other, reason);
+    public Reply with(PaymentHint hint) {
+        return new Reply(statusWord, amount, payload, providerRefundId, bankReference, hint, reason);
     }
 
     public Reply withReason(String text) {

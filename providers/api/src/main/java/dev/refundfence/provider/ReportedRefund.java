@@ -62,7 +62,7 @@ public record ReportedRefund(
         }
     }
 
-    /** Describes our own refund of that amount by the outcome of a call; null if the outcome names no refund id. */
+    /** Our own refund of that amount, with the id and status from a send's or look-up's outcome; null if that names no refund id. */
     public static @Nullable ReportedRefund of(ProviderOutcome outcome, Money requested) {
         String id = outcome.namedRefundId();
         Status status = switch (outcome) {
@@ -73,7 +73,7 @@ public record ReportedRefund(
         return id == null ? null : new ReportedRefund(id, List.of(), requested, status);
     }
 
-    /** The status as an outcome. It must not decide a refund of ours, because the amount was not compared with what we sent. */
+    /** The status as an outcome. Never finish one of our own refunds with it, because the amount was not compared with what we sent. */
     public ProviderOutcome outcome() {
         return switch (status) {
             case SUCCEEDED -> new ProviderOutcome.Succeeded(providerRefundId);

@@ -17,11 +17,11 @@ public enum ReviewReason {
     NO_RESEND_GUARANTEE,
     /** A look-up found several refunds, or one that could be somebody else's. */
     AMBIGUOUS_LOOKUP,
-    /** A provider without idempotency keys shows a refunded total that does not tell whether our send was paid. */
+    /** At a provider without idempotency keys, the change in the payment's refunded total does not tell whether it paid our refund. */
     DIFFERENCE_UNCLEAR,
     /**
-     * Before the send, a provider without idempotency keys has for too long shown a refunded total that differs from
-     * our records or may still change.
+     * The refund was not sent: for too long, the payment's refunded total at a provider without idempotency keys has differed from our
+     * records, or could still change.
      */
     TOTAL_DIFFERS,
     /** The provider has refused the refund of an uncaptured payment, or the payment was not captured within three days, or never will be. */
@@ -34,7 +34,7 @@ public enum ReviewReason {
     INTERNAL_ERROR,
     /** The payment is disputed, so no send may begin. */
     PAYMENT_DISPUTED,
-    /** Money was given back in another way while the refund waited, and too little is left for it. */
+    /** While the refund waited, the customer got money back in another way, and too little of the payment is left for the refund. */
     EXCEEDS_REFUNDABLE,
     /** A refund made elsewhere, a chargeback or a bank transfer may have paid the customer already. */
     REFUNDED_OUTSIDE,
@@ -58,7 +58,7 @@ public enum ReviewReason {
     REFUSED_FOR_NOW,
     /** The provider has refused the refund, and its reason does not rule out that the customer has the money already. */
     REFUSAL_UNCLEAR,
-    /** A database failover or restore has lost commits, which may have recorded a cancellation, decision or send of this refund. */
+    /** A failover or restore of our database has lost commits, which may have recorded that this refund was cancelled, decided or sent. */
     LOST_COMMITS,
     /** The provider request that we stored for the refund no longer matches it: somebody has modified the database. */
     REQUEST_ALTERED;

@@ -11,10 +11,8 @@ import org.jspecify.annotations.Nullable;
  * The refund that we send to a provider, or look up there. The values come from its database row. Immutable.
  *
  * @param key our id of the refund, for logs and for the provider's metadata
- * @param provider the provider's name
  * @param providerKey the idempotency key and reference at the provider
  * @param providerPaymentId the payment at the provider
- * @param amount what to refund
  * @param providerRefundId the provider's id; null while none is known
  * @param sentRequest the request as {@link ProviderGateway#render} first wrote it, which a resend repeats exactly; null until it is
  *     rendered

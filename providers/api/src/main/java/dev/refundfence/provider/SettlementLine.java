@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param line its number in the file, from 1
  * @param providerKey our idempotency key; null if the file has none
  * @param providerRefundId the provider's id of the refund, or of the dispute
- * @param amount the amount of the refund or chargeback
- * @param status the refund's status in the file
  * @param providerPaymentIds the ids under which the provider knows the payment; at most two, none if the file has none
  * @param bookingId tells two bookings of the same refund apart, such as Stripe's balance transaction id. It is the same in every file that
  *     shows that booking; empty if the file has nothing of the kind

@@ -63,7 +63,6 @@ public final class SingleAttemptHttpClient {
      * Sends the request and waits for the whole reply.
      *
      * @param request address and headers; method and body are set here
-     * @param method the HTTP method
      * @param body what is sent; empty for none
      */
     public HttpResult exchange(HttpRequest.Builder request, String method, byte[] body) {
@@ -218,7 +217,6 @@ public final class SingleAttemptHttpClient {
         private void abortAsTooLarge() {
             completeBody.completeExceptionally(new TooLarge(maxBytes));
             if (subscription != null) {
-                // Closes the connection: the rest is not read.
                 subscription.cancel();
             }
         }

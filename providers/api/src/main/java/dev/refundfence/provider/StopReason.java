@@ -7,7 +7,10 @@ import java.util.Locale;
  * share a constant, and differ only in an explanatory text, on which no rule depends. A send is our request that the provider pay a refund.
  */
 public enum StopReason {
-    /** The refund must be looked up before it is sent: the provider has reported something new, or our database may have lost a send. */
+    /**
+     * We must look the refund up before sending it: the provider has reported something new about it, or our database may have lost the
+     * record of an earlier send.
+     */
     LOOK_UP_FIRST,
     /** This instance is not configured for the refund's provider or account. Another instance may be. */
     WRONG_ACCOUNT,
@@ -19,7 +22,7 @@ public enum StopReason {
     TURN_TAKEN,
     /** Sends to the provider are paused, until an operator resumes them. */
     PAUSED,
-    /** The database may have lost commits, or this process has not been able to check that lately. */
+    /** Our database may have lost commits, or this process could not check that lately. Also stops a refund that is being cancelled. */
     DATABASE_IN_DOUBT,
     /**
      * A failover or restore may have lost the record of a send, a cancellation or an operator's decision, and neither a look-up nor the
@@ -28,7 +31,7 @@ public enum StopReason {
     LOST_COMMITS,
     /** A database failover may have lost webhooks about the payment, and fetching the payment cannot make up for them. */
     WEBHOOK_GAP,
-    /** The uploaded file of refunds that this one belongs to was cancelled. This refund was sent before, but nothing was paid. */
+    /** The uploaded file that this refund came from was cancelled. The refund's earlier sends paid nothing, and it is not sent again. */
     BATCH_CANCELLED,
     /** A dispute of the payment was lost after the refund was accepted. */
     DISPUTE_LOST,
@@ -38,15 +41,11 @@ public enum StopReason {
     DISPUTED,
     /** An operator has recorded that the refund was paid another way, and that is neither approved nor dismissed. */
     TRANSFER_UNAPPROVED,
-    /**
-     * Another refund, chargeback or bank transfer may have paid the customer or be about to, and is not confirmed yet.
-     */
+    /** Another refund, a chargeback or a bank transfer may have paid the customer or be about to, and its outcome is not known yet. */
     OTHER_MONEY_UNCONFIRMED,
     /** Money was given back in another way, and too little of the payment is left for its unfinished refunds. */
     EXCEEDS_REFUNDABLE,
-    /**
-     * A refund made elsewhere, a chargeback or a bank transfer has left the payment, and may have paid the customer.
-     */
+    /** A refund made elsewhere, a chargeback or a bank transfer may already have paid the customer what this refund is for. */
     REFUNDED_OUTSIDE,
     /** An earlier send has an unknown outcome, and the provider may have forgotten its idempotency key. */
     KEY_TOO_OLD,
@@ -58,9 +57,7 @@ public enum StopReason {
     PAYMENT_CURRENCY_DIFFERS,
     /** The provider has captured less than the caller has registered. */
     CAPTURED_LESS,
-    /**
-     * A provider without idempotency keys has captured more than is registered, as when dollars were given as cents.
-     */
+    /** A provider without idempotency keys has captured more than the caller has registered, as when 15.00 was registered as 15 cents. */
     CAPTURED_MORE,
     /** Our request would not refund this kind of payment properly. */
     PAYMENT_UNSUPPORTED,
@@ -72,7 +69,7 @@ public enum StopReason {
     OTHER_REFUND_PENDING,
     /** The provider's refunded total for the payment differs from our records: its answer is out of date, or a refund has bounced. */
     TOTAL_DIFFERS,
-    /** The provider has declined the last send, and the payment, fetched again since, shows no cause. */
+    /** The provider has declined the last send. We have fetched the payment since, and nothing in it explains the refusal. */
     REFUSAL_UNEXPLAINED,
     /** The provider has refunded more of the payment than our records and its own list explain. */
     REFUNDS_UNEXPLAINED,

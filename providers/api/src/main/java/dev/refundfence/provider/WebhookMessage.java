@@ -55,9 +55,7 @@ public sealed interface WebhookMessage {
             @Nullable Money amount,
             boolean wasAuthorised) implements WebhookMessage {}
 
-    /**
-     * An authentic webhook that revokes the earlier {@link Uncollected} with this payment id and event type: the money was collected later.
-     */
+    /** An authentic webhook that revokes the earlier {@link Uncollected} with this payment id and event type: the customer did pay. */
     record Collected(String providerPaymentId, String eventType) implements WebhookMessage {}
 
     /** Several messages, which are stored in this order. If one of them is forged, the reader must reject the whole. */

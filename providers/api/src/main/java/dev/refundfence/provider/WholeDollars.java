@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WholeDollars {
 
-    /** The currency's code. */
     public static final String TWD = "TWD";
 
     /** Declares that a provider takes TWD without decimals, as the {@code exponents} of its {@link ProviderContract.Capabilities}. */

@@ -38,7 +38,7 @@ public final class FakeRefundClient implements RefundClient {
 
     private static final Outcome SUCCESS = new Outcome(State.SUCCEEDED, null);
 
-    /** A registered payment. {@code refundedElsewhereMinor} is the sum of its earlier refunds, in minor units. */
+    /** A registered payment. {@code refundedElsewhereMinor} is what other systems have refunded of it, in minor units. */
     private record Payment(NewPayment registered, Money captured, long refundedElsewhereMinor) {}
 
     private final Map<String, Payment> payments = new HashMap<>();
@@ -59,7 +59,7 @@ public final class FakeRefundClient implements RefundClient {
         capturedAtProvider.put(providerPaymentId, total);
     }
 
-    /** While the provider is down, a payment without an amount or with earlier refunds cannot be registered. */
+    /** While the provider is down, a payment cannot be registered if it has no amount or lists refunds made by other systems. */
     public synchronized void setProviderDown(boolean isDown) {
         providerDown = isDown;
     }
@@ -233,20 +233,20 @@ public final class FakeRefundClient implements RefundClient {
         return !refunds.getOrDefault(earlier.key(), earlier).request().hasSamePaymentAndAmount(earlier.request());
     }
 
-    /** Stores another system's refund under its key. An unsent refund with the same key goes to manual review, so it is not paid twice. */
+    /** Stores another system's refund under its key. If an unsent refund has that key, it goes to manual review instead of paying again. */
     private void storeEarlierRefund(Refund earlier) {
-        Refund asked = refunds.putIfAbsent(earlier.key(), earlier);
-        if (asked == null) {
+        Refund existing = refunds.putIfAbsent(earlier.key(), earlier);
+        if (existing == null) {
             keysPaidByOtherSystems.add(earlier.key());
-        } else if (asked.state() == State.READY) {
-            setOutcome(asked, new Outcome(State.MANUAL_REVIEW, null));
+        } else if (existing.state() == State.READY) {
+            setOutcome(existing, new Outcome(State.MANUAL_REVIEW, null));
         }
     }
 
     /**
-     * Registers the payment that the request carries, and accepts the refund. If the same payment at the provider is already registered
-     * under a different payment id, the registered id is used, but only if one of the two equals {@code providerPaymentId}.
-     * Otherwise the request is refused as {@code payment_conflict}.
+     * Registers the payment that the request carries, and accepts the refund. If the provider's payment is already registered under a
+     * different payment id, the registered id is used, provided that either of these two ids equals {@code providerPaymentId}. Otherwise
+     * the request is refused as {@code payment_conflict}.
      */
     private Acceptance registerAndAccept(NewPayment payment, NewRefund request) {
         String registeredId = registeredIdOf(payment);
@@ -254,14 +254,14 @@ public final class FakeRefundClient implements RefundClient {
                         && List.of(registeredId, payment.paymentId()).contains(payment.providerPaymentId())
                 ? registeredId
                 : payment.paymentId();
-        if (storePayment(id, payment) instanceof Registration.Refused refused && !isStored(request, id)) {
+        if (storePayment(id, payment) instanceof Registration.Refused refused && !isRepeat(request, id)) {
             return Acceptance.fromErrorCode(refused.code(), "payment: " + refused.message());
         }
         return acceptOnce(new NewRefund(
                 request.key(), id, request.amount(), request.reason(), request.metadata(), request.bulk(), null));
     }
 
-    private boolean isStored(NewRefund request, String paymentId) {
+    private boolean isRepeat(NewRefund request, String paymentId) {
         Refund stored = refunds.get(request.key());
         return stored != null
                 && stored.request().hasSamePaymentAndAmount(new NewRefund(request.key(), paymentId, request.amount()));

@@ -8,7 +8,6 @@ import java.time.Instant;
  *
  * @param id the webhook-id, the same in every try
  * @param type the event type, as receivers see it
- * @param happenedAt when the event occurred
  * @param data the payload, JSON
  * @param tries how many times a relay has taken it for delivery, including this time
  * @param age how long it has awaited delivery, by the clock of the {@link EventSource}

@@ -20,8 +20,8 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
     public static final int PAGE_SIZE = 20;
 
     /**
-     * How long an event is hidden from other relays while this one delivers it, and so the longest delay if a relay
-     * dies. A page is sent concurrently, so this must cover one try plus the wait for a thread and a connection.
+     * How long an event is hidden from other relays while this one delivers it, and so the longest delay if a relay dies. The events of a
+     * page are sent concurrently, so this need only cover one try plus the wait for a thread and a connection.
      */
     public static final Duration LEASE = WebhookSender.TIMEOUT.multipliedBy(3);
 
@@ -51,12 +51,12 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
                 case Failed failed -> retryOrGiveUp(event, failed.error());
             }
         } catch (RuntimeException failure) {
-            // The result was not stored. Whether it arrived or not, the event is due again once LEASE has passed.
+            // The delivery's result was not stored, so the event is due again after LEASE, even if it arrived.
             logFailure("Webhook event " + event.id() + " of " + receiver + " will be sent again", failure);
         }
     }
 
-    /** Logs an outage without a stack trace, because it repeats every second. */
+    /** An outage of the event storage is logged without a stack trace, because it would be repeated every second. */
     private void logFailure(String what, RuntimeException failure) {
         if (events.isOutage(failure)) {
             LOG.warn("{}: {}", what, failure.getMessage());
@@ -82,7 +82,6 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
         }
     }
 
-    /** The retry schedule for failed deliveries. */
     static final class Backoff {
 
         /** How long an event is retried; covers a receiver that is down over a weekend. */

@@ -20,11 +20,7 @@ public final class Webhook {
         this.signer = signer;
     }
 
-    /**
-     * Parses an address.
-     *
-     * @throws IllegalArgumentException if it is invalid; the message does not contain it
-     */
+    /** Parses an address. Throws {@link IllegalArgumentException}, without quoting the address, if it is invalid. */
     public static URI parseAddress(String url) {
         try {
             URI address = new URI(url);
@@ -38,7 +34,7 @@ public final class Webhook {
         throw badAddress(null);
     }
 
-    /** {@code address} comes from {@link #address}, and {@code secret} is decoded by {@link dev.refundfence.signature.WebhookSecret}. */
+    /** {@code address} comes from {@link #parseAddress}, and {@code secret} from {@link dev.refundfence.signature.WebhookSecret}. */
     public static Webhook of(URI address, byte[] secret) {
         try {
             return new Webhook(address, new com.standardwebhooks.Webhook(secret));
@@ -47,7 +43,6 @@ public final class Webhook {
         }
     }
 
-    /** Builds the request that delivers the event, signed at that time. */
     HttpRequest.Builder signedRequest(DueEvent event, Instant at) {
         try {
             String body = event.body();

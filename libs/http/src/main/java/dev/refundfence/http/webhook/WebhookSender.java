@@ -11,16 +11,11 @@ public interface WebhookSender {
     /** Posts the event to the receiver. Returns within {@link #TIMEOUT}. */
     DeliveryResult send(Webhook webhook, DueEvent event);
 
-    /** The result of one try. */
     sealed interface DeliveryResult {}
 
     /** The receiver responded with 2xx. */
     record Delivered() implements DeliveryResult {}
 
-    /**
-     * Any other result; the event may still have arrived.
-     *
-     * @param error a short description for operators
-     */
+    /** Any result but a 2xx; the event may still have arrived. {@code error} is a short description for operators. */
     record Failed(String error) implements DeliveryResult {}
 }

@@ -91,9 +91,7 @@ public abstract class Report {
         return REFUND_OR_DISPUTE.matcher(type).find();
     }
 
-    /**
-     * Passes each refund and chargeback to {@code action} in the file's order, and returns the errors of invalid rows.
-     */
+    /** Passes each refund and chargeback to {@code action} in the file's order, and returns the errors of invalid rows. */
     public final LineErrors readAll(Consumer<SettlementLine> action) {
         LineErrors errors = new LineErrors();
         for (CsvRow row = csv.next(); row != null; row = csv.next()) {
@@ -133,13 +131,13 @@ public abstract class Report {
         return latestTime;
     }
 
-    /** Notes the account that a row names, if any. Throws if an earlier row has named another. */
-    protected final void requireSameAccountInAllRows(String named) {
+    /** Remembers the merchant account that a row names, if any. Throws if an earlier row has named another. */
+    protected final void requireSameAccountInAllRows(String account) {
         if (accountInFile.isEmpty()) {
-            accountInFile = named;
-        } else if (!named.isEmpty() && !named.equals(accountInFile)) {
+            accountInFile = account;
+        } else if (!account.isEmpty() && !account.equals(accountInFile)) {
             throw new IllegalArgumentException(
-                    "it is of the account " + ReportCells.quoted(named) + ", and the rows above of "
+                    "it is of the account " + ReportCells.quoted(account) + ", and the rows above of "
                             + ReportCells.quoted(accountInFile) + "; download the report of one account alone");
         }
     }
@@ -148,11 +146,11 @@ public abstract class Report {
      * Throws, with the advice {@code fix}, if one of these columns is missing or repeated. Other columns are ignored,
      * because a provider may add some.
      */
-    protected final void requireColumns(Columns read, String fix) {
+    protected final void requireColumns(Columns used, String fix) {
         csv.allowUndecodable();
-        List<String> errors = read.validate(csv.header().stream()
+        List<String> errors = used.validate(csv.header().stream()
                 .filter(name ->
-                        read.required().contains(name) || read.optional().contains(name))
+                        used.required().contains(name) || used.optional().contains(name))
                 .toList());
         if (!errors.isEmpty()) {
             throw new IllegalArgumentException(String.join("; ", errors) + ". " + fix);

@@ -49,10 +49,7 @@ public abstract class ProviderFixture {
     /** The provider whose adapter is tested. */
     protected abstract ProviderType type();
 
-    /**
-     * The adapter's own settings by key, such as its API key. The suite checks that no value appears in anything
-     * stored.
-     */
+    /** The adapter's own settings by key, such as its API key. The suite checks that no value appears in anything stored. */
     protected abstract Map<String, String> credentials();
 
     /** The value of the provider's setting {@code account}. */
@@ -100,7 +97,7 @@ public abstract class ProviderFixture {
     /** The provider's reply to the refund request that says {@code reported}; null if this provider's replies cannot say that. */
     protected abstract @Nullable Reaction reply(RefundCase reported);
 
-    /** A final refusal of a send, because of the payment or the amount. */
+    /** The provider's reply when it refuses the refund request for good, because of the payment or the amount. */
     protected abstract Reaction refusalReply();
 
     /** Whether {@link #refusalReply} is final. Override it if the provider's final refusals cannot be told from temporary ones. */
@@ -118,10 +115,7 @@ public abstract class ProviderFixture {
         return Map.of();
     }
 
-    /**
-     * Prepares the adapter before each tested call. Override it if a send needs something that the adapter remembers from fetching the
-     * payment.
-     */
+    /** Runs before each tested call. Override it if a send needs something that the adapter remembers from fetching the payment. */
     protected void prepare(ProviderGateway gateway) {}
 
     /** The provider's reply to a look-up by {@code way} that finds our refund in the state {@code reported}. */
@@ -129,7 +123,7 @@ public abstract class ProviderFixture {
         throw new AssertionError("the contract promises a look-up by " + way + ": override found");
     }
 
-    /** The reply to {@link ProviderGateway#find} for our refund, once it is done. */
+    /** The reply to {@link ProviderGateway#find} that shows our refund as paid. */
     protected Reaction foundByIdAloneReply() {
         return found(LookupWay.PROVIDER_ID, RefundCase.DONE);
     }

@@ -59,17 +59,14 @@ public abstract class ProviderSuite extends ProviderFixture {
     private static final Duration LONG_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration SHORT_TIMEOUT = Duration.ofMillis(200);
 
-    /** A send or a look-up. */
     private interface Call extends BiFunction<ProviderGateway, SendRequest, ProviderResult> {}
 
-    /** The result of one call, and the requests that the provider received. */
     private record Exchange(ProviderResult result, List<String> requests) {
         ProviderOutcome outcome() {
             return result.outcome();
         }
     }
 
-    /** All tests that apply to this provider. */
     @TestFactory
     public final List<DynamicTest> keeps_its_contract() {
         Map<String, Executable> cases = new LinkedHashMap<>();
@@ -125,8 +122,7 @@ public abstract class ProviderSuite extends ProviderFixture {
     }
 
     // An adapter must override the default methods that its contract relies on. The default readPayment accepts any
-    // amount and currency, so
-    // it would never notice a payment that was registered with the wrong ones.
+    // amount and currency, so it would never notice a payment that was registered with the wrong ones.
     private void checkPromisedMethodsAreOverridden() throws NoSuchMethodException {
         Class<?> adapter = gateway(UNREACHABLE_ADDRESS, LONG_TIMEOUT).getClass();
         ProviderContract contract = type().contract();
@@ -334,7 +330,7 @@ public abstract class ProviderSuite extends ProviderFixture {
             Map<String, List<String>> now = signed(body, Instant.now());
             assertThat(List.of(readWebhook(now, tampered(body)), readWebhook(Map.of(), body)))
                     .hasOnlyElementsOfType(WebhookMessage.Forged.class);
-            // Not every provider signs the time.
+            // Not every provider signs the time, so headers that are the same at another time are skipped.
             Stream.of(expiredSignatureAge().negated(), Duration.ofMinutes(10))
                     .map(offset -> signed(body, Instant.now().plus(offset)))
                     .filter(then -> !then.equals(now))

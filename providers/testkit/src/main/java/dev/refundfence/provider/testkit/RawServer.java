@@ -57,7 +57,6 @@ public final class RawServer implements AutoCloseable {
         threads.add(Thread.ofVirtual().start(this::acceptConnections));
     }
 
-    /** Closes the connection without a reply. */
     public static Reaction closingWithoutReply() {
         return (out, closing) -> false;
     }

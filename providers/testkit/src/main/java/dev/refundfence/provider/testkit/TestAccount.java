@@ -34,10 +34,7 @@ public final class TestAccount {
     private final ProviderSettings settings;
     private final ProviderGateway gateway;
 
-    /**
-     * {@code values} has the provider's settings by key. It may have {@code account} and a single
-     * {@code webhook-secrets}.
-     */
+    /** {@code values} has the provider's settings by key. It may have {@code account} and a single {@code webhook-secrets}. */
     public TestAccount(ProviderType type, URI address, Map<String, String> values) {
         this.type = type;
         this.settings = new ProviderSettings(
@@ -72,7 +69,7 @@ public final class TestAccount {
         return new SendRequest(key, type.name(), ours, payment, amount, null, request, null, fields);
     }
 
-    /** Reads the refund's payment as the application does before a send, while it has recorded no paid refund of that payment. */
+    /** Fetches the refund's payment as the application does before a send, assuming that our records have no paid refund of it. */
     public PaymentResult read(SendRequest send) {
         return gateway.readPayment(new PaymentQuery(
                 type.name(), settings.account(), send.providerPaymentId(), send.amount(), send.providerKey(), 0L));
