@@ -138,19 +138,19 @@ public final class FakeNewebPay extends FakeProviderWithoutKeys {
     }
 
     private Reply queryReply(Payment payment) {
-        List<Refund> moved = visibleRefunds(payment.id()).stream()
+        List<Refund> paidOrPending = visibleRefunds(payment.id()).stream()
                 .filter(this::isPaidOrPending)
                 .toList();
-        boolean pending = moved.stream().anyMatch(refund -> refund.status().equals(PENDING));
+        boolean pending = paidOrPending.stream().anyMatch(refund -> refund.status().equals(PENDING));
         long left =
-                payment.captured() - moved.stream().mapToLong(Refund::amount).sum();
+                payment.captured() - paidOrPending.stream().mapToLong(Refund::amount).sum();
         long dollars = payment.captured() / CENTS_PER_DOLLAR;
         boolean captured = isCaptured(payment.id());
         String[] numbers = payment.id().split("/", -1);
         String checkCode =
                 Crypto.sha256UpperCaseHex("HashIV=%s&Amt=%s&MerchantID=%s&MerchantOrderNo=%s&TradeNo=%s&HashKey=%s"
                         .formatted(HASH_IV, dollars, MERCHANT, numbers[0], numbers[1], HASH_KEY));
-        int settled = moved.isEmpty() ? 0 : 3;
+        int settled = paidOrPending.isEmpty() ? 0 : 3;
         String more = """
             ,"TradeStatus":"%s","PaymentType":"CREDIT","CheckCode":"%s","CloseAmt":%s,"CloseStatus":"%s",\
             "BackBalance":"%s","BackStatus":"%s","Card6No":"400022","Card4No":"1111"\

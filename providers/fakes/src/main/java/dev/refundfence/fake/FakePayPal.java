@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FakePayPal extends FakeProvider {
 
-    /** The key that signs the webhooks of every instance of this fake. */
     public static final SigningKey SIGNING_KEY = new SigningKey();
 
     /** The id of the merchant's webhook, which the adapter gets as its setting {@code webhook-secrets}. */
@@ -100,7 +99,6 @@ public final class FakePayPal extends FakeProvider {
                 event);
     }
 
-    /** The id of the capture's order. */
     public synchronized String orderOf(String capture) {
         return "O" + firstCaptureByFurther.getOrDefault(capture, capture);
     }

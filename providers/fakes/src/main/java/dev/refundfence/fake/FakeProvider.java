@@ -48,7 +48,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         ERROR_AFTER_THE_REFUND,
         /** A proxy's 502 after the refund was made; a retry with the same idempotency key does not get the 502 again. */
         BAD_GATEWAY,
-        /** The reply shows one minor unit more than was refunded. */
+        /** The reply shows one minor unit more than the fake has refunded. */
         WRONG_AMOUNT,
         TOO_MANY_REQUESTS,
         KEY_IN_USE
@@ -100,7 +100,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     private final Set<ContractViolation> violations = ConcurrentHashMap.newKeySet();
     private final List<String> events = new ArrayList<>();
     private volatile Consumer<String> refundRequestListener = payment -> {};
-    private volatile BiConsumer<Request, Reply> observer = (request, reply) -> {};
+    private volatile BiConsumer<Request, Reply> exchangeListener = (request, reply) -> {};
     private @Nullable URI webhookUrl;
 
     FakeProvider(StatusNames statusNames, Duration keyLife) throws IOException {
@@ -138,13 +138,11 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
 
     abstract boolean isAuthenticated(Request request);
 
-    /** Parses a request for a refund; null for any other request. */
+    /** Null for a request that does not ask for a refund. */
     abstract @Nullable RefundRequest parseRefundRequest(Request request);
 
-    /** Makes the refund or refuses it, by the provider's rules. */
     abstract Reply refundOrRefuse(RefundRequest send);
 
-    /** The provider's reply to a request that has created this refund. */
     abstract Reply successReply(Refund refund);
 
     /** Answers a request that does not ask for a refund, such as a query for a payment. */
@@ -183,8 +181,8 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     }
 
     /**
-     * The environment variables that configure this fake as the application's provider {@code name}. They also cut its waits between
-     * look-ups of a refund from minutes and hours to less than a second.
+     * The environment variables that configure this fake as the application's provider {@code name}. They also cut the application's waits
+     * between look-ups of a refund from minutes and hours to less than a second.
      */
     public Map<String, String> environment(String name) {
         Map<String, String> all = new HashMap<>(settings());
@@ -217,7 +215,6 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
                 .addAll(List.of(next));
     }
 
-    /** From now on the fake misbehaves in this way. */
     public void violate(ContractViolation violation) {
         violations.add(violation);
     }
@@ -227,9 +224,8 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         refundRequestListener = listener;
     }
 
-    /** Sets a listener that receives each request with its reply. */
     public void observe(BiConsumer<Request, Reply> listener) {
-        observer = listener;
+        exchangeListener = listener;
     }
 
     /**
@@ -260,7 +256,6 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         return paymentsLackingFunds.contains(send.payment());
     }
 
-    /** Whether the refund waits at the provider for a top-up. */
     boolean isQueued(Refund refund) {
         return false;
     }
@@ -278,12 +273,10 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         actionsBeforeReply.put(payment, action);
     }
 
-    /** Forgets all idempotency keys. */
     public synchronized void forgetKeys() {
         repliesByKey.clear();
     }
 
-    /** Records the requested refund, and returns the reply of success. */
     final Reply createRefund(RefundRequest send) {
         return createRefund(send, initialStatuses.getOrDefault(send.payment(), initialStatus()));
     }
@@ -340,7 +333,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         try (exchange) {
             Request request = Request.of(exchange);
             Reply reply = answer(request);
-            observer.accept(request, reply);
+            exchangeListener.accept(request, reply);
             if (reply.status() > 0) {
                 byte[] bytes = reply.body().getBytes(StandardCharsets.UTF_8);
                 exchange.getResponseHeaders().set("Content-Type", contentType());
@@ -377,7 +370,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         return reply;
     }
 
-    /** The key (a path or a payment id) of the {@link #beforeAnswering} action that this query triggers. */
+    /** The key in {@link #actionsBeforeReply}, a path or a payment id, of the action to run before this query is answered. */
     String beforeAnsweringKey(Request read) {
         return read.path();
     }

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class FakeProviderWithoutKeys extends FakeProvider {
 
-    /** The names of the faked providers that extend this class. */
     public static final List<String> PROVIDERS = List.of("linepay", "ecpay", "tappay", "newebpay");
 
     static final String PENDING = "pending";
@@ -26,7 +25,7 @@ public abstract class FakeProviderWithoutKeys extends FakeProvider {
     static final long CENTS_PER_DOLLAR = 100;
 
     private final boolean hasPendingRefunds;
-    private final Set<String> uncaptured = new HashSet<>();
+    private final Set<String> uncapturedPayments = new HashSet<>();
     private Duration pendingFor = Duration.ofSeconds(1);
     private Duration visibleAfter = Duration.ZERO;
     private Instant lockedUntil = Instant.EPOCH;
@@ -40,13 +39,13 @@ public abstract class FakeProviderWithoutKeys extends FakeProvider {
     /** Adds a payment that is authorised. It cannot be refunded until {@link #capture} is called for it. */
     public synchronized void authorise(String payment, long minor) {
         capture(payment, minor, "TWD");
-        uncaptured.add(payment);
+        uncapturedPayments.add(payment);
     }
 
     @Override
     public synchronized void capture(String payment, long captured, String currency) {
         super.capture(payment, captured, currency);
-        uncaptured.remove(payment);
+        uncapturedPayments.remove(payment);
     }
 
     /**
@@ -83,7 +82,7 @@ public abstract class FakeProviderWithoutKeys extends FakeProvider {
     }
 
     final boolean isCaptured(String payment) {
-        return !uncaptured.contains(payment);
+        return !uncapturedPayments.contains(payment);
     }
 
     /** The refunds that a query for the payment shows now, the oldest first. Cancelled ones are among them. */

@@ -27,7 +27,7 @@ public final class FakeStripe extends FakeProvider {
             "\"next_action\":{\"type\":\"display_details\",\"display_details\":{\"expires_at\":1800000000}},";
 
     private final Map<String, Long> applicationFees = new HashMap<>();
-    private final Set<String> hiddenAmountRefunded = new HashSet<>();
+    private final Set<String> paymentsHidingAmountRefunded = new HashSet<>();
     private final Map<String, String> nextRefusalByPayment = new HashMap<>();
     private final Map<String, String> refundReasonByPayment = new HashMap<>();
     private final Map<String, String> refundCurrencies = new HashMap<>();
@@ -83,7 +83,6 @@ public final class FakeStripe extends FakeProvider {
                 .formatted(available, currency.toLowerCase(Locale.ROOT));
     }
 
-    /** The id of the payment's charge. */
     public static String chargeOf(String payment) {
         return payment.replaceFirst("^pi_", "ch_");
     }
@@ -112,7 +111,7 @@ public final class FakeStripe extends FakeProvider {
 
     /** From now on the payment's charge shows an {@code amount_refunded} of 0, whatever was refunded. */
     public synchronized void hideAmountRefunded(String payment) {
-        hiddenAmountRefunded.add(payment);
+        paymentsHidingAmountRefunded.add(payment);
     }
 
     /** Runs the action once, during the next GET of this payment intent: after its reply is built and before that is sent. */
@@ -339,7 +338,7 @@ public final class FakeStripe extends FakeProvider {
                         currency(id),
                         authorisedAmounts.getOrDefault(id, payment.captured() + rest),
                         payment.captured(),
-                        hiddenAmountRefunded.contains(id) ? 0 : rest + refunded(id),
+                        paymentsHidingAmountRefunded.contains(id) ? 0 : rest + refunded(id),
                         disputeStatusByPayment.containsKey(id),
                         applicationFees.containsKey(id) ? "\"transfer\":\"tr_1\"," : "",
                         applicationFees.get(id));

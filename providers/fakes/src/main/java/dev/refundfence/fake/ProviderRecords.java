@@ -68,12 +68,10 @@ public abstract class ProviderRecords {
     /** Called under the lock whenever a payment's dispute is opened or changes. */
     abstract void onDisputeChanged(Payment payment, String status);
 
-    /** The status in which a refund starts. */
     String initialStatus() {
         return statusNames.paid();
     }
 
-    /** Adds a captured payment. */
     public synchronized void capture(String payment, long captured, String currency) {
         payments.put(payment, new Payment(payment, captured, currency.toUpperCase(Locale.ROOT)));
     }
@@ -111,7 +109,6 @@ public abstract class ProviderRecords {
         }
     }
 
-    /** Adds a refund as if it had been made in the provider's dashboard. */
     public synchronized void refundInDashboard(String payment, long amount) {
         addRefund(payment, amount, Map.of(), initialStatus());
     }
@@ -143,12 +140,10 @@ public abstract class ProviderRecords {
         clockOffset = clockOffset.plus(time);
     }
 
-    /** Replaces the provider's clock. */
     public synchronized void useClock(InstantSource other) {
         clock = other;
     }
 
-    /** The amounts of this payment's refunds that are paid or on their way. */
     public synchronized List<Long> paidOrPendingAmounts(String payment) {
         return refundsOf(payment).stream()
                 .filter(this::isPaidOrPending)
@@ -156,7 +151,6 @@ public abstract class ProviderRecords {
                 .toList();
     }
 
-    /** The amounts of this payment's refunds that have failed or come back. */
     public synchronized List<Long> failedAmounts(String payment) {
         return refundsOf(payment).stream()
                 .filter(refund -> !isPaidOrPending(refund))

@@ -14,11 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A request that a fake has received.
- *
- * @param headers by name in lower case
- */
+/** A request that a fake has received. The names of its headers are in lower case. */
 public record Request(String method, String path, Map<String, String> query, Map<String, String> headers, String body) {
 
     private static final JsonMapper JSON = new JsonMapper();

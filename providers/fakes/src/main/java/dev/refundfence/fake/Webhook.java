@@ -10,14 +10,10 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
 
-/**
- * A signed webhook.
- *
- * @param headers by name in lower case
- */
+/** A signed webhook. The names of its headers are in lower case. */
 public record Webhook(Map<String, String> headers, String body) {
 
-    /** Posts it once, and returns the HTTP status; zero if no reply came. */
+    /** Posts the webhook once, and returns the HTTP status; zero if no reply came. */
     public int postTo(HttpClient client, URI address) throws InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(address)
                 .timeout(Duration.ofSeconds(10))
@@ -32,7 +28,6 @@ public record Webhook(Map<String, String> headers, String body) {
         }
     }
 
-    /** The text's HMAC-SHA256 under this secret, in hexadecimal. */
     public static String hexHmac(String secret, String text) {
         return HexFormat.of().formatHex(Crypto.hmacSha256(secret.getBytes(StandardCharsets.UTF_8), text));
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts amounts to and from Adyen's minor units, which differ from ISO 4217 for four currencies. Nothing is rounded. */
 final class AdyenAmounts {
 
-    /** Currencies for which Adyen takes fewer decimals than ISO 4217 has. */
+    /** The number of decimals that Adyen takes, for the currencies where that is fewer than in ISO 4217. */
     static final Map<String, Integer> COARSER_THAN_ISO = Map.of("CVE", 0, "IDR", 0);
 
     private static final Map<String, Integer> WIRE_DECIMALS = Map.of("CLP", 2, "ISK", 2, "CVE", 0, "IDR", 0);

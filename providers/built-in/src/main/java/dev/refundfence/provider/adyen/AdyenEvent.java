@@ -37,14 +37,14 @@ record AdyenEvent(Json item) {
     WebhookMessage message() {
         String code = item.string("eventCode");
         String success = item.scalar("success");
-        boolean happened = success.equals("true");
+        boolean isSuccess = success.equals("true");
         return switch (code) {
             case "REFUND", "REFUND_WITH_DATA" ->
-                refundMessage(happened ? Status.SUCCEEDED : success.equals("false") ? Status.FAILED : Status.UNKNOWN);
-            case "REFUND_FAILED" -> happened ? reversibleFailureMessage() : refundMessage(Status.UNKNOWN);
-            case "REFUNDED_REVERSED" -> happened ? reversalMessage() : unreadable();
-            case "POSTPONED_REFUND" -> refundMessage(happened ? Status.PENDING : Status.UNKNOWN);
-            case "CANCEL_OR_REFUND", "REVERSAL" -> happened ? cancelOrRefundMessage(code) : new Ignored();
+                refundMessage(isSuccess ? Status.SUCCEEDED : success.equals("false") ? Status.FAILED : Status.UNKNOWN);
+            case "REFUND_FAILED" -> isSuccess ? reversibleFailureMessage() : refundMessage(Status.UNKNOWN);
+            case "REFUNDED_REVERSED" -> isSuccess ? reversalMessage() : unreadable();
+            case "POSTPONED_REFUND" -> refundMessage(isSuccess ? Status.PENDING : Status.UNKNOWN);
+            case "CANCEL_OR_REFUND", "REVERSAL" -> isSuccess ? cancelOrRefundMessage(code) : new Ignored();
             case "CANCELLATION", "TECHNICAL_CANCEL", "EXPIRE" ->
                 success.equals("false") ? new Ignored() : uncollectedMessage(code, AdyenAmounts.fromWire(item), true);
             // Pass no amount, so that the payment's refunds are stopped even if only one of its several captures has
@@ -59,12 +59,12 @@ record AdyenEvent(Json item) {
             case "OFFER_CLOSED" -> uncollectedMessage(code, null, false);
             // The customer has the money, and only Adyen's own settlement of the refund is open.
             case "REFUND_NOT_CLEARED" -> new Ignored();
-            // Adyen does not document which refund VOID_PENDING_REFUND names. So the event is stored for operators, and
-            // the refund stays recorded as paid, which cannot make us pay the customer twice.
+            // Adyen does not document which refund VOID_PENDING_REFUND names. So the event is stored for operators to read, and the refund
+            // stays recorded as paid, which cannot make us pay the customer twice.
             case "VOID_PENDING_REFUND", "" -> unreadable();
             default -> {
                 Dispute.Status status = disputeStatus(code);
-                if (status != null && (happened || status == Dispute.Status.OPEN)) {
+                if (status != null && (isSuccess || status == Dispute.Status.OPEN)) {
                     yield disputeMessage(status);
                 }
                 if (status != null || code.matches(".*(CHARGEBACK|ARBITRATION|DISPUTE).*")) {
@@ -80,7 +80,7 @@ record AdyenEvent(Json item) {
      * and overrides it unless the code means a loss.
      */
     private Dispute.@Nullable Status disputeStatus(String code) {
-        Dispute.Status usual = switch (code) {
+        Dispute.Status statusByCode = switch (code) {
             case "NOTIFICATION_OF_CHARGEBACK",
                     "CHARGEBACK",
                     "PREARBITRATION_OPEN",
@@ -98,14 +98,14 @@ record AdyenEvent(Json item) {
                     "DISPUTE_DEFENSE_PERIOD_ENDED" -> Dispute.Status.LOST;
             default -> null;
         };
-        if (usual == null || usual == Dispute.Status.LOST) {
-            return usual;
+        if (statusByCode == null || statusByCode == Dispute.Status.LOST) {
+            return statusByCode;
         }
         return switch (item.string("additionalData", "disputeStatus")) {
             case "Lost", "Accepted" -> Dispute.Status.LOST;
             case "Pending" -> Dispute.Status.OPEN;
             case "Won" -> Dispute.Status.WON;
-            case "" -> usual;
+            case "" -> statusByCode;
             default -> Dispute.Status.OPEN;
         };
     }
@@ -121,8 +121,8 @@ record AdyenEvent(Json item) {
     }
 
     /**
-     * The event type of a failed capture. It includes the amount, so that a later successful recapture of 40.00 does
-     * not revoke a failed capture of 60.00.
+     * The name under which a failed capture is recorded, and under which Adyen's successful retry cancels that record. It includes the
+     * amount, so that a retry of 40.00 does not cancel a failure of 60.00.
      */
     private String failedCaptureEventType() {
         Money amount = AdyenAmounts.fromWire(item);
@@ -151,7 +151,7 @@ record AdyenEvent(Json item) {
         if (refund == null) {
             return refundMessage(Status.UNKNOWN);
         }
-        ProviderEvent event = refund.toEvent(id(), evidence());
+        ProviderEvent event = refund.toEvent(id(), excerptToStore());
         return new Authentic(withReason(event, hintThatStopsRefunds(refund)));
     }
 
@@ -160,7 +160,6 @@ record AdyenEvent(Json item) {
         return new PaymentHint(List.of(refund.providerPaymentId()), new Money(0, amount.currency()));
     }
 
-    /** A copy of the event with Adyen's {@code reason} sentence, and with the hint unless that is null. */
     private ProviderEvent withReason(ProviderEvent event, @Nullable PaymentHint hint) {
         Reply reply = event.reply().withReason(item.string("reason"));
         return new ProviderEvent(
@@ -173,11 +172,10 @@ record AdyenEvent(Json item) {
 
     private WebhookMessage refundMessage(Status status) {
         ParsedRefund refund =
-                parseRefund(item.string("pspReference") + (isPaidAfterAll() ? PAID_AFTER_FAILURE_SUFFIX : ""), status);
+                parseRefund(item.string("pspReference") + (isPaidAfterFailure() ? PAID_AFTER_FAILURE_SUFFIX : ""), status);
         if (refund != null) {
-            // If our refund is refused as "already refunded", report that the payment may have a refund that we do not
-            // know. If somebody else's refund is refused, our own earlier refund is the likely cause, so there is
-            // nothing to report.
+            // If our refund is refused as "already refunded", the payment may have a refund that we do not know, so tell the application.
+            // If somebody else's refund is refused, our own earlier refund is the likely cause.
             PaymentHint earlierRefundHint = status == Status.FAILED
                             && providerKey() != null
                             && refusal().saysRefundedOrDisputed()
@@ -185,16 +183,16 @@ record AdyenEvent(Json item) {
                     : null;
             // The refund existed at the event's date, so that is the latest time at which it can have been created.
             ProviderEvent event =
-                    refund.toEvent(id(), evidence(), status == Status.FAILED ? null : item.time("eventDate"));
+                    refund.toEvent(id(), excerptToStore(), status == Status.FAILED ? null : item.time("eventDate"));
             return new Authentic(status == Status.SUCCEEDED ? event : withReason(event, earlierRefundHint));
         }
-        // The event has no valid amount, but money may have left. So it is reported as a refund of unknown amount.
+        // The event has no valid amount, but the customer may have been paid. So pass it on as a refund of unknown amount.
         return isPspReference(item.string("pspReference")) && isPspReference(item.string("originalReference"))
                 ? new Authentic(new ProviderEvent(
                         id(),
                         new ProviderEvent.RefundRef(providerKey(), item.string("pspReference")),
                         send -> new Unknown("unreadable_event"),
-                        new Reply("unreadable_event", null, evidence()),
+                        new Reply("unreadable_event", null, excerptToStore()),
                         new ReportedRefund(
                                 item.string("pspReference"),
                                 List.of(item.string("originalReference")),
@@ -210,10 +208,10 @@ record AdyenEvent(Json item) {
     private WebhookMessage reversalMessage() {
         ParsedRefund named = parseRefund(item.string("pspReference"), Status.FAILED);
         if (named == null || providerKey() == null) {
-            // Without our key we cannot tell which refund has come back, or whether all of it has.
+            // Without our idempotency key we cannot tell which refund has come back, or whether all of it has.
             return reversibleFailureMessage();
         }
-        ProviderEvent event = named.toEvent(id(), evidence());
+        ProviderEvent event = named.toEvent(id(), excerptToStore());
         return new Authentic(new ProviderEvent(
                 id(),
                 event.refundRef(),
@@ -229,7 +227,7 @@ record AdyenEvent(Json item) {
                 event.reply().withReason(item.string("reason")).with(hintThatStopsRefunds(named))));
     }
 
-    private boolean isPaidAfterAll() {
+    private boolean isPaidAfterFailure() {
         return item.string("eventCode").equals("REFUND") && succeededOnRetry();
     }
 
@@ -269,7 +267,7 @@ record AdyenEvent(Json item) {
         return AdyenRefusal.of(item.string("reason"));
     }
 
-    /** Later events of a dispute may not name the payment, which is then taken from the dispute's other events. */
+    /** A later event of a dispute may not name its payment. The application then takes that from another event of the same dispute. */
     private WebhookMessage disputeMessage(Dispute.Status status) {
         String payment = item.string("originalReference");
         return isPspReference(item.string("pspReference"))
@@ -294,14 +292,14 @@ record AdyenEvent(Json item) {
         return Stream.of("eventCode", "pspReference", "success", "eventDate")
                         .map(item::scalar)
                         .collect(Collectors.joining("/"))
-                + (isPaidAfterAll() ? PAID_AFTER_FAILURE_SUFFIX : "");
+                + (isPaidAfterFailure() ? PAID_AFTER_FAILURE_SUFFIX : "");
     }
 
     private @Nullable String providerKey() {
         return AdyenGateway.providerKeyIn(item.string("merchantReference"));
     }
 
-    private String evidence() {
+    private String excerptToStore() {
         return item.extract(
                 "eventCode",
                 "success",

@@ -34,15 +34,15 @@ final class AdyenGateway extends HttpGateway {
     private static final Set<String> UNKNOWN_OUTCOME_CODES = Set.of("703", "704");
 
     /**
-     * Error codes for an unknown payment and for the wrong mode (test or live). The refund does not fail on these, or one wrong setting
-     * would fail every refund.
+     * Error codes for an unknown payment and for the wrong mode (test or live). The refund goes to review instead of failing, or one wrong
+     * setting would fail every refund.
      */
-    private static final Set<String> FIXABLE_CODES = Set.of("167", "906");
+    private static final Set<String> FIXABLE_REFUSAL_CODES = Set.of("167", "906");
 
     /** Error codes for an invalid amount and an unsupported currency. */
-    private static final Set<String> FINAL_CODES = Set.of("137", "138");
+    private static final Set<String> FINAL_REFUSAL_CODES = Set.of("137", "138");
 
-    private static final int LONGEST_REFERENCE = 80;
+    private static final int MAX_REFERENCE_LENGTH = 80;
 
     /** The values of {@code merchantRefundReason}. Adyen takes no free text as a reason. */
     private static final Set<String> MERCHANT_REFUND_REASONS =
@@ -81,7 +81,7 @@ final class AdyenGateway extends HttpGateway {
                         Json.quoted(AdyenProvider.merchantAccount(settings)),
                         send.amount().currency(),
                         AdyenAmounts.toWire(send.amount()),
-                        labels.orderNumber().isEmpty() ? key : labels.reference(key, LONGEST_REFERENCE),
+                        labels.orderNumber().isEmpty() ? key : labels.reference(key, MAX_REFERENCE_LENGTH),
                         Json.optionalField(
                                 "merchantRefundReason", MERCHANT_REFUND_REASONS.contains(reason) ? reason : ""));
     }
@@ -152,14 +152,14 @@ final class AdyenGateway extends HttpGateway {
             return unknown;
         }
         String type = body.string("errorType");
-        if (FIXABLE_CODES.contains(code) && Set.of(400, 403, 422).contains(status)) {
+        if (FIXABLE_REFUSAL_CODES.contains(code) && Set.of(400, 403, 422).contains(status)) {
             return new Declined("error_" + code, ReviewReason.REFUSED_FOR_NOW, false);
         }
         if ((status == 401 || status == 403) && type.equals("security")) {
             return new NotSent(StopReason.CREDENTIALS_REFUSED);
         }
         return (status == 400 || status == 422) && type.equals("validation")
-                ? new Declined("error_" + code, FINAL_CODES.contains(code) ? null : ReviewReason.REFUSAL_UNCLEAR, false)
+                ? new Declined("error_" + code, FINAL_REFUSAL_CODES.contains(code) ? null : ReviewReason.REFUSAL_UNCLEAR, false)
                 : unknown;
     }
 }

@@ -43,13 +43,12 @@ enum AdyenRefusal {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Why the refund goes to review; null if it fails instead. */
+    /** Why an operator must review the refused refund; null if the refund simply fails. */
     @Nullable
     ReviewReason reviewReason() {
         return reviewReason;
     }
 
-    /** Whether the payment was refunded or charged back before, in whole or in part. */
     boolean saysRefundedOrDisputed() {
         return this == CHARGE_DISPUTED || this == CHARGE_ALREADY_REFUNDED || this == AMOUNT_TOO_LARGE;
     }

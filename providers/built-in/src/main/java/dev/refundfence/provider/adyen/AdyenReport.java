@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Adyen's settlement details report. The gross amount is the customer's; the net amount has the conversion and the fees. */
+/** Parses Adyen's settlement details report. It uses the gross amount, which is what the customer got, before conversion and fees. */
 public final class AdyenReport extends Report {
 
     private static final Columns COLUMNS = new Columns(
@@ -32,8 +32,8 @@ public final class AdyenReport extends Report {
                     "gross credit (gc)"),
             List.of("timezone", "modification merchant reference", "batch number"));
 
-    // Hours from UTC by abbreviation, because the JDK takes BST for Bangladesh. Any other zone is read as UTC, which
-    // only shifts the period that the file covers.
+    // Hours from UTC by abbreviation, because the JDK takes BST for Bangladesh. Any other zone is read as UTC, which only shifts the file's
+    // times by some hours.
     private static final Map<String, Integer> UTC_OFFSET_HOURS = Map.ofEntries(
             entry("BST", 1),
             entry("CET", 1),
@@ -47,7 +47,7 @@ public final class AdyenReport extends Report {
             entry("PDT", -7),
             entry("PST", -8));
 
-    private boolean hasClosingRow;
+    private boolean hasSeenClosingRow;
 
     private AdyenReport(CsvFile csv, String account) {
         super(csv, account);
@@ -71,9 +71,9 @@ public final class AdyenReport extends Report {
         extendPeriod(at);
         // A complete file ends with a payout or a balance transfer. A balance transfer can also be the first row, so
         // either marks the end only if no refund follows it.
-        hasClosingRow = type.equals("merchantpayout")
+        hasSeenClosingRow = type.equals("merchantpayout")
                 || type.equals("balancetransfer")
-                || (hasClosingRow && !type.startsWith("refund"));
+                || (hasSeenClosingRow && !type.startsWith("refund"));
         return switch (type) {
             case "refunded", "refundedexternally" -> parseLine(row, Status.SUCCEEDED, "gross debit (gc)", at);
             case "refundedreversed", "refundfailed" -> parseLine(row, Status.RETURNED, "gross credit (gc)", at);
@@ -90,7 +90,7 @@ public final class AdyenReport extends Report {
 
     @Override
     protected @Nullable String checkComplete() {
-        return hasClosingRow
+        return hasSeenClosingRow
                 ? null
                 : "it may be cut off: no row of the type MerchantPayout or Balancetransfer follows its last refund";
     }
@@ -107,8 +107,8 @@ public final class AdyenReport extends Report {
                 ReportCells.decimalAmount(row, amount, "gross currency"),
                 status,
                 ReportCells.ids(row, "psp reference"),
-                // This id tells two rows of one dispute apart. A settlement batch can have both its first and its
-                // second chargeback.
+                // The row's id, which tells two rows of one dispute apart: a settlement batch can have both its first and its second
+                // chargeback.
                 row.text("type").equalsIgnoreCase("secondchargeback") ? "second " + batch : batch,
                 false,
                 at);

@@ -27,7 +27,6 @@ final class EcPayForm {
                 .collect(Collectors.joining("&"));
     }
 
-    /** The {@code CheckMacValue} of these fields. */
     static String checkMacValue(Map<String, String> fields, String hashKey, String hashIv) {
         return checkMacValue(format(fields), hashKey, hashIv);
     }

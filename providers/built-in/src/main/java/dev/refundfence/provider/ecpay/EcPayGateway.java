@@ -23,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class EcPayGateway extends HttpGateway {
 
-    private static final int MAX_CONFIRMED_TRADES = 10_000;
+    private static final int MAX_CACHED_TRADES = 10_000;
 
     /**
      * HTTP statuses which mean that ECPay's JSON API is closed to this merchant, or unknown to a proxy. A retry would
@@ -31,11 +31,11 @@ final class EcPayGateway extends HttpGateway {
      */
     private static final Set<Integer> JSON_API_UNAVAILABLE = Set.of(400, 401, 404, 405);
 
-    private static final String UNCONFIRMED_MESSAGE = "ECPay does not say whether the payment's gwsr belongs to its"
+    private static final String UNVERIFIED_GWSR_MESSAGE = "ECPay does not say whether the payment's gwsr belongs to its"
             + " MerchantTradeNo; send the refund only if ECPay's dashboard shows both on one order";
 
-    /** Payments whose gwsr ECPay has confirmed to belong to their order. Cached, because ECPay locks out merchants who call too often. */
-    private final Set<EcPayTrade> confirmedTrades = ConcurrentHashMap.newKeySet();
+    /** Payments whose gwsr belongs to their order, as ECPay has told us. Cached, because ECPay locks out merchants who call too often. */
+    private final Set<EcPayTrade> tradesWithVerifiedGwsr = ConcurrentHashMap.newKeySet();
 
     EcPayGateway(ProviderSettings settings) {
         super(settings);
@@ -81,16 +81,16 @@ final class EcPayGateway extends HttpGateway {
                 "CreditAmount", Long.toString(WholeDollars.toDollars(registered)),
                 "CreditCheckCode", settings.get("credit-check-code"));
         PaymentRead read = EcPayReplies.paymentQueryResult(trade, post("/CreditDetail/QueryTrade/V2", fields));
-        if (!(read instanceof PaymentRead.Described shown) || confirmedTrades.contains(trade)) {
+        if (!(read instanceof PaymentRead.Described shown) || tradesWithVerifiedGwsr.contains(trade)) {
             return new PaymentResult(read);
         }
         try {
             return new PaymentResult(
-                    confirmAuthorisationNumber(trade, registered)
+                    verifyAuthorisationNumber(trade, registered)
                             ? shown
                             : new PaymentRead.Described(
                                     shown.captured(),
-                                    UNCONFIRMED_MESSAGE,
+                                    UNVERIFIED_GWSR_MESSAGE,
                                     false,
                                     shown.coverage(),
                                     null,
@@ -106,7 +106,7 @@ final class EcPayGateway extends HttpGateway {
      * lost reply a paid refund would look unpaid. Returns false if ECPay names no gwsr for the order, and throws if it names another or
      * does not answer.
      */
-    private boolean confirmAuthorisationNumber(EcPayTrade trade, Money registered) throws PaymentReadException {
+    private boolean verifyAuthorisationNumber(EcPayTrade trade, Money registered) throws PaymentReadException {
         Map<String, String> fields = Map.of(
                 "MerchantTradeNo", trade.merchantTradeNo(),
                 "TimeStamp", Long.toString(Instant.now().getEpochSecond()));
@@ -119,10 +119,10 @@ final class EcPayGateway extends HttpGateway {
         if (!gwsr.equals(trade.gwsr())) {
             throw EcPayOrder.wrongRegistrationError("ECPay shows another gwsr for the payment's MerchantTradeNo");
         }
-        if (confirmedTrades.size() >= MAX_CONFIRMED_TRADES) {
-            confirmedTrades.clear();
+        if (tradesWithVerifiedGwsr.size() >= MAX_CACHED_TRADES) {
+            tradesWithVerifiedGwsr.clear();
         }
-        confirmedTrades.add(trade);
+        tradesWithVerifiedGwsr.add(trade);
         return true;
     }
 

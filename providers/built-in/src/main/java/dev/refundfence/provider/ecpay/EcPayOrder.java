@@ -25,9 +25,8 @@ final class EcPayOrder {
     private EcPayOrder() {}
 
     /**
-     * The gwsr in the order's record. It is empty unless the order was made with
-     * {@code NeedExtraPaidInfo=Y}. Throws if the record contradicts the registration. {@code signed} is the reply's
-     * form text, sorted by field name.
+     * The gwsr in {@code signed}, which is ECPay's record of the order as form text, sorted by field name. Empty unless the order was made
+     * with {@code NeedExtraPaidInfo=Y}. Throws if the record contradicts the numbers or the amount that our caller registered.
      */
     static String authorisationNumberIn(String merchantId, EcPayTrade trade, Money registered, String signed)
             throws PaymentReadException {

@@ -135,7 +135,7 @@ final class EcPayPayment {
         };
     }
 
-    /** The rows' dollars summed by status, as JSON evidence that stays short however many rows there are. */
+    /** The rows' dollars summed by status, as JSON. We store this instead of ECPay's reply, whose rows may be many. */
     private static String sumsByStatusJson(List<Row> rows) {
         Map<String, Long> minor = new TreeMap<>();
         rows.forEach(row -> minor.merge(row.statusText(), row.minor(), Long::sum));

@@ -93,7 +93,6 @@ record LedgerBody(Json json, String text) {
                 : items.stream().map(item -> new LedgerBody(item, "")).toList();
     }
 
-    /** Where the next page begins; empty if this was the last one. */
     Optional<String> nextCursor() {
         return Optional.of(string("next_cursor")).filter(Predicate.not(String::isEmpty));
     }
@@ -147,7 +146,6 @@ record LedgerBody(Json json, String text) {
      * @param debitId the id of the debit that it refunds; empty if none
      * @param accountId the wallet
      * @param amountMinor the requested amount
-     * @param currency the currency of both amounts
      * @param refundedMinor for a refund, the amount that was credited; for a debit, the sum refunded so far
      */
     record LedgerEntry(

@@ -110,7 +110,7 @@ public final class LedgerGateway extends HttpGateway {
                 : new ProviderResult(new ProviderOutcome.NotFound("no id of the ledger's"), null);
     }
 
-    /** Fetches the debit and lists its refunds. A debit that is missing, refused or of another wallet is reported as zero captured. */
+    /** Fetches the debit and lists its refunds. For a debit that is missing, refused or of another wallet, the captured amount is zero. */
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
         LedgerPayment payment = LedgerPayment.of(query.providerPaymentId());
@@ -164,13 +164,7 @@ public final class LedgerGateway extends HttpGateway {
         return request;
     }
 
-    /**
-     * A payment at the ledger. Its {@code provider_payment_id} is {@code <account_id>/<tx_id of the debit>}; neither part can contain
-     * a slash.
-     *
-     * @param accountId the wallet
-     * @param debitId the id of the debit
-     */
+    /** A debit of the wallet {@code accountId}. Its {@code provider_payment_id} is {@code <accountId>/<debitId>}; neither has a slash. */
     public record LedgerPayment(String accountId, String debitId) {
 
         private static final Pattern PAYMENT_ID_FORMAT = Pattern.compile("([A-Za-z0-9._:@-]{1,128})/(" + TX_ID + ")");

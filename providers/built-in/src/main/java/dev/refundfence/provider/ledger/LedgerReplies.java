@@ -82,7 +82,7 @@ final class LedgerReplies {
         return new LedgerReplies(send, NextAction.RECONCILE).interpret(http);
     }
 
-    /** A webhook or a list item is interpreted like the reply to a look-up. */
+    /** What the ledger entry in a webhook or a list means for our refund. The rules are those for the reply to a look-up. */
     static ProviderOutcome eventOutcome(SendRequest send, LedgerBody event) {
         return new LedgerReplies(send, NextAction.RECONCILE).entryOutcome(event);
     }
@@ -127,7 +127,7 @@ final class LedgerReplies {
         };
     }
 
-    /** Interprets the reply to a request for any refund by its id. */
+    /** Interprets the reply to a look-up by refund id. The refund need not be one that we sent. */
     static ProviderResult findByIdResult(String id, HttpResult http) {
         if (!(http instanceof Replied reply)) {
             return new ProviderResult(new Unknown("no_reply"), null);
@@ -158,7 +158,7 @@ final class LedgerReplies {
                 : new NotSent("the debit could not be read");
     }
 
-    /** Looks the refund up in a list. {@code fetch} requests the page after a cursor, or the first page. */
+    /** Looks our refund up in the list of its debit's refunds. {@code fetch} requests the page after a cursor, or the first page. */
     static ProviderResult lookUpInList(
             SendRequest send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
         return RefundListSearch.search(
@@ -180,8 +180,8 @@ final class LedgerReplies {
             if (entry == null || !Money.isCurrency(entry.currency())) {
                 return RefundListSearch.Page.unreadable(body.toReply(200));
             }
-            // Store the item as evidence about our refund only if it has our idempotency key. A match with the refund
-            // id that we have recorded is not enough.
+            // Store the list item as the ledger's reply about our refund only if it has our idempotency key. A match with the refund id
+            // that we have recorded is not enough.
             Reply evidence = entry.txId().equals(send.providerKey().value()) ? item.toReply(200) : null;
             refunds.add(new ListedRefund(
                     entry.txId(),
@@ -269,7 +269,6 @@ final class LedgerReplies {
         };
     }
 
-    /** For an entry whose refunded amount contradicts its status. */
     private static Mismatch refundedAmountMismatch(LedgerEntry entry) {
         return new Mismatch("refunded_minor " + entry.refundedMinor());
     }

@@ -29,12 +29,7 @@ final class LedgerWebhooks implements WebhookReader {
 
     private final List<Webhook> verifiers;
 
-    /**
-     * A reader that accepts any of these secrets.
-     *
-     * @param secrets {@code whsec_} and base64
-     * @throws IllegalArgumentException if a secret is malformed; the message does not contain it
-     */
+    /** Each secret is {@code whsec_} and base64. Throws {@link IllegalArgumentException} for a malformed one, without quoting it. */
     LedgerWebhooks(List<String> secrets) {
         if (secrets.isEmpty() || secrets.size() > MAX_SECRETS) {
             throw new IllegalArgumentException("must be one, or two while the provider changes from one to the other");

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Reads LINE Pay's details of one payment. Amounts are minor units. */
+/** Parses LINE Pay's reply to a query for one payment. Amounts in a {@code long} are minor units. */
 final class LinePayPayment {
 
     /** How many refunds are listed in the excerpt of the reply that we store as evidence. More would exceed its 1,000 characters. */
@@ -108,7 +108,7 @@ final class LinePayPayment {
         };
     }
 
-    // The evidence lists only the newest refunds. A refund's id begins with its date, so those have the highest ids.
+    // The excerpt that we store of the reply. It lists only the newest refunds: an id begins with its date, so theirs are the highest.
     private static String evidenceJson(Json payment, long paid, long refunded, Map<String, Long> refunds) {
         String newest = refunds.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByKey().reversed())

@@ -51,7 +51,7 @@ final class LinePayReplies {
                 .withReason(code.equals(SUCCESS) ? "" : body.string("returnMessage"));
     }
 
-    /** The failure to report when a query for a payment returns this code instead of {@link #SUCCESS}. */
+    /** Why a refund cannot be sent, when the query for its payment returns this code instead of {@link #SUCCESS}. */
     static NotSent readFailure(String code) {
         if (code.equals("1150")) {
             return new NotSent(

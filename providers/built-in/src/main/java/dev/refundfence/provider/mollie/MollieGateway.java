@@ -38,10 +38,10 @@ final class MollieGateway extends HttpGateway {
 
     private static final String MAX_PAGE_SIZE_QUERY = "?limit=" + MollieRefund.PAGE_SIZE;
 
-    private static final int LONGEST_DESCRIPTION = 255;
+    private static final int MAX_DESCRIPTION_LENGTH = 255;
 
     /** The metadata may have 1 kB, and Mollie may store a character as an escape of six bytes. */
-    private static final int LONGEST_ORDER_NUMBER = 128;
+    private static final int MAX_ORDER_NUMBER_LENGTH = 128;
 
     MollieGateway(ProviderSettings settings) {
         super(settings, MAX_BODY_BYTES);
@@ -68,7 +68,7 @@ final class MollieGateway extends HttpGateway {
     private String requestBody(SendRequest send, RefundLabels labels) {
         requirePaymentId(send.providerPaymentId());
         Money amount = send.amount();
-        String orderNumber = labels.orderNumber(LONGEST_ORDER_NUMBER);
+        String orderNumber = labels.orderNumber(MAX_ORDER_NUMBER_LENGTH);
         String description =
                 orderNumber + (orderNumber.isEmpty() || labels.reason().isEmpty() ? "" : ": ") + labels.reason();
         return "{\"amount\":{\"currency\":\"%s\",\"value\":\"%s\"},\"metadata\":{\"%s\":\"%s\"%s}%s}"
@@ -79,7 +79,7 @@ final class MollieGateway extends HttpGateway {
                         MollieRefund.PROVIDER_KEY_FIELD,
                         send.providerKey(),
                         Json.optionalField("order_number", orderNumber),
-                        Json.optionalField("description", Truncate.text(description, LONGEST_DESCRIPTION)));
+                        Json.optionalField("description", Truncate.text(description, MAX_DESCRIPTION_LENGTH)));
     }
 
     @Override
@@ -135,7 +135,7 @@ final class MollieGateway extends HttpGateway {
 
     @Override
     public FoundPayment findPayment(String id) throws PaymentReadException {
-        return new FoundPayment(id, captured(fetchPayment(id)));
+        return new FoundPayment(id, capturedAmount(fetchPayment(id)));
     }
 
     @Override
@@ -147,7 +147,7 @@ final class MollieGateway extends HttpGateway {
         try {
             String path = paymentPath(query.providerPaymentId());
             Json payment = fetchPayment(query.providerPaymentId());
-            Money captured = captured(payment);
+            Money captured = capturedAmount(payment);
             Money refunded = amountOrZero(payment, "amountRefunded", captured);
             long chargedBack =
                     amountOrZero(payment, "amountChargedBack", captured).minor();
@@ -172,14 +172,14 @@ final class MollieGateway extends HttpGateway {
                 refunded = later.minor() > refunded.minor() ? later : refunded;
                 total = new PaymentHint(List.of(query.providerPaymentId()), refunded);
             }
-            RefundCoverage judged = RefundCoverage.assess(query, refunds, refunded.minor());
-            // A query without an idempotency key precedes a payout by bank transfer. Mollie itself refuses a refund
-            // that exceeds amountRemaining, but only this check stops such a transfer.
+            RefundCoverage listCoverage = RefundCoverage.assess(query, refunds, refunded.minor());
+            // A query without an idempotency key may precede a bank transfer to the customer. Mollie itself refuses a refund that exceeds
+            // amountRemaining, but only this check stops such a transfer.
             boolean stopsTransfer = query.key() == null
                     && isRemainingUnexpectedlyLow(
                             payment, query.amount(), captured.minor() - refunded.minor() - chargedBack);
-            RefundCoverage verdict = (complete && !stopsTransfer) || judged == RefundCoverage.CONTAINS_THIS_REFUND
-                    ? judged
+            RefundCoverage verdict = (complete && !stopsTransfer) || listCoverage == RefundCoverage.CONTAINS_THIS_REFUND
+                    ? listCoverage
                     : RefundCoverage.UNEXPLAINED;
             read = new PaymentRead.Described(
                     captured,
@@ -204,7 +204,7 @@ final class MollieGateway extends HttpGateway {
         return remaining != null && remaining.minor() < Math.min(amount.minor(), leftMinor);
     }
 
-    private static Money captured(Json payment) throws PaymentReadException {
+    private static Money capturedAmount(Json payment) throws PaymentReadException {
         Money amount = requireField(MollieRefund.amount(payment, "amount"));
         if (payment.has("amountCaptured")) {
             return requireField(MollieRefund.amount(payment, "amountCaptured"));

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MollieReplies {
 
-    /** Mollie refuses a second refund of one amount and payment for this long, even under another key. */
+    /** Mollie refuses a second refund of one amount and payment for this long, even under another idempotency key. */
     private static final Duration DUPLICATE_WINDOW = Duration.ofHours(1);
 
     private static final Pattern DUPLICATE_MESSAGE = Pattern.compile("(?i)duplicate refund");

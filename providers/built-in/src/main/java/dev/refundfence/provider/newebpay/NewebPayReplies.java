@@ -50,7 +50,7 @@ final class NewebPayReplies {
             return new ProviderResult(
                             trade.isContradictedBy(result)
                                     ? new Unknown("reply_about_another_payment")
-                                    : refusalOfSend(code),
+                                    : sendErrorOutcome(code),
                             new Reply(code, null, evidence))
                     .withReason(body.string("Message"));
         });
@@ -84,7 +84,7 @@ final class NewebPayReplies {
 
     // The code TRA10045 maps to Unknown on purpose: NewebPay uses it both for a refund that is under way, perhaps the
     // one that we sent, and for a refund that has failed.
-    private static ProviderOutcome refusalOfSend(String code) {
+    private static ProviderOutcome sendErrorOutcome(String code) {
         NotSent ofAccount = refusalOfAccount(code);
         if (ofAccount != null) {
             return ofAccount;

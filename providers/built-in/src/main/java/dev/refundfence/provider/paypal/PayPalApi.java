@@ -12,7 +12,7 @@ import java.util.Base64;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Makes requests with an access token, which it keeps and renews. Thread-safe. */
+/** Makes requests to PayPal's API with an OAuth access token, which it keeps and renews. Thread-safe. */
 final class PayPalApi {
 
     /** Far larger than an order with all its items and refunds. */
@@ -76,8 +76,8 @@ final class PayPalApi {
         if (!(result instanceof Replied reply)) {
             return result;
         }
-        // Only a rejection by PayPal is passed on. Another status would be mistaken for the reply to the request that
-        // needed the token.
+        // Return the token request's reply only if PayPal has rejected our credentials or rate. The caller would mistake any other error
+        // for the reply to its own request.
         if (reply.status() != 200) {
             return PayPalReplies.rejectionBeforeProcessing(reply) == null
                     ? new HttpResult.NeverSent("token_http_" + reply.status())

@@ -64,7 +64,7 @@ final class PayPalCertificates {
                 : null;
     }
 
-    /** The certificate; null if the API does not serve one of that name now. */
+    /** The certificate; null if PayPal's API does not serve one of that name, or too many fetches are running. */
     @Nullable
     X509Certificate get(String name) {
         if (!cache.containsKey(name) && fetchPermits.tryAcquire()) {
@@ -96,7 +96,6 @@ final class PayPalCertificates {
         }
     }
 
-    /** Whether it is issued to the name with which PayPal signs webhooks. */
     static boolean isForWebhooks(X509Certificate certificate) {
         return WEBHOOK_SIGNER_SUBJECT
                 .matcher(certificate.getSubjectX500Principal().getName())

@@ -33,8 +33,8 @@ import java.util.function.Supplier;
 /** PayPal's adapter, for version 2 of its Payments API. A payment is a capture. Thread-safe. */
 final class PayPalGateway extends HttpGateway {
 
-    private static final int LONGEST_INVOICE_ID = 127;
-    private static final int LONGEST_NOTE = 255;
+    private static final int MAX_INVOICE_ID_LENGTH = 127;
+    private static final int MAX_NOTE_LENGTH = 255;
     private static final int KEY_CHARS_IN_INVOICE_ID = 8;
 
     final PayPalApi api;
@@ -74,12 +74,12 @@ final class PayPalGateway extends HttpGateway {
         if (major.stripTrailingZeros().scale() > decimals) {
             throw new IllegalArgumentException("PayPal cannot express " + send.amount());
         }
-        // PayPal refuses a repeated invoice id, which guards against a double refund. The order number alone would also
-        // block that order's second partial refund, so the start of our key is appended.
+        // PayPal refuses a repeated invoice id, which guards against a double refund. The order number alone would also block that order's
+        // second partial refund, so the start of our idempotency key is appended.
         String key = send.providerKey().value();
         String invoiceId = labels.orderNumber().isEmpty()
                 ? key
-                : labels.reference(key.substring(0, KEY_CHARS_IN_INVOICE_ID), LONGEST_INVOICE_ID);
+                : labels.reference(key.substring(0, KEY_CHARS_IN_INVOICE_ID), MAX_INVOICE_ID_LENGTH);
         // Without an amount PayPal refunds all that is left.
         return "{\"amount\":{\"currency_code\":\"%s\",\"value\":\"%s\"},\"custom_id\":\"%s\",\"invoice_id\":\"%s\"%s}"
                 .formatted(
@@ -87,7 +87,7 @@ final class PayPalGateway extends HttpGateway {
                         major.setScale(decimals, RoundingMode.UNNECESSARY).toPlainString(),
                         key,
                         invoiceId,
-                        Json.optionalField("note_to_payer", labels.reason(LONGEST_NOTE)));
+                        Json.optionalField("note_to_payer", labels.reason(MAX_NOTE_LENGTH)));
     }
 
     @Override

@@ -38,7 +38,7 @@ final class PayPalPayment {
     /** Each dispute takes a request, so the read of a payment with more disputes fails. */
     private static final int MAX_DISPUTES = 5;
 
-    /** Each refund of our records that the order does not list takes a request. With more than these, the payment is unexplained. */
+    /** Each refund in our records that the PayPal order does not list takes a request to fetch. With more, none is fetched. */
     private static final int MAX_UNLISTED_REFUNDS = 20;
 
     private static final Set<String> UNPAID_STATUSES = Set.of("DECLINED", "FAILED");
@@ -75,9 +75,8 @@ final class PayPalPayment {
         return PayPalRefund.ID_PATTERN.matcher(id).matches() ? ORDERS_PATH + id : null;
     }
 
-    /** Reads the payment from {@code http}, the reply to the request for the capture with that id. */
     static FoundPayment parseFoundPayment(String id, HttpResult http) throws PaymentReadException {
-        return new FoundPayment(id, captured(id, parseOkBody(http, "capture")));
+        return new FoundPayment(id, capturedAmount(id, parseOkBody(http, "capture")));
     }
 
     /** The id of the order's only capture, leaving out declined and failed ones. Refuses an order with none or several. */
@@ -100,7 +99,7 @@ final class PayPalPayment {
     }
 
     /** The captured amount; zero if the capture has failed or is still pending. */
-    private static Money captured(String id, Json capture) throws PaymentReadException {
+    private static Money capturedAmount(String id, Json capture) throws PaymentReadException {
         requireReadable(capture.string("id").equals(id));
         Money amount = requireField(PayPalRefund.amount(capture, "amount"));
         String status = capture.string("status");
@@ -119,7 +118,7 @@ final class PayPalPayment {
     }
 
     private PaymentRead read(Json capture) throws PaymentReadException {
-        Money amount = captured(query.providerPaymentId(), capture);
+        Money amount = capturedAmount(query.providerPaymentId(), capture);
         if (amount.minor() == 0) {
             return new PaymentRead.Described(amount, null, false, RefundCoverage.EXPLAINED);
         }
@@ -131,18 +130,17 @@ final class PayPalPayment {
             default -> 0;
         };
         List<String> ids = List.of(query.providerPaymentId());
-        // The total to report if the read fails or the payment is unexplained. For a partly refunded capture it is
-        // unknown, so report zero, which leaves the refundable balance alone and only makes the application read the
-        // payment again.
+        // The refunded total to give the application if the read fails or we cannot match all refunded money to refunds. For a partly
+        // refunded capture it is unknown, so give zero, which leaves the refundable balance alone and only causes another read.
         refundedTotalHint = minRefunded == 0
                 ? null
                 : new PaymentHint(ids, status.equals("REFUNDED") ? amount : new Money(0, amount.currency()));
-        List<PayPalRefund> listed = inOrder(orderPath(capture));
+        List<PayPalRefund> listed = fetchRefundsInOrder(orderPath(capture));
         List<PayPalRefund> all = new ArrayList<>(Objects.requireNonNullElse(listed, List.of()));
         all.forEach(refund -> refunds.add(refund.toListEvent()));
         boolean foundAllKnown = addKnownRefunds(all);
-        // If there is an order, its list alone must add up to the refunded total, so refunds that were fetched by id
-        // are left out of the result. The exception is a failed refund, which our records must learn of.
+        // If there is a PayPal order, its list alone must add up to the refunded total, so refunds that were fetched by id are not added to
+        // "refunds". The exception is a failed refund, which our records must learn of.
         all.stream()
                 .skip(listed == null ? 0 : listed.size())
                 .filter(refund -> listed == null || refund.parsed().status() == Status.FAILED)
@@ -167,7 +165,7 @@ final class PayPalPayment {
         long minRefundedByStatus = minRefunded == 1 && listed != null && !listed.isEmpty() ? 0 : minRefunded;
         RefundCoverage verdict = RefundCoverage.assess(query, refunds, Math.max(minRefundedByStatus, total) - lost);
         boolean mayLackARefund =
-                listed == null && !(foundAllKnown && all.stream().allMatch(PayPalPayment::showsTotal));
+                listed == null && !(foundAllKnown && all.stream().allMatch(PayPalPayment::hasTotalOrFailed));
         if ((hasUnclearDispute || mayLackARefund) && verdict == RefundCoverage.EXPLAINED) {
             verdict = RefundCoverage.UNEXPLAINED;
         }
@@ -183,7 +181,7 @@ final class PayPalPayment {
     }
 
     /** The capture's refunds in its order; null if there is no order, or PayPal does not show it to us. */
-    private @Nullable List<PayPalRefund> inOrder(@Nullable String order) throws PaymentReadException {
+    private @Nullable List<PayPalRefund> fetchRefundsInOrder(@Nullable String order) throws PaymentReadException {
         HttpResult http = order == null ? null : api.get(order);
         return http == null || PayPalReplies.isMissingOrForbidden(http)
                 ? null
@@ -191,7 +189,9 @@ final class PayPalPayment {
                         parseOkBody(http, "order"), query.providerPaymentId(), query.key()));
     }
 
-    /** Adds the refunds of our records that {@code found} lacks, each by its id. Returns whether PayPal has shown them all. */
+    /**
+     * Fetches by id each refund that is in our records but not in {@code found}, and adds it. Returns whether PayPal has shown them all.
+     */
     private boolean addKnownRefunds(List<PayPalRefund> found) throws PaymentReadException {
         List<String> unlisted = new ArrayList<>(knownRefundIds.get());
         found.forEach(refund -> unlisted.remove(refund.id()));
@@ -214,7 +214,7 @@ final class PayPalPayment {
         return found.size() == expected;
     }
 
-    private static boolean showsTotal(PayPalRefund refund) {
+    private static boolean hasTotalOrFailed(PayPalRefund refund) {
         return refund.captureRefundedTotal() != null || refund.parsed().status() == Status.FAILED;
     }
 
@@ -254,17 +254,17 @@ final class PayPalPayment {
                 .filter(refund -> refund.status() != Status.FAILED && refund.amount() != null)
                 .mapToLong(refund -> Objects.requireNonNull(refund.amount()).minor())
                 .sum();
-        boolean namesARefund = ENDED_BY_REFUND_REASONS.contains(outcome.string("outcome_reason"));
+        boolean endedByRefund = ENDED_BY_REFUND_REASONS.contains(outcome.string("outcome_reason"));
         Dispute.Status status = switch (isResolved ? outcome.string("outcome_code") : "OPEN") {
             case "OPEN" -> Dispute.Status.OPEN;
             case "RESOLVED_SELLER_FAVOUR", "CANCELED_BY_BUYER", "DENIED" -> Dispute.Status.WON;
             case "RESOLVED_BUYER_FAVOUR", "ACCEPTED" -> {
                 // The merchant's own refund has ended the dispute. That money is already recorded as the refund, so
                 // report WON, or it would be deducted again as a lost dispute.
-                if (namesARefund && amount != null && listed >= amount.minor()) {
+                if (endedByRefund && amount != null && listed >= amount.minor()) {
                     yield Dispute.Status.WON;
                 }
-                yield namesARefund || (isInquiry && listed > 0) ? markDisputeUnclear() : Dispute.Status.LOST;
+                yield endedByRefund || (isInquiry && listed > 0) ? markDisputeUnclear() : Dispute.Status.LOST;
             }
             default -> markDisputeUnclear();
         };
@@ -278,7 +278,7 @@ final class PayPalPayment {
 
     /**
      * For a dispute that has ended without showing whether the buyer got money that our records lack. Returns WON, so that nothing is
-     * deducted, but makes the payment unexplained, so that none of its refunds is sent.
+     * deducted from the refundable balance, but sets the flag that keeps the payment's refunds from being sent.
      */
     private Dispute.Status markDisputeUnclear() {
         hasUnclearDispute = true;

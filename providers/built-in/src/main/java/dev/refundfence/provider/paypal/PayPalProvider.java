@@ -24,7 +24,7 @@ import java.util.Map;
 /** PayPal as a provider. {@code docs/providers/paypal.md} describes its settings. */
 public final class PayPalProvider extends BuiltInProvider {
 
-    /** Currencies that PayPal takes without decimals, although ISO 4217 gives them two. */
+    /** The number of decimals that PayPal takes, for the currencies where that is fewer than in ISO 4217. */
     static final Map<String, Integer> COARSER_THAN_ISO = Map.of("HUF", 0, "TWD", 0);
 
     private static final URI LIVE_BASE_URL = URI.create("https://api-m.paypal.com");

@@ -153,17 +153,16 @@ record PayPalRefund(
         return parsed.toEvent(id(), evidence, createdAt);
     }
 
-    /** This refund as a webhook's event. Its time is left out, because the body of PayPal's webhooks can be forged. */
+    /** This refund as a webhook's event. Its creation time is left out, because the body of PayPal's webhooks can be forged. */
     ProviderEvent toWebhookEvent(String eventId) {
         return withRefundedTotal(parsed.toEvent(eventId, evidence));
     }
 
-    /** This refund as the answer to a look-up by its id. */
     ProviderEvent toLookUpEvent() {
         return withRefundedTotal(toListEvent());
     }
 
-    /** This refund as the reply to a send or a look-up of our refund. */
+    /** Interprets this refund as PayPal's reply to our sending or looking up the refund {@code send}. */
     ProviderResult toResult(SendRequest send) {
         ProviderResult result = parsed.toResult(send, evidence);
         return result.outcome().namedRefundId() == null

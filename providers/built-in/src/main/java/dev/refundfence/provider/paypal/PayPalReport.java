@@ -30,9 +30,9 @@ public final class PayPalReport extends Report {
                     "gross transaction currency"),
             List.of("invoice id", "custom field"));
 
-    private boolean hasColumns;
+    private boolean hasSeenHeaderRow;
     private long transactionCount;
-    private @Nullable String footerCount;
+    private @Nullable String footerRowCount;
 
     private PayPalReport(CsvFile csv, String account) {
         super(csv, account);
@@ -43,7 +43,7 @@ public final class PayPalReport extends Report {
         switch (row.cell(0)) {
             case "SB" -> {
                 transactionCount++;
-                if (!hasColumns) {
+                if (!hasSeenHeaderRow) {
                     throw new IllegalArgumentException(
                             "the row CH, which names the columns, is missing above it. Download it again");
                 }
@@ -61,9 +61,9 @@ public final class PayPalReport extends Report {
                     throw new IllegalArgumentException(
                             "these are the columns of the transaction detail report (TRR); upload the settlement report (STL)");
                 }
-                hasColumns = true;
+                hasSeenHeaderRow = true;
             }
-            case "FF" -> footerCount = row.cell(1);
+            case "FF" -> footerRowCount = row.cell(1);
             case "FH", "SF", "SC", "RF", "RC" -> {}
             default ->
                 throw new IllegalArgumentException("it begins with " + ReportCells.quoted(row.cell(0))
@@ -108,11 +108,11 @@ public final class PayPalReport extends Report {
 
     @Override
     protected @Nullable String checkComplete() {
-        if (footerCount == null) {
+        if (footerRowCount == null) {
             throw new IllegalArgumentException("it is cut off: its last row, FF, is missing. Download it again");
         }
-        if (!footerCount.matches("0*" + transactionCount)) {
-            throw new IllegalArgumentException("its last row counts " + ReportCells.quoted(footerCount)
+        if (!footerRowCount.matches("0*" + transactionCount)) {
+            throw new IllegalArgumentException("its last row counts " + ReportCells.quoted(footerRowCount)
                     + " transactions, and it has " + transactionCount + ". Download it again");
         }
         return null;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts amounts to and from Stripe's smallest unit, which differs from ISO 4217 for a few currencies. Nothing is rounded. */
 final class StripeAmounts {
 
-    /** Currencies for which Stripe accepts fewer decimals than ISO 4217 has: the digits beyond them must be zero. */
+    /** The number of decimals that Stripe accepts, for the currencies where that is fewer than in ISO 4217. Further digits must be zero. */
     static final Map<String, Integer> COARSER_THAN_ISO =
             Map.of("BHD", 2, "JOD", 2, "KWD", 2, "OMR", 2, "TND", 2, "MGA", 0);
 

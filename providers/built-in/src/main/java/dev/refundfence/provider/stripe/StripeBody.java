@@ -64,7 +64,6 @@ record StripeBody(Json json, String text) {
         return new StripeBody(Json.parse(text), text);
     }
 
-    /** The object that this event is about, its {@code data.object}. */
     StripeBody eventObject() {
         return object("data").object("object");
     }
@@ -108,9 +107,8 @@ record StripeBody(Json json, String text) {
         if (!isCharge() || refunded == null || refunded == 0 || paymentIds().isEmpty()) {
             return null;
         }
-        // After a partial capture, amount_refunded may include the uncaptured amount, which was released and not
-        // refunded. So report zero, which leaves the refundable balance alone and only makes the application fetch the
-        // payment from Stripe.
+        // After a partial capture, amount_refunded may include the uncaptured amount, which was released and not refunded. So give zero as
+        // the total, which leaves the refundable balance alone and only makes the application fetch the payment from Stripe.
         long total = uncapturedAmount() == 0 ? refunded : 0;
         return new PaymentHint(paymentIds(), StripeAmounts.fromWire(total, string("currency")));
     }
@@ -210,7 +208,6 @@ record StripeBody(Json json, String text) {
         return number != null && number >= 0 ? number : null;
     }
 
-    /** Whether the field is there, and its value is null. */
     boolean isNull(String field) {
         return json.isNull(field);
     }
@@ -222,7 +219,7 @@ record StripeBody(Json json, String text) {
         return (json.isString(field) || !value.matches("true|false")) ? null : Boolean.valueOf(value);
     }
 
-    /** This object as a dispute; null if it lacks its id or names no payment, as in a thin event. */
+    /** This object as a dispute; null if it lacks its id or names no payment, as in a thin event (a webhook with only the object's id). */
     @Nullable
     Dispute dispute(@Nullable Instant reportedAt) {
         return isCharge()
@@ -243,7 +240,7 @@ record StripeBody(Json json, String text) {
         BigDecimal netTaken = BigDecimal.ZERO;
         // The number of withdrawals minus the number of reversals; above zero, the whole amount is lost. Their sums
         // would mislead, because a second chargeback of the whole amount may have another exchange rate than the first.
-        int unreversed = 0;
+        int unreversedWithdrawals = 0;
         for (StripeBody move : elements("balance_transactions")) {
             Long minor = move.json.number("amount");
             if (minor == null) {
@@ -252,11 +249,11 @@ record StripeBody(Json json, String text) {
             BigDecimal out = BigDecimal.valueOf(minor).negate();
             taken = taken.max(out);
             netTaken = netTaken.add(out);
-            unreversed += out.signum();
+            unreversedWithdrawals += out.signum();
         }
         if (disputed == null
                 || disputeStatus() != Dispute.Status.LOST
-                || unreversed > 0
+                || unreversedWithdrawals > 0
                 || netTaken.signum() <= 0
                 || netTaken.compareTo(taken) >= 0) {
             return disputed;
@@ -270,9 +267,8 @@ record StripeBody(Json json, String text) {
         return string("status").startsWith("warning_");
     }
 
-    // A prevented dispute was either blocked, or resolved by giving the cardholder the money.
-    // Old API versions say charge_refunded when a refund has ended an inquiry.
-    // An unknown status counts as open, which stops refunds.
+    // A prevented dispute was either blocked, or resolved by giving the cardholder the money. Old API versions say charge_refunded when a
+    // refund has ended an inquiry. An unknown status is taken as open, which stops the payment's refunds.
     private Dispute.Status disputeStatus() {
         return switch (string("status")) {
             case "won", "charge_refunded" -> Dispute.Status.WON;
@@ -291,7 +287,6 @@ record StripeBody(Json json, String text) {
         return string("object").equals("list") && json.items("data") != null ? elements("data") : null;
     }
 
-    /** Whether this is certainly the last page. */
     boolean isLastPage() {
         return Objects.equals(booleanField("has_more"), false);
     }
@@ -304,9 +299,9 @@ record StripeBody(Json json, String text) {
         StripeRefund refund = parseRefund();
         String status = refund == null || refund.status().isEmpty() ? defaultStatus : refund.status();
         return refund == null
-                ? new Reply(status, null, payload(), null, null, hint, null)
+                ? new Reply(status, null, excerptToStore(), null, null, hint, null)
                 : new Reply(
-                        Truncate.code(status), refund.amount(), payload(), refund.id(), bankReference(), hint, null);
+                        Truncate.code(status), refund.amount(), excerptToStore(), refund.id(), bankReference(), hint, null);
     }
 
     private @Nullable String bankReference() {
@@ -314,7 +309,7 @@ record StripeBody(Json json, String text) {
         return reference.matches("[ -~]{1,255}") ? reference : null;
     }
 
-    private String payload() {
+    private String excerptToStore() {
         Json error = json.object("error");
         Json kept = error.has()
                 ? error.retain(EVIDENCE_ERROR_FIELDS)
@@ -326,12 +321,11 @@ record StripeBody(Json json, String text) {
     /**
      * A Stripe refund object.
      *
-     * @param id Stripe's id, {@code re_…}
      * @param status its status; empty if missing
      * @param wireAmount in Stripe's smallest unit
      * @param currency in lower case
      * @param paymentId its payment intent, or its charge if that has none; empty if it names neither
-     * @param providerKey our key in its metadata; null if it has none, as when it was created in the Dashboard
+     * @param providerKey our idempotency key in its metadata; null if it has none, as when it was created in the Dashboard
      * @param createdAt when it was created, by Stripe's clock; null if missing
      * @param reason why it is pending or failed; its status if Stripe gives no reason
      * @param balanceTransaction the id of its balance transaction; empty if it names none
@@ -347,7 +341,7 @@ record StripeBody(Json json, String text) {
             String reason,
             String balanceTransaction) {
 
-        /** Maps Stripe's status to ours. A webhook in an old API version may give UNKNOWN; a look-up then fetches the refund in ours. */
+        /** Maps Stripe's status to ours. A webhook in an old API version may give UNKNOWN, and the refund is then looked up. */
         ReportedRefund.Status state() {
             return switch (status) {
                 case "succeeded" -> ReportedRefund.Status.SUCCEEDED;

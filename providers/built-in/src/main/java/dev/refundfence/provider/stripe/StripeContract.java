@@ -35,11 +35,11 @@ public final class StripeContract {
     // applies.
     private static final Duration MAX_IN_FLIGHT = Duration.ofHours(1);
 
-    // A pending refund waits for a bank or for the balance. Either takes days, so polling can be slow.
+    // A pending refund waits for a bank, or for funds in our Stripe balance. Either takes days, so polling can be slow.
     private static final List<Duration> POLLING_DELAYS =
             List.of(Duration.ofMinutes(1), Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(6));
 
-    // A customer has 45 days to give bank details, and the bank needs time after that.
+    // Some payment methods refund to a bank account, whose details Stripe gives the customer 45 days to enter. The bank then needs time.
     private static final Duration MAX_PENDING_TIME = Duration.ofDays(60);
 
     private static final Duration MAX_UNKNOWN_TIME = Duration.ofDays(1);

@@ -60,9 +60,9 @@ final class StripePayments {
     private enum EntryKind {
         REFUND,
         RELEASED,
-        /** The listed refund has the uncaptured amount, but no balance transaction that could prove it to be the released rest. */
+        /** The listed refund has the charge's uncaptured amount, but no balance transaction to prove that it only released that amount. */
         PRESUMABLY_RELEASED,
-        /** Stripe did not answer a request that was needed to tell a refund from the released rest. */
+        /** Stripe did not answer a request that was needed to tell a real refund from the release of an uncaptured amount. */
         UNANSWERED
     }
 
@@ -85,7 +85,7 @@ final class StripePayments {
         } catch (PaymentReadException missing) {
             read = new PaymentRead.NoAnswer(missing.notSent(), payment.refundedTotalHint);
         }
-        // Pass no hint with the listed refunds: it would make the application read this payment again.
+        // The null leaves a PaymentHint out of each listed refund, because that would make the application read this payment again.
         List<ProviderEvent> refunds = payment.listed.stream()
                 .map(item -> Objects.requireNonNull(StripeReplies.toEvent(item.string("id"), item, null)))
                 .toList();
@@ -97,7 +97,7 @@ final class StripePayments {
         StripePayments payment = new StripePayments(id, get, 0);
         StripeBody found = payment.fetchById();
         if (!payment.isChargeOfIntent(found)) {
-            return new FoundPayment(id, payment.captured(found));
+            return new FoundPayment(id, payment.capturedAmount(found));
         }
         // A later charge may have paid the same payment intent. But a calling system that kept the failed charge's id
         // has not recorded that payment, so the id is refused instead of replaced by the intent's.
@@ -111,8 +111,8 @@ final class StripePayments {
     }
 
     /**
-     * Looks up a refund by Stripe's id, whoever made it. The id must be valid. If the refund's payment had to be read to rule out a
-     * released rest, the result also has that payment's refunded total.
+     * Looks up a refund by Stripe's id, whoever made it. The id must be valid. If its payment had to be read, to check that the refund is
+     * not just the release of an uncaptured amount, the result also has that payment's refunded total.
      */
     static ProviderResult findRefund(String id, int maxPages, Function<String, HttpResult> get) {
         HttpResult http = get.apply(StripeGateway.REFUNDS + "/" + id);
@@ -133,15 +133,15 @@ final class StripePayments {
             case RELEASED -> new ProviderResult(new Failed(id, RELEASED_REST_CATEGORY), null);
             case PRESUMABLY_RELEASED ->
                 new ProviderResult(new Declined(RELEASED_REST_CATEGORY), null, result.reports());
-            // The refund stays unconfirmed, and meanwhile lowers the refundable balance. If it were confirmed now, a
-            // released rest would lower that balance for good.
+            // The refund may be just the release of an uncaptured amount. Unknown lowers the payment's refundable balance only until a
+            // later look-up tells. Returned as a real refund, it would lower that balance for good.
             case UNANSWERED -> new ProviderResult(new Unknown("the refund's payment could not be read"), null);
         };
     }
 
     /**
-     * Looks our refund up in the payment's list. If {@code maxRequests} leaves room, a further request checks whether
-     * the oldest entry is a released rest, which is then not reported as a refund.
+     * Looks our refund up in the payment's list. If {@code maxRequests} leaves room, a further request checks whether the oldest entry is
+     * just the release of an uncaptured amount, which is then left out of the refunds that are returned.
      */
     static ProviderResult lookUp(SendRequest send, int maxRequests, Function<String, HttpResult> get) {
         List<HttpResult> replies = new ArrayList<>();
@@ -174,12 +174,12 @@ final class StripePayments {
 
     private PaymentRead read(PaymentQuery query) throws PaymentReadException {
         StripeBody payment = fetchPayment();
-        Money captured = captured(payment);
+        Money captured = capturedAmount(payment);
         if (captured.minor() == 0) {
             return new PaymentRead.Described(captured, null, false, RefundCoverage.EXPLAINED);
         }
         StripeBody charge = chargeOf(payment);
-        long refunded = recordRefundedTotal(charge, captured.currency());
+        long refunded = rememberRefundedTotal(charge, captured.currency());
         if (requireField(charge.booleanField("disputed"))) {
             listDisputes();
         }
@@ -201,7 +201,7 @@ final class StripePayments {
                 splitOf(payment, charge));
     }
 
-    private Money captured(StripeBody payment) throws PaymentReadException {
+    private Money capturedAmount(StripeBody payment) throws PaymentReadException {
         boolean isCharge = StripeRequest.isChargeId(paymentId);
         long wire = requireField(payment.number(isCharge ? "amount_captured" : "amount_received"));
         // A bank debit's charge may show a captured amount while it is pending, or after it has failed.
@@ -216,21 +216,21 @@ final class StripePayments {
                 && charge.idIn("transfer").isEmpty()) {
             return Split.NONE;
         }
-        // A capture may have changed the fee, so the charge's fee counts. A fee of zero counts as none.
+        // Take the fee from the charge and not the intent, because a capture may have changed it.
         Long fee = charge.number("application_fee_amount");
         return fee == null || fee == 0 ? Split.TRANSFER : Split.TRANSFER_AND_FEE;
     }
 
     /**
-     * Returns the charge's refunded total in Stripe's unit, and keeps it in {@link #refundedTotalHint}, to be reported if the read fails or the
-     * listed refunds add up to less.
+     * Returns the charge's refunded total in Stripe's unit. Also keeps it in {@link #refundedTotalHint}, which the application gets if the
+     * read fails or the listed refunds add up to less.
      */
-    private long recordRefundedTotal(StripeBody charge, String currency) throws PaymentReadException {
+    private long rememberRefundedTotal(StripeBody charge, String currency) throws PaymentReadException {
         long refunded = requireField(charge.number("amount_refunded"));
         requireReadable(charge.number("amount") != null && charge.number("amount_captured") != null);
         Money total = StripeAmounts.fromWire(refunded, currency);
-        // The refunded total of a disputed or partly captured charge is not trusted. Report zero instead, which leaves
-        // the refundable balance alone and only makes the application read the payment again.
+        // The refunded total of a disputed or partly captured charge is not trusted. Give the application zero instead, which leaves the
+        // refundable balance alone and only makes it read the payment again.
         boolean isTotalTrusted =
                 !requireField(charge.booleanField("disputed")) && total != null && charge.uncapturedAmount() == 0;
         refundedTotalHint = new PaymentHint(List.of(paymentId), isTotalTrusted ? total : new Money(0, currency));
@@ -251,7 +251,10 @@ final class StripePayments {
         }
     }
 
-    /** Lists the refunds into {@link #listed}, without a released rest, and judges whether they account for the charge's refunded total. */
+    /**
+     * Lists the refunds into {@link #listed}, without the release of an uncaptured amount, and judges whether they account for the charge's
+     * refunded total.
+     */
     private RefundCoverage listAndAssessRefunds(
             PaymentQuery query, StripeBody charge, String currency, boolean matchesOurRecords)
             throws PaymentReadException {
@@ -275,14 +278,14 @@ final class StripePayments {
                 .filter(entry -> !hasFailed(entry))
                 .mapToLong(StripeRefund::wireAmount)
                 .sum();
-        // If the list is too long to read, it is enough that Stripe's refunded total equals the sum of the refunds in
-        // our records. That does not hold after a partial capture, whose total may include the released rest.
+        // If the list is too long to read, it is enough that Stripe's refunded total equals the sum of the refunds in our records. That
+        // does not hold after a partial capture, whose total may include the uncaptured amount.
         if (!complete && matchesOurRecords && charge.uncapturedAmount() == 0) {
             return RefundCoverage.EXPLAINED;
         }
         long refunded = requireField(charge.number("amount_refunded"));
         isListBelowTotal = listedSum < refunded;
-        // The sublist leaves out the released rest, which is the last entry.
+        // The sublist leaves out the last entry if that only released an uncaptured amount.
         if (!complete
                 || mayHavePaidAlready
                 || isListBelowTotal
@@ -294,11 +297,11 @@ final class StripePayments {
         // total, list and our records agree, because our records may have a refund that has since failed.
         if (refunded > 0) {
             StripeBody later = chargeOf(fetchPayment());
-            isListBelowTotal = listedSum < recordRefundedTotal(later, currency);
+            isListBelowTotal = listedSum < rememberRefundedTotal(later, currency);
             if (requireField(later.booleanField("disputed")) && !requireField(charge.booleanField("disputed"))) {
                 listDisputes();
             }
-            // The later total is also unchanged if a listed refund has failed and an equal one is new. So list again.
+            // The refunded total is also unchanged if a listed refund has since failed and a new one has its amount. So list again.
             return isListBelowTotal || hasListChanged(entries) ? RefundCoverage.UNEXPLAINED : RefundCoverage.EXPLAINED;
         }
         return RefundCoverage.EXPLAINED;
@@ -332,9 +335,8 @@ final class StripePayments {
         return listed < Objects.requireNonNullElse(query.knownRefundedMinor(), 0L);
     }
 
-    // Whether a listed refund of this amount may already have paid the customer what we are about to pay. Before a
-    // manual bank transfer (a query without a key), a larger refund is enough too: Stripe refuses an excessive refund,
-    // but nothing stops a transfer.
+    // Whether a listed refund of this amount may already have paid the customer what we are about to pay. Before a manual bank transfer (a
+    // query without an idempotency key), so may a larger one: Stripe refuses an excessive refund, but nothing stops a transfer.
     private static boolean mayHavePaidSameRequest(@Nullable Money entry, PaymentQuery query) {
         return query.amount().equals(entry)
                 || (query.key() == null
@@ -343,7 +345,7 @@ final class StripePayments {
                         && entry.minor() > query.amount().minor());
     }
 
-    /** Fills {@link #listed}, newest first. Returns whether the list has ended. */
+    /** Fills {@link #listed}, newest first. Returns false if the list has more than {@link #maxPages} pages. */
     private boolean listRefunds() throws PaymentReadException {
         Optional<String> last = Optional.empty();
         for (int pages = 0; pages < maxPages; pages++) {
@@ -359,17 +361,17 @@ final class StripePayments {
         return false;
     }
 
-    /** Like {@link #kindOf}, but reads the charge first. */
+    /** Fetches the charge, to tell whether this is a real refund or only the release of an uncaptured amount. */
     private EntryKind fetchKindOf(StripeRefund refund, boolean knownAsOldest) {
-        if (isCertainlyRefund(refund) || !StripeRequest.isPaymentId(paymentId)) {
+        if (cannotBeReleasedRest(refund) || !StripeRequest.isPaymentId(paymentId)) {
             return EntryKind.REFUND;
         }
         try {
             StripeBody payment = fetchPayment();
             Long refunded = chargeOf(payment).number("amount_refunded");
             Money total = refunded == null ? null : StripeAmounts.fromWire(refunded, payment.string("currency"));
-            // The refunded total leaves out disputed money. So report zero for a disputed charge, which only makes the
-            // application read the whole payment with its disputes.
+            // The refunded total leaves out disputed money. So give the application zero for a disputed charge, which only makes it read
+            // the whole payment with its disputes.
             boolean disputed = Boolean.TRUE.equals(chargeOf(payment).booleanField("disputed"));
             refundedTotalHint = total == null
                     ? null
@@ -382,7 +384,7 @@ final class StripePayments {
 
     private EntryKind kindOf(StripeRefund refund, StripeBody charge, boolean knownAsOldest)
             throws PaymentReadException {
-        if (isCertainlyRefund(refund)
+        if (cannotBeReleasedRest(refund)
                 || charge.uncapturedAmount() == 0
                 || refund.wireAmount() != charge.uncapturedAmount()) {
             return EntryKind.REFUND;
@@ -396,14 +398,14 @@ final class StripePayments {
         if (refund.balanceTransaction().isEmpty()) {
             return refund.state() == ReportedRefund.Status.PENDING ? EntryKind.REFUND : EntryKind.PRESUMABLY_RELEASED;
         }
-        // Unless the balance transaction shows a released rest, assume a refund. A wrong guess then only lowers the
+        // Unless the balance transaction shows the release of an uncaptured amount, assume a refund. A wrong guess then only lowers the
         // refundable balance, whereas overlooking a refund could pay the customer twice.
         return reportingCategory(refund.balanceTransaction()).equals(RELEASED_REST_CATEGORY)
                 ? EntryKind.RELEASED
                 : EntryKind.REFUND;
     }
 
-    private static boolean isCertainlyRefund(StripeRefund refund) {
+    private static boolean cannotBeReleasedRest(StripeRefund refund) {
         return refund.providerKey() != null || hasFailed(refund);
     }
 

@@ -76,7 +76,6 @@ final class StripeReplies {
         return toEvent(id, object, object.paymentHint());
     }
 
-    /** Like {@link #toEvent(String, StripeBody)}, with this hint in place of the refund's own. */
     static @Nullable ProviderEvent toEvent(String id, StripeBody object, @Nullable PaymentHint hint) {
         StripeRefund refund = object.parseRefund();
         if (refund == null) {
@@ -95,7 +94,7 @@ final class StripeReplies {
                         refund.id(), object.paymentIds(), refund.amount(), refund.state(), createdNoLaterThan));
     }
 
-    /** Interprets the reply to a request for any refund by its id. */
+    /** Interprets the reply to a look-up by refund id. The refund need not be one that we sent. */
     static ProviderResult findResult(String id, HttpResult http) {
         if (!(http instanceof Replied reply)) {
             return new ProviderResult(new Unknown("no_reply"), null);
@@ -114,7 +113,7 @@ final class StripeReplies {
         };
     }
 
-    /** Looks the refund up in a list. {@code fetch} requests the page after a refund id, or the first page. */
+    /** Looks our refund up in the list of its payment's refunds. {@code fetch} requests the page after a refund id, or the first page. */
     static ProviderResult searchRefundList(
             SendRequest send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
         return RefundListSearch.search(
@@ -215,9 +214,9 @@ final class StripeReplies {
         private static final Pattern LOW_BALANCE_CODES =
                 Pattern.compile("insufficient_(balance|funds).*|balance_insufficient");
 
-        // Errors about our account or request format. The refund does not fail on these, or one wrong setting would
-        // fail every refund.
-        private static final Pattern FIXABLE_CODES = Pattern.compile(
+        // Errors about our account or request format. The refund goes to review instead of failing, or one wrong setting would fail them
+        // all.
+        private static final Pattern FIXABLE_REFUSAL_CODES = Pattern.compile(
                 "resource_missing|livemode_mismatch|testmode_charges_only|secret_key_required|tls_version_unsupported"
                         + "|.*api_key_expired|account_.*|platform_.*|parameters?_.*|payment_method_not_available");
 
@@ -228,7 +227,7 @@ final class StripeReplies {
                 "payment_not_completed");
 
         // Refusals that fail the refund, and do not suggest that the payment was refunded or disputed before.
-        private static final Set<String> FINAL_CODES = Set.of(
+        private static final Set<String> FINAL_REFUSAL_CODES = Set.of(
                 "refund_window_expired", "partial_refund_refused", "amount_too_small", "expired_card", "card_declined");
 
         // Gives a code to an error that has none, by a part of its message; the first match wins. Stripe may reword a
@@ -253,7 +252,6 @@ final class StripeReplies {
 
         private StripeRefusals() {}
 
-        /** Whether a refusal says that the payment was refunded or disputed before, in whole or in part. */
         static boolean saysRefundedOrDisputed(StripeBody body) {
             return REFUNDED_OR_DISPUTED_CODES.contains(errorCode(body))
                     || REFUNDED_OR_DISPUTED_WORDS.matcher(message(body)).find();
@@ -286,10 +284,10 @@ final class StripeReplies {
             if (NOT_CAPTURED_CODES.contains(code)) {
                 return ReviewReason.NOT_CAPTURED;
             }
-            if (FIXABLE_CODES.matcher(code).matches()) {
+            if (FIXABLE_REFUSAL_CODES.matcher(code).matches()) {
                 return ReviewReason.REFUSED_FOR_NOW;
             }
-            return FINAL_CODES.contains(code) || saysRefundedOrDisputed(body) ? null : ReviewReason.REFUSAL_UNCLEAR;
+            return FINAL_REFUSAL_CODES.contains(code) || saysRefundedOrDisputed(body) ? null : ReviewReason.REFUSAL_UNCLEAR;
         }
 
         private static String codeFromMessage(StripeBody body) {

@@ -36,7 +36,7 @@ public final class StripeReport extends Report {
                     PROVIDER_KEY_COLUMN));
 
     // The sum of the column "gross" so far, by currency in lower case. The empty key has the sum of all currencies.
-    private final Map<String, BigDecimal> gross = new HashMap<>();
+    private final Map<String, BigDecimal> grossByCurrency = new HashMap<>();
 
     private StripeReport(CsvFile csv, String account) {
         super(csv, account);
@@ -59,8 +59,8 @@ public final class StripeReport extends Report {
         String currency = row.text("currency").toLowerCase(Locale.ROOT);
         if (ReportCells.isDecimal(row.text("gross")) && Money.isCurrency(currency.toUpperCase(Locale.ROOT))) {
             BigDecimal amount = new BigDecimal(row.text("gross"));
-            gross.merge(currency, amount, BigDecimal::add);
-            gross.merge("", amount, BigDecimal::add);
+            grossByCurrency.merge(currency, amount, BigDecimal::add);
+            grossByCurrency.merge("", amount, BigDecimal::add);
         }
         String category = row.text("reporting_category").toLowerCase(Locale.ROOT);
         return switch (category) {
@@ -80,7 +80,7 @@ public final class StripeReport extends Report {
     @Override
     protected void checkTotals(CsvRow row) {
         String total = row.cell(csv.header().indexOf("gross"));
-        BigDecimal sum = gross.get(row.cell(csv.header().indexOf("currency")).toLowerCase(Locale.ROOT));
+        BigDecimal sum = grossByCurrency.get(row.cell(csv.header().indexOf("currency")).toLowerCase(Locale.ROOT));
         if (sum != null
                 && !total.isEmpty()
                 && (!ReportCells.isDecimal(total) || sum.compareTo(new BigDecimal(total)) != 0)) {

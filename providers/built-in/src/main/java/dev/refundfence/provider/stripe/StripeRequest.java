@@ -13,11 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A refund request: the API version and the form body. Both are stored before the first send and reused for a resend, even after
- * an upgrade of ours, because Stripe rejects different parameters under the same key.
- *
- * @param version the API version
- * @param form the body
+ * A refund request: the API version and the form body. Both are stored before the first send and reused for a resend, even after an upgrade
+ * of ours, because Stripe rejects different parameters under the same idempotency key.
  */
 record StripeRequest(String version, String form) {
 
@@ -29,7 +26,7 @@ record StripeRequest(String version, String form) {
 
     static final String OPERATION_KEY = "operation_key";
 
-    private static final int LONGEST_METADATA_VALUE = 500;
+    private static final int MAX_METADATA_LENGTH = 500;
 
     /**
      * The reasons that we pass on. Stripe's third one, {@code fraudulent}, would also block the customer's card and
@@ -55,8 +52,8 @@ record StripeRequest(String version, String form) {
                                 "metadata[" + PROVIDER_KEY + "]",
                                 send.providerKey().value()),
                         parameter(paymentParameterName(send.providerPaymentId()), send.providerPaymentId()),
-                        parameter("metadata[order_number]", labels.orderNumber(LONGEST_METADATA_VALUE)),
-                        parameter("metadata[reason]", labels.reason(LONGEST_METADATA_VALUE)),
+                        parameter("metadata[order_number]", labels.orderNumber(MAX_METADATA_LENGTH)),
+                        parameter("metadata[reason]", labels.reason(MAX_METADATA_LENGTH)),
                         parameter("reason", FORWARDED_REASONS.contains(labels.reason()) ? labels.reason() : ""),
                         parameter("reverse_transfer", takenBack == Split.NONE ? "" : "true"),
                         parameter("refund_application_fee", takenBack == Split.TRANSFER_AND_FEE ? "true" : ""))
@@ -114,7 +111,6 @@ record StripeRequest(String version, String form) {
         return isPaymentId(id) && !id.startsWith("pi_");
     }
 
-    /** The name of the parameter by which a request names this payment. */
     static String paymentParameterName(String paymentId) {
         return isChargeId(paymentId) ? "charge" : "payment_intent";
     }

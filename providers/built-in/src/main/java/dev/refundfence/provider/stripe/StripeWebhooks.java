@@ -37,11 +37,8 @@ final class StripeWebhooks implements WebhookReader {
     private final Clock clock;
 
     /**
-     * A reader that accepts any of these secrets.
-     *
-     * @param account such as {@code acct_1/live}; events of another account or mode are ignored
-     * @param secrets {@code whsec_…}: one per endpoint, two during a rotation
-     * @throws IllegalArgumentException if a secret is malformed; the message does not contain it
+     * Accepts any of these secrets: one per endpoint, two during a rotation. Ignores the events of another account or mode than
+     * {@code account}, such as {@code acct_1/live}. Throws {@link IllegalArgumentException} for a malformed secret, without quoting it.
      */
     StripeWebhooks(String account, List<String> secrets) {
         this(account, secrets, Clock.systemUTC());
@@ -82,7 +79,7 @@ final class StripeWebhooks implements WebhookReader {
                         + ": correct this server's clock");
     }
 
-    /** During the rotation of a secret, the header has one {@code v1} for each secret. Other schemes, such as {@code v0}, do not count. */
+    /** During the rotation of a secret, the header has one {@code v1} for each secret. Other schemes, such as {@code v0}, are ignored. */
     private boolean hasOurSignature(String header, String signedText) {
         // Not Hmac.matches, which computes the HMAC again for each signature: a forged header can hold thousands.
         List<byte[]> expected = secrets.stream()

@@ -55,7 +55,7 @@ final class TapPayReplies {
                         .withReason(body.string("msg") + " " + body.string("bank_result_msg"));
     }
 
-    /** The failure to report when a query for a payment returns this error code. */
+    /** Why a refund cannot be sent, when the query for its payment returns this error code. */
     static NotSent readFailure(String code) {
         ProviderOutcome meaning = errorOutcome(code);
         if (meaning instanceof Declined declined && declined.reviewReason() == null) {
