@@ -29,7 +29,7 @@ final class BareLoop implements BaselineMain.Intake {
         this.steps = steps;
     }
 
-    /** Resumes the refunds that the previous process left open. */
+    /** Starts the loop, and resumes the refunds that an earlier process stored but did not finish. */
     static BareLoop start(BaselineSteps steps) throws SQLException {
         BareLoop loop = new BareLoop(steps);
         try (Connection connection = steps.pool.getConnection();

@@ -10,7 +10,7 @@ import java.util.Objects;
  * requests over HTTP, but checks no signature.
  */
 public final class BaselineMain {
-    /** A refund request, in euro cents. {@code payment} is both our id of the payment and the provider's. */
+    /** A refund request, in euro cents. {@code payment} is the payment's id, which the benchmark also uses as its id at the provider. */
     public record Refund(String key, String payment, long amountMinor) {}
 
     /**

@@ -5,7 +5,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** The options of {@code ./refunds bench batch}. */
 @Command(
         name = "batch",
         mixinStandardHelpOptions = true,

@@ -37,7 +37,7 @@ final class BatchRun {
      * One row of the printed table.
      *
      * @param calls how many requests the provider received during the measurement
-     * @param waits how many seconds each of the timed single refunds took to reach the provider
+     * @param waits how many seconds each probe refund took to reach the provider
      */
     private record Row(String title, long refunds, double seconds, int calls, Samples waits) {
         double perSecond() {
@@ -59,8 +59,7 @@ final class BatchRun {
         servers = new SharedServers(options.bench);
         progress = servers.progress;
         Map<String, String> settings = stripe.settings(options.rateLimit);
-        // By default Refund Fence takes 200 requests a second from one client, which would slow the single requests
-        // down.
+        // Lifts the default limit of 200 requests a second per client, which would cap the single requests.
         settings.put("REFUNDS_CALLERS_SHOP_REQUESTS_PER_SECOND", "10000");
         refundFence = new Contender(Design.PRODUCT, servers, settings);
         refundFence.worker.awaitReady();
@@ -71,7 +70,7 @@ final class BatchRun {
     /** Prints the table. Returns whether every line was accepted, and no refund was paid twice or needed an operator's decision. */
     boolean run() throws Exception {
         progress.say("warming up");
-        uploadAndCheck(writeFile(Math.min(options.lines, WARM_UP_LINES)));
+        uploadAndCheck(writeRefundsCsv(Math.min(options.lines, WARM_UP_LINES)));
         startAndAwaitAcceptance();
         requestRefundsFor(2 * options.seconds, 8);
 
@@ -80,9 +79,9 @@ final class BatchRun {
             singles.add(measureSingleRequests(connections, ""));
         }
         int best = CONNECTION_COUNTS.get(singles.indexOf(fastest(singles)));
-        Path file = writeFile(options.lines);
-        Row preview = measure("batch, from upload to preview", () -> uploadAndCheck(file));
-        Row accepted = measure("batch, from start to last line accepted", this::startAndAwaitAcceptance);
+        Path file = writeRefundsCsv(options.lines);
+        Row preview = measureWithProbes("batch, from upload to preview", () -> uploadAndCheck(file));
+        Row accepted = measureWithProbes("batch, from start to last line accepted", this::startAndAwaitAcceptance);
         // The single requests are measured again, because the JVM is warmer and the tables are larger now.
         singles.add(measureSingleRequests(best, ", afterwards"));
 
@@ -98,13 +97,13 @@ final class BatchRun {
     }
 
     private Row measureSingleRequests(int connections, String titleSuffix) throws Exception {
-        return measure(
+        return measureWithProbes(
                 "single requests, " + connections + " connections" + titleSuffix,
                 () -> requestRefundsFor(options.seconds, connections));
     }
 
     /** Times {@code work}, which returns how many refunds it has handled. While it runs, one probe refund a second is timed too. */
-    private Row measure(String title, Callable<Long> work) throws Exception {
+    private Row measureWithProbes(String title, Callable<Long> work) throws Exception {
         progress.say(title);
         long began = System.nanoTime();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
@@ -116,7 +115,7 @@ final class BatchRun {
                     new Samples()));
             List<Future<Double>> probes = new ArrayList<>();
             while (!timed.isDone()) {
-                probes.add(threads.submit(this::timeSingleRefund));
+                probes.add(threads.submit(this::timeProbeRefund));
                 TimeUnit.NANOSECONDS.sleep(began + TimeUnit.SECONDS.toNanos(probes.size()) - System.nanoTime());
             }
             Row row = timed.get();
@@ -128,7 +127,7 @@ final class BatchRun {
     }
 
     /** Requests one refund, and returns the seconds until the provider has paid it. */
-    private double timeSingleRefund() throws Exception {
+    private double timeProbeRefund() throws Exception {
         long began = System.nanoTime();
         String key = requestRefund(false);
         Wait.until(key + " has reached the provider", 20, () -> stripe.hasPaid(key));
@@ -165,7 +164,7 @@ final class BatchRun {
         return payment;
     }
 
-    private Path writeFile(int lines) throws IOException {
+    private Path writeRefundsCsv(int lines) throws IOException {
         Path file = Files.createTempFile(servers.folder, "batch", ".csv");
         try (Writer text = Files.newBufferedWriter(file)) {
             text.write("operation_key,provider,provider_payment_id,captured_minor,amount_minor,currency\n");
@@ -186,7 +185,7 @@ final class BatchRun {
         return requireBatch(batches.status(batchId)).linesByVerdict().getOrDefault("ready", 0L);
     }
 
-    /** Starts the uploaded batch, waits until every line is processed, and returns how many refunds were created. */
+    /** Starts the uploaded batch, waits until the application has processed every line, and returns how many refunds it created. */
     private long startAndAwaitAcceptance() throws Exception {
         requireBatch(batches.start(
                 batchId,

@@ -13,7 +13,6 @@ import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The options of {@code ./refunds bench}. */
 @Command(
         name = "bench",
         subcommands = {MassCommand.class, BatchCommand.class},
@@ -109,7 +108,6 @@ public final class BenchCommand implements Callable<Integer> {
         return report.median(Metric.DUPLICATE_RATE, Design.PRODUCT) > 0 ? 1 : 0;
     }
 
-    /** A line for each option that changes the servers or the JVMs. */
     String describeOptions() {
         return (defaultCompilers ? "The JVM's default compilers.\n" : "")
                 + (productionServer ? "Temporal's production server on MySQL.\n" : "")

@@ -16,7 +16,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
  * with the tables {@code payments} and {@code refund_jobs}; Refund Fence's is named {@code product}. Thread-safe.
  */
 final class BenchDatabase {
-    /** SQL values for a payment's provider, provider account and provider payment id. {@link #addPayments} replaces {@code #} by its id. */
+    /** SQL values of a payment's provider, provider account and provider payment id, in which {@code #} stands for the payment's id. */
     static final String LEDGER_PAYMENT_SQL = "'ledger', 'default', 'wallet/#'";
 
     static final String STRIPE_PAYMENT_SQL = "'stripe', 'acct_1/test', '#'";
@@ -99,7 +99,6 @@ final class BenchDatabase {
         return queryColumn("SELECT operation_key FROM `" + design + "`.refund_jobs WHERE state = 'succeeded'");
     }
 
-    /** The operation keys of Refund Fence's refunds that have no final state yet. */
     List<String> openKeys() {
         return queryColumn("SELECT operation_key FROM product.refund_jobs WHERE closed_at IS NULL");
     }

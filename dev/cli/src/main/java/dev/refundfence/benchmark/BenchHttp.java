@@ -69,7 +69,7 @@ final class BenchHttp {
         return tries.get() - 1;
     }
 
-    /** Sends one signed request without retries. A GET has no {@code key}, and its {@code json} is empty. */
+    /** Sends one signed request without retries. A GET has no idempotency {@code key}, and its {@code json} is empty. */
     HttpResponse<String> sendSigned(String method, String url, @Nullable String key, String json)
             throws IOException, InterruptedException {
         URI address = URI.create(url);

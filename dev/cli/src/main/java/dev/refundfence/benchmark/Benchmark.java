@@ -24,15 +24,14 @@ final class Benchmark {
     private static final int MAX_IDLE_CPU_MILLIS = 40;
     private static final int MAX_IDLE_WAIT_SECONDS = 3;
 
-    private static final int SAMPLED_HISTORIES = 10;
+    private static final int SAMPLED_WORKFLOWS = 10;
 
     /** The number of concurrent clients. Each waits for one refund at a time, so about this many refunds are in progress under load. */
     private static final int CLIENTS = 32;
 
-    /** How many refunds are timed for each contender and round. */
-    private static final int LATENCY_SAMPLES = 17;
+    private static final int LATENCY_SAMPLES_PER_ROUND = 17;
 
-    private static final int CALLS_AT_KILL = 32;
+    private static final int CALLS_IN_FLIGHT_AT_KILL = 32;
 
     private final BenchCommand options;
     private final SharedServers servers;
@@ -55,8 +54,7 @@ final class Benchmark {
         for (int round = 0; round < options.rounds; round++) {
             servers.progress.say("round " + (round + 1) + " of " + options.rounds);
             for (int turn = 0; turn < generators.size(); turn++) {
-                // The list is walked backwards, so that the naive workflow, the main baseline, does not run straight
-                // after Refund Fence,
+                // Backwards, so that the main baseline, the naive workflow, does not run straight after Refund Fence,
                 // whose leftover background work would slow it.
                 measureRound(generators.get(Math.floorMod(round - turn, generators.size())), report);
             }
@@ -131,7 +129,7 @@ final class Benchmark {
             report.add(load.design, measureThroughput(load));
         }
         if (!options.skippedMeasurements.contains(Measurement.LATENCY)) {
-            load.sampleLatency(LATENCY_SAMPLES);
+            load.sampleLatency(LATENCY_SAMPLES_PER_ROUND);
             servers.progress.say(
                     "  " + load.design + ": p50 so far " + Metric.LATENCY_P50.format(load.latencies.median()) + " ms");
         }
@@ -155,7 +153,7 @@ final class Benchmark {
         figures.put(Metric.THROUGHPUT, done.size() / seconds);
         figures.put(Metric.REFUNDS_PER_ROUND, (double) done.size());
         figures.put(Metric.IDLE_CONTENDERS_CPU, 100 * othersMillis / (1000 * seconds));
-        load.contender.temporal.ifPresent(server -> figures.putAll(server.sampleHistories(done, SAMPLED_HISTORIES)));
+        load.contender.temporal.ifPresent(server -> figures.putAll(server.sampleHistories(done, SAMPLED_WORKFLOWS)));
         servers.progress.say(String.format(
                 Locale.ROOT, "  %s: %.1f refunds a second over %.1f s", load.design, done.size() / seconds, seconds));
         return figures;
@@ -212,13 +210,13 @@ final class Benchmark {
      */
     private void measureCrashRecovery(Report report) throws Exception {
         for (LoadGenerator load : generators) {
-            load.killWithCallsInFlight(CALLS_AT_KILL);
-            servers.progress.say(load.design + ": killed with " + CALLS_AT_KILL + " calls in flight");
+            load.killWithCallsInFlight(CALLS_IN_FLIGHT_AT_KILL);
+            servers.progress.say(load.design + ": killed with " + CALLS_IN_FLIGHT_AT_KILL + " calls in flight");
         }
         servers.progress.say("restarting, and waiting for time-outs and leases");
         generators.forEach(load -> load.contender.worker.launch());
         for (LoadGenerator load : generators) {
-            report.add(load.design, load.awaitRecovery(CALLS_AT_KILL));
+            report.add(load.design, load.awaitRecovery(CALLS_IN_FLIGHT_AT_KILL));
             servers.progress.say(load.design + ": every refund has succeeded");
         }
     }
@@ -228,7 +226,7 @@ final class Benchmark {
                 + "Warm-up: " + warmUpRefunds + " refunds each. Rounds: " + options.rounds + " of "
                 + options.secondsPerRound
                 + " s with "
-                + CLIENTS + " clients. Latency: " + options.rounds * LATENCY_SAMPLES + " samples each.\n"
+                + CLIENTS + " clients. Latency: " + options.rounds * LATENCY_SAMPLES_PER_ROUND + " samples each.\n"
                 + BenchCommand.describeList("Skipped", options.skippedMeasurements) + options.describeOptions();
     }
 }

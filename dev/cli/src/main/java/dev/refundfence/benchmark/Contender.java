@@ -80,7 +80,7 @@ final class Contender {
         worker = launch("worker");
     }
 
-    /** Starts one more application process on free ports, without waiting until it is ready. */
+    /** Starts one more process of this contender on free ports, without waiting until it is ready. */
     Instance launch(String logName) {
         int port = Ports.reserveFree();
         int healthPort = design == Design.PRODUCT ? Ports.reserveFree() : port;

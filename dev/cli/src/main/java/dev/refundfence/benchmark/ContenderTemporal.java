@@ -54,10 +54,7 @@ final class ContenderTemporal {
         return "refund/" + BenchHttp.CALLER + "/" + key;
     }
 
-    /**
-     * Whether the server lists that many workflows as completed and none as running. It updates the list in the
-     * background, and falls behind under load.
-     */
+    /** Whether Temporal lists at least that many workflows as completed and none as running. Its listing lags behind under load. */
     boolean listsAsCompleted(int workflows) {
         return count("Running") == 0 && count("Completed") >= workflows;
     }

@@ -83,10 +83,7 @@ final class CountingStripe implements AutoCloseable {
                 () -> stripe.signedWebhook(event).postTo(webhookClient, receiver) / 100 == 2);
     }
 
-    /**
-     * The arrival times of the calls between these two {@link System#nanoTime} values, ascending, in seconds after
-     * {@code from}.
-     */
+    /** When each call between these two {@link System#nanoTime} values arrived, in seconds after {@code from}, ascending. */
     List<Double> callTimes(long from, long until) {
         return callNanoTimes.stream()
                 .filter(time -> time - from >= 0 && until - time > 0)
@@ -99,7 +96,7 @@ final class CountingStripe implements AutoCloseable {
         return timesPaid.containsKey(key);
     }
 
-    /** Counts the duplicates: an operation key that was paid three times counts as two. */
+    /** Counts the payouts beyond the first of each refund: a refund that was paid three times counts as two. */
     int duplicatePayouts() {
         return timesPaid.values().stream().mapToInt(times -> times - 1).sum();
     }

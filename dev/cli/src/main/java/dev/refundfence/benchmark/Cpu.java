@@ -39,9 +39,7 @@ final class Cpu {
                 millis += compilerThreadMillis(
                         Files.readString(thread.toPath().resolve("stat"), StandardCharsets.ISO_8859_1));
             } catch (IOException e) {
-                // A thread that ended after the listing is skipped. It was no compiler thread: the benchmark's JVM
-                // options keep those
-                // alive.
+                // Skips a thread that has just ended. The benchmark's JVM options keep compiler threads alive.
                 if (thread.exists()) {
                     throw e;
                 }

@@ -20,7 +20,7 @@ final class FakeLedger {
     static final String SEND_PATH = "/ledger/v1/refunds";
     static final String LOOK_UP_PATH = "/ledger/v1/transactions/";
 
-    /** How long every measured design waits for a reply: the longest time-out that fits Refund Fence's default lease on a refund, 30 s. */
+    /** How long each measured design waits for this provider's reply. Refund Fence's 30 s lease on a refund allows no longer time-out. */
     static final Duration READ_TIMEOUT = Duration.ofSeconds(9);
 
     private static final Duration REPLY_DELAY = Duration.ofMillis(20);
@@ -50,7 +50,7 @@ final class FakeLedger {
                 .put("refunded_minor", request.path("amount_minor").asLong())
                 .toString();
         receipts.put(key, receipt);
-        // Counted by payment, so that a second refund under another key is a duplicate too.
+        // Payouts are counted by payment, so that a second refund under another idempotency key is a duplicate too.
         String payment = request.path("ref_tx").asText();
         timesPaid.merge(payment, 1, Integer::sum);
         Thread.sleep(REPLY_DELAY);

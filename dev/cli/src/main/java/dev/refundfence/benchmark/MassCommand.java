@@ -9,7 +9,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** The options of {@code ./refunds bench mass}. */
 @Command(
         name = "mass",
         mixinStandardHelpOptions = true,
@@ -23,8 +22,7 @@ import picocli.CommandLine.ParentCommand;
         },
         footer = {"%nWith 100,000 waiting:", "  ./refunds bench mass --refunds 100000 --over-http 2000 --seconds 60"})
 final class MassCommand implements Callable<Integer> {
-    // The naive Temporal workflow, our baseline, gets a smaller burst: a minute's backlog already shows how it delays
-    // other refunds.
+    // The baseline, a naive Temporal workflow, gets a smaller burst: a minute's backlog shows how it delays others.
     private static final int NAIVE_REFUNDS = 1500;
     private static final int NAIVE_SECONDS = 10;
 

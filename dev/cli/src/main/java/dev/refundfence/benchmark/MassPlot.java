@@ -23,16 +23,15 @@ final class MassPlot {
     private static final int AXIS_DECADES = 4;
 
     private final StringBuilder shapes = new StringBuilder();
-    private final int limit;
+    private final int limitPerSecond;
     private int bottomY = CHART_HEIGHT + 50 - ROW_HEIGHT;
 
-    private MassPlot(int limit) {
-        this.limit = limit;
+    private MassPlot(int limitPerSecond) {
+        this.limitPerSecond = limitPerSecond;
     }
 
-    /** {@code limit} is the provider's rate limit, in requests a second. */
-    static String svg(Map<Design, MeasuredPeriod> periods, int limit) {
-        MassPlot plot = new MassPlot(limit);
+    static String svg(Map<Design, MeasuredPeriod> periods, int limitPerSecond) {
+        MassPlot plot = new MassPlot(limitPerSecond);
         periods.forEach((design, period) -> {
             plot.bottomY += ROW_HEIGHT;
             plot.drawCalls(design, period);
@@ -47,12 +46,12 @@ final class MassPlot {
     }
 
     private void drawCalls(Design design, MeasuredPeriod period) {
-        drawFrame(LEFT_CHART_X, design.title + ": requests a second at the provider (limit " + limit + ")", period);
+        drawChartLabels(LEFT_CHART_X, design.title + ": requests a second at the provider (limit " + limitPerSecond + ")", period);
         int[] counts = new int[period.seconds()];
         period.calls().forEach(time -> counts[time.intValue()]++);
         double width = (double) CHART_WIDTH / counts.length;
         for (int second = 0; second < counts.length; second++) {
-            double height = CHART_HEIGHT * Math.min(1, (double) counts[second] / (MAX_LIMIT_MULTIPLE * limit));
+            double height = CHART_HEIGHT * Math.min(1, (double) counts[second] / (MAX_LIMIT_MULTIPLE * limitPerSecond));
             draw(
                     "<rect x='%.1f' y='%.1f' width='%.1f' height='%.1f' fill='#afb8c1'/>",
                     LEFT_CHART_X + second * width, bottomY - height, width, height);
@@ -61,13 +60,13 @@ final class MassPlot {
             drawGridLine(
                     LEFT_CHART_X,
                     (double) times / MAX_LIMIT_MULTIPLE,
-                    "" + times * limit,
+                    "" + times * limitPerSecond,
                     times == 1 ? "#cf222e" : "#d0d7de");
         }
     }
 
     private void drawWaits(MeasuredPeriod period) {
-        drawFrame(RIGHT_CHART_X, "seconds waited, by the time of the request", period);
+        drawChartLabels(RIGHT_CHART_X, "seconds waited, by the time of the request", period);
         for (int decade = 0; decade <= AXIS_DECADES; decade++) {
             String label = decade == 0 ? "0.1" : "1" + "0".repeat(decade - 1);
             drawGridLine(RIGHT_CHART_X, (double) decade / AXIS_DECADES, label, "#d0d7de");
@@ -93,7 +92,7 @@ final class MassPlot {
         draw("<text x='%d' y='%d'>still waiting at the end</text>", x + 10, bottomY + 48);
     }
 
-    private void drawFrame(int left, String title, MeasuredPeriod period) {
+    private void drawChartLabels(int left, String title, MeasuredPeriod period) {
         draw("<text x='%d' y='%d' font-weight='bold'>%s</text>", left, bottomY - CHART_HEIGHT - 14, title);
         draw("<text x='%d' y='%d'>0 s</text>", left, bottomY + 16);
         draw("<text x='%d' y='%d' text-anchor='end'>%d s</text>", left + CHART_WIDTH, bottomY + 16, period.seconds());

@@ -66,10 +66,7 @@ final class MassReport {
     }
 
     /**
-     * The result of one probe.
-     *
-     * @param startSecond when it began, in seconds after the burst's start
-     * @param done false if it was still waiting when the measurement ended
+     * {@code startSecond} counts from the burst's start. {@code done} is false if the probe was still waiting when the measurement ended.
      */
     record Probe(ProbeKind kind, double startSecond, double waitedSeconds, boolean done) {}
 
@@ -82,12 +79,11 @@ final class MassReport {
 
     private final Map<Design, Map<Row, String>> cells = new EnumMap<>(Design.class);
     private final Map<Design, MeasuredPeriod> periods = new EnumMap<>(Design.class);
-    private final int limit;
+    private final int limitPerSecond;
     private final String conditionsText;
 
-    /** {@code limit} is the provider's rate limit, in requests a second. */
-    MassReport(int limit, String conditionsText) {
-        this.limit = limit;
+    MassReport(int limitPerSecond, String conditionsText) {
+        this.limitPerSecond = limitPerSecond;
         this.conditionsText = conditionsText;
     }
 
@@ -98,8 +94,8 @@ final class MassReport {
     void add(Design design, MeasuredPeriod period) {
         periods.put(design, period);
         put(design, Row.SECONDS, period.seconds());
-        put(design, Row.SHARE_OF_LIMIT, 100.0 * callsWithinTheLimit(period) / limit / period.seconds());
-        put(design, Row.BUSIEST_INTERVAL, (double) mostCallsInAnInterval(period.calls()) / limit / INTERVAL_SECONDS);
+        put(design, Row.SHARE_OF_LIMIT, 100.0 * callsWithinTheLimit(period) / limitPerSecond / period.seconds());
+        put(design, Row.BUSIEST_INTERVAL, (double) mostCallsInAnInterval(period.calls()) / limitPerSecond / INTERVAL_SECONDS);
         for (ProbeKind kind : ProbeKind.values()) {
             List<Probe> probes = period.probes().stream()
                     .filter(probe -> probe.kind() == kind)
@@ -122,7 +118,7 @@ final class MassReport {
         long within = 0;
         for (int interval = 0; interval < counts.length; interval++) {
             int seconds = Math.min(INTERVAL_SECONDS, period.seconds() - interval * INTERVAL_SECONDS);
-            within += Math.min(counts[interval], limit * seconds);
+            within += Math.min(counts[interval], limitPerSecond * seconds);
         }
         return within;
     }
@@ -154,9 +150,8 @@ final class MassReport {
         return Report.row(String.format(Locale.ROOT, "%-39s", title), cells.keySet(), cell);
     }
 
-    /** The charts, as an SVG document. */
     String plot() {
-        return MassPlot.svg(periods, limit);
+        return MassPlot.svg(periods, limitPerSecond);
     }
 
     /** Replaces the mass refund's table in {@code docs/explanation/benchmark.md}, and its picture. */

@@ -35,19 +35,18 @@ import java.util.stream.IntStream;
  */
 final class MassRun {
     private static final int CLIENTS = 8;
-    private static final int SAMPLED_HISTORIES = 50;
+    private static final int SAMPLED_WORKFLOWS = 50;
     private static final int PAYMENTS_PER_INSERT = 5000;
 
     // This many refunds of the large burst are for payments that the first burst has partly refunded. Each takes five
-    // calls at Stripe
-    // instead of two, which tests whether the rate limit still holds.
-    private static final int SECOND_REFUNDS = 125;
-    private static final int SECOND_REFUNDS_START_INDEX = 250;
+    // calls at Stripe instead of two, which tests whether the rate limit still holds.
+    private static final int FOLLOW_UP_REFUNDS = 125;
+    private static final int FIRST_FOLLOW_UP_INDEX = 250;
     private static final int MAX_RETURN_PROBES = 35;
 
-    private static final int REFUND_PROBE_SECONDS = 5;
-    private static final int RETURN_PROBE_SECONDS = 10;
-    private static final int PROGRESS_SECONDS = 10;
+    private static final int SECONDS_PER_REFUND_PROBE = 5;
+    private static final int SECONDS_PER_RETURN_PROBE = 10;
+    private static final int PRINT_PROGRESS_EVERY_SECONDS = 10;
     // After the measured period, unfinished probes get this long to finish, while the burst is still being paid.
     private static final int PROBE_GRACE_SECONDS = 10;
 
@@ -61,7 +60,7 @@ final class MassRun {
     private final CountingStripe stripe = new CountingStripe();
     private final Contender contender;
     private final List<Instance> instances = new ArrayList<>();
-    private final List<Refund> firstBurst = IntStream.range(0, SECOND_REFUNDS + MAX_RETURN_PROBES)
+    private final List<Refund> firstBurst = IntStream.range(0, FOLLOW_UP_REFUNDS + MAX_RETURN_PROBES)
             .mapToObj(number -> newRefund("first", number, 700))
             .toList();
     private final Set<String> acceptedKeys = ConcurrentHashMap.newKeySet();
@@ -92,10 +91,9 @@ final class MassRun {
     }
 
     /**
-     * Runs both bursts, adds the figures to the report, and kills the contender. Returns whether no refund was paid
-     * twice, was lost or needed a person.
+     * Runs both bursts, reports the figures, and kills the contender. Returns whether no refund was paid twice, lost or left to operators.
      *
-     * @param overHttp how many of the burst's refunds are requested. Those before them are copied into the database.
+     * @param overHttp how many of the burst's {@code size} refunds are requested over HTTP; the rest are first copied into the database
      * @param seconds how long to watch after the last request
      */
     boolean run(int size, int overHttp, int seconds) throws Exception {
@@ -114,7 +112,7 @@ final class MassRun {
         List<String> done =
                 burst.stream().map(Refund::key).filter(succeeded::contains).toList();
         if (!done.isEmpty()) {
-            Map<Metric, Double> histories = contender.temporal.orElseThrow().sampleHistories(done, SAMPLED_HISTORIES);
+            Map<Metric, Double> histories = contender.temporal.orElseThrow().sampleHistories(done, SAMPLED_WORKFLOWS);
             report.put(design, Row.BILLABLE_ACTIONS, histories.getOrDefault(Metric.BILLABLE_ACTIONS, Double.NaN));
         }
         instances.forEach(Instance::kill);
@@ -143,15 +141,15 @@ final class MassRun {
                 .mapToObj(number -> newRefund("burst", number, 1500))
                 .toList());
         addPayments(BenchHttp.CALLER, burst);
-        int from = Math.min(SECOND_REFUNDS_START_INDEX, size / 4);
-        for (int i = 0; i < Math.min(SECOND_REFUNDS, size / 2); i++) {
+        int from = Math.min(FIRST_FOLLOW_UP_INDEX, size / 4);
+        for (int i = 0; i < Math.min(FOLLOW_UP_REFUNDS, size / 2); i++) {
             Refund own = burst.get(from + i);
             burst.set(from + i, new Refund(own.key(), firstBurst.get(i).payment(), own.amountMinor()));
         }
         return burst;
     }
 
-    /** Requests the burst and sends probes, until the time is over or the provider has paid the whole burst. */
+    /** Requests the burst and sends probes, until {@code seconds} after the last request or until the whole burst is paid. */
     private void measureBurst(List<Refund> burst, List<Refund> toRequest, int seconds) throws Exception {
         long began = System.nanoTime();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
@@ -165,7 +163,7 @@ final class MassRun {
                         && (!intake.isDone() || second < intake.get() + seconds || options.untilAllPaid)) {
                     second++;
                     TimeUnit.NANOSECONDS.sleep(began + TimeUnit.SECONDS.toNanos(second) - System.nanoTime());
-                    probeAt(second, began).ifPresent(probe -> probes.add(threads.submit(probe)));
+                    probeDueAt(second, began).ifPresent(probe -> probes.add(threads.submit(probe)));
                     long paidNow = burst.stream()
                             .filter(refund -> stripe.hasPaid(refund.key()))
                             .count();
@@ -174,7 +172,7 @@ final class MassRun {
                     if (second - lastPaidAt > Wait.TIMEOUT.toSeconds()) {
                         throw new TimeoutException("the burst stands still; see " + SharedServers.LOG_FOLDER);
                     }
-                    if (second % PROGRESS_SECONDS == 0) {
+                    if (second % PRINT_PROGRESS_EVERY_SECONDS == 0) {
                         progress.say(design + ": " + (acceptedKeys.size() - firstBurst.size()) + " accepted, " + paid
                                 + " of the burst paid, " + countUnfinished(probes) + " probes waiting");
                     }
@@ -207,15 +205,14 @@ final class MassRun {
         return probes.stream().filter(probe -> !probe.isDone()).count();
     }
 
-    /** The probe that is due in this second of the burst, if any. */
-    private Optional<Callable<Probe>> probeAt(int second, long began) {
-        int returns = second / RETURN_PROBE_SECONDS;
-        if (second % REFUND_PROBE_SECONDS == 2) {
+    private Optional<Callable<Probe>> probeDueAt(int second, long began) {
+        int returns = second / SECONDS_PER_RETURN_PROBE;
+        if (second % SECONDS_PER_REFUND_PROBE == 2) {
             return Optional.of(() -> probeSingleRefund(ProbeKind.SAME_CALLER, BenchHttp.CALLER, second, began));
-        } else if (second % REFUND_PROBE_SECONDS == 4) {
+        } else if (second % SECONDS_PER_REFUND_PROBE == 4) {
             return Optional.of(() -> probeSingleRefund(ProbeKind.OTHER_CALLER, BenchHttp.OTHER_CALLER, second, began));
-        } else if (second % RETURN_PROBE_SECONDS == 5 && returns < MAX_RETURN_PROBES && design == Design.PRODUCT) {
-            return Optional.of(() -> probeReturn(firstBurst.get(SECOND_REFUNDS + returns), began));
+        } else if (second % SECONDS_PER_RETURN_PROBE == 5 && returns < MAX_RETURN_PROBES && design == Design.PRODUCT) {
+            return Optional.of(() -> probeReturn(firstBurst.get(FOLLOW_UP_REFUNDS + returns), began));
         }
         return Optional.empty();
     }

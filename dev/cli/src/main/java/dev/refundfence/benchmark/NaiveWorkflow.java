@@ -30,14 +30,12 @@ public final class NaiveWorkflow {
     private static final int POLLERS = 16;
     private static final int SLOTS = 500;
 
-    /** The workflow of one refund. */
     @WorkflowInterface
     public interface RefundFlow {
         @WorkflowMethod
         void refund(Refund refund) throws Exception;
     }
 
-    /** The workflow's three activities. */
     @ActivityInterface
     public interface Steps {
         void store(Refund refund) throws SQLException;

@@ -61,7 +61,6 @@ final class Report {
         return row(String.format(Locale.ROOT, "%-36s", title), designs, cell);
     }
 
-    /** One line of a Markdown table, with a column for each design. */
     static String row(String title, Collection<Design> designs, Function<Design, String> cell) {
         return designs.stream()
                 .map(design -> String.format(Locale.ROOT, " %23s |", cell.apply(design)))

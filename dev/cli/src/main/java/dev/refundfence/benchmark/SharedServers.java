@@ -53,7 +53,6 @@ final class SharedServers {
         BenchHttp.serve(providerPort, provider::handle);
     }
 
-    /** One line with the date, the machine and the database. */
     String describeMachine() {
         return LocalDate.now(ZoneOffset.UTC) + ", " + Runtime.getRuntime().availableProcessors() + " cores, Java "
                 + Runtime.version().feature() + ", " + mysql.product() + " (" + database.durabilitySettings() + ").\n";

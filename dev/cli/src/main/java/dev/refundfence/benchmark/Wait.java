@@ -11,7 +11,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** Waiting for other processes and threads. */
 final class Wait {
     /** Long enough for a JVM's cold start and for the recovery of a killed worker's refunds, on a busy machine. */
     static final Duration TIMEOUT = Duration.ofMinutes(3);

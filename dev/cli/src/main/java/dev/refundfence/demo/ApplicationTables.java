@@ -29,7 +29,6 @@ final class ApplicationTables implements AutoCloseable {
         return byFirstColumn(query, (row, number) -> new RefundTotal(row.getLong(2), row.getLong(3)));
     }
 
-    /** Counts the refunds in each state. */
     Map<String, Long> countRefundsByState() {
         return queryCounts("SELECT state, COUNT(*) FROM refund_jobs GROUP BY state");
     }
@@ -39,7 +38,6 @@ final class ApplicationTables implements AutoCloseable {
         return count("refund_jobs WHERE state IN ('failed', 'returned') AND attempt > 0");
     }
 
-    /** Counts how often any refund was handed to operators for manual review. */
     long reviewCount() {
         return count("refund_transitions WHERE to_state = 'manual_review'");
     }
@@ -116,10 +114,10 @@ final class ApplicationTables implements AutoCloseable {
     }
 
     private <T> Map<String, T> byFirstColumn(String query, RowMapper<T> value) {
-        Map<String, T> tableAndCondition = new LinkedHashMap<>();
+        Map<String, T> values = new LinkedHashMap<>();
         jdbc.query(query, (RowCallbackHandler)
-                row -> tableAndCondition.put(row.getString(1), value.mapRow(row, tableAndCondition.size())));
-        return tableAndCondition;
+                row -> values.put(row.getString(1), value.mapRow(row, values.size())));
+        return values;
     }
 
     @Override

@@ -38,7 +38,7 @@ final class CancelledEvent implements AutoCloseable {
     final int ticketCount;
     private final FakeStripe stripe = new FakeStripe();
     private final Set<String> ticketsReceived = new HashSet<>();
-    private final Set<String> refusedForFunds = new HashSet<>();
+    private final Set<String> ticketsRefusedForFunds = new HashSet<>();
     private final Map<String, Long> singlesRequestedAt = new HashMap<>();
     private int ticketRequestCount;
     private int lostReplies;
@@ -86,7 +86,7 @@ final class CancelledEvent implements AutoCloseable {
             stripe.forgetKeys();
         }
         if (isBalanceEmpty) {
-            refusedForFunds.add(payment);
+            ticketsRefusedForFunds.add(payment);
             stripe.simulateLowBalance(payment);
         }
         ticketRequestCount++;
@@ -104,11 +104,11 @@ final class CancelledEvent implements AutoCloseable {
     /** Refills the Stripe balance, and returns how many tickets' refunds were refused while it was empty. */
     synchronized int topUp() {
         isBalanceEmpty = false;
-        refusedForFunds.forEach(stripe::topUp);
-        return refusedForFunds.size();
+        ticketsRefusedForFunds.forEach(stripe::topUp);
+        return ticketsRefusedForFunds.size();
     }
 
-    /** Requests the refund of a payment that has nothing to do with the event, and does not wait for its send. */
+    /** Requests the refund of a payment that has nothing to do with the event, and does not wait until it reaches Stripe. */
     void requestSingleRefund(Stack stack) {
         String payment;
         synchronized (this) {
@@ -135,12 +135,10 @@ final class CancelledEvent implements AutoCloseable {
         return singleRefundCount;
     }
 
-    /** The longest time that a single refund took from its request until its arrival at Stripe. */
     synchronized Duration longestSingleWait() {
         return Duration.ofNanos(longestSingleWaitNanos);
     }
 
-    /** For how many tickets Stripe has received a request. */
     synchronized int receivedTicketCount() {
         return ticketsReceived.size();
     }

@@ -165,9 +165,8 @@ final class Demo implements Callable<Integer> {
     }
 
     static StackPlan plan(Path folder) {
-        // Shortens how long a refund stays assigned to a dead worker (the lease) or waits for a worker to pick it up
-        // (the admission
-        // time-out), so that the restarted application takes over within seconds of the kill.
+        // Shortens how long a refund stays assigned to a dead worker (lease) or waits for a worker to pick it up
+        // (admission time-out), so that the restarted application takes over within seconds of the kill.
         return StackPlan.temporary(folder).with("REFUNDS_LEASE", "15s").with("REFUNDS_ADMISSION_TIMEOUT", "5s");
     }
 

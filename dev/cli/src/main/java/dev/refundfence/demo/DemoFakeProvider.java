@@ -75,13 +75,11 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
         // total for a payment as proof that its own refund was paid.
         return (hasIdempotencyKeys() ? plan : plan.with(contract + "ONLY_REFUNDER", "true"))
                 .with(fake.environment(name))
-                // A refund counts as absent, and is sent again, only after two empty look-ups, because the fault "hide"
-                // causes one.
+                // The fault "hide" makes one look-up miss a paid refund, so only two misses may lead to a resend.
                 .with(contract + "NOT_FOUND_TIMES", "2")
                 .with(contract + "POLLING", "2s")
-                // A request may be repeated only after this time. With the default of one hour, Mollie would have
-                // forgotten the idempotency
-                // key by then, and an operator would have to decide a refund that the kill interrupted.
+                // How long the provider may still execute a request; a resend waits that long. After the default of one
+                // hour Mollie has forgotten the idempotency key, so operators would decide interrupted refunds.
                 .with(contract + "MAX_IN_FLIGHT", "10s");
     }
 
@@ -164,8 +162,8 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
     }
 
     @Override
-    public void capture(ShopPayment order) {
-        fake.capture(order.providerReference(), order.capturedMinor(), order.currency());
+    public void capture(ShopPayment payment) {
+        fake.capture(payment.providerReference(), payment.capturedMinor(), payment.currency());
     }
 
     @Override
@@ -183,8 +181,8 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
     }
 
     private synchronized void injectDueFaults(String payment) {
-        // A payment with faults of its own is spared those that hit every n-th request, because a lost reply could hide
-        // their effect.
+        // Faults that hit every n-th request skip a payment that has faults of its own, because a lost reply could hide
+        // the effect of those.
         List<Fault> own = faults.stream().filter(fault -> fault.isFor(payment)).toList();
         if (own.isEmpty()) {
             requestCount++;
@@ -216,21 +214,21 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
     }
 
     @Override
-    public Map<String, RefundTotal> paidByPayment(List<ShopPayment> orders) {
-        return totalsByPayment(orders, fake::paidOrPendingAmounts);
+    public Map<String, RefundTotal> paidByPayment(List<ShopPayment> payments) {
+        return totalsByPayment(payments, fake::paidOrPendingAmounts);
     }
 
     @Override
-    public Map<String, RefundTotal> returnedByPayment(List<ShopPayment> orders) {
-        return totalsByPayment(orders, fake::failedAmounts);
+    public Map<String, RefundTotal> returnedByPayment(List<ShopPayment> payments) {
+        return totalsByPayment(payments, fake::failedAmounts);
     }
 
     private static Map<String, RefundTotal> totalsByPayment(
-            List<ShopPayment> orders, Function<String, List<Long>> amounts) {
-        return orders.stream()
+            List<ShopPayment> payments, Function<String, List<Long>> amounts) {
+        return payments.stream()
                 .collect(Collectors.toMap(
                         ShopPayment::paymentId,
-                        order -> amounts.apply(order.providerReference()).stream()
+                        payment -> amounts.apply(payment.providerReference()).stream()
                                 .reduce(RefundTotal.ZERO, RefundTotal::plusRefund, RefundTotal::plus)));
     }
 

@@ -28,16 +28,16 @@ final class DemoLedger implements FaultyProvider {
                 .build();
     }
 
-    /** Opens the shopper's wallet and debits the order from it. */
+    /** Opens the shopper's wallet and debits the payment from it. */
     @Override
-    public void capture(ShopPayment order) {
-        String account = order.walletId();
-        long amount = order.capturedMinor();
-        String currency = order.currency();
+    public void capture(ShopPayment payment) {
+        String account = payment.walletId();
+        long amount = payment.capturedMinor();
+        String currency = payment.currency();
         post("/ledger/v1/wallets", null, Map.of("account_id", account, "currency", currency, "balance_minor", amount));
         post(
                 "/ledger/v1/debits",
-                order.providerReference(),
+                payment.providerReference(),
                 Map.of("account_id", account, "amount_minor", amount, "currency", currency));
     }
 
@@ -95,28 +95,28 @@ final class DemoLedger implements FaultyProvider {
     }
 
     @Override
-    public Map<String, RefundTotal> paidByPayment(List<ShopPayment> orders) {
+    public Map<String, RefundTotal> paidByPayment(List<ShopPayment> payments) {
         // The ledger also lists refused and returned refunds. Their refunded amount is 0.
-        return refundsByPayment(orders, entry -> entry.refundedMinor() > 0);
+        return refundsByPayment(payments, entry -> entry.refundedMinor() > 0);
     }
 
     @Override
-    public Map<String, RefundTotal> returnedByPayment(List<ShopPayment> orders) {
-        return refundsByPayment(orders, entry -> entry.status().equals("RETURNED"));
+    public Map<String, RefundTotal> returnedByPayment(List<ShopPayment> payments) {
+        return refundsByPayment(payments, entry -> entry.status().equals("RETURNED"));
     }
 
-    private Map<String, RefundTotal> refundsByPayment(List<ShopPayment> orders, Predicate<LedgerRefund> wanted) {
+    private Map<String, RefundTotal> refundsByPayment(List<ShopPayment> payments, Predicate<LedgerRefund> wanted) {
         Map<String, RefundTotal> sums = new HashMap<>();
-        for (ShopPayment order : orders) {
+        for (ShopPayment payment : payments) {
             // The first page is enough: it holds 100 refunds, and the demo makes at most three for a payment.
             RefundTotal sum =
-                    get(RefundPage.class, "/ledger/v1/debits/{debit}/refunds", order.providerReference())
+                    get(RefundPage.class, "/ledger/v1/debits/{debit}/refunds", payment.providerReference())
                             .items()
                             .stream()
                             .filter(wanted)
                             .map(LedgerRefund::amountMinor)
                             .reduce(RefundTotal.ZERO, RefundTotal::plusRefund, RefundTotal::plus);
-            sums.put(order.paymentId(), sum);
+            sums.put(payment.paymentId(), sum);
         }
         return sums;
     }

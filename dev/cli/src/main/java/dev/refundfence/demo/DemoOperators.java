@@ -48,7 +48,7 @@ final class DemoOperators {
 
     private List<Review> openReviews() {
         Reviews open = proposer.get().uri("/reviews").retrieve().body(Reviews.class);
-        // The list also has questions about finished refunds and about payments, which the demo ignores.
+        // The list also has questions for operators about finished refunds and about payments; the demo ignores them.
         return open == null
                 ? List.of()
                 : open.items().stream()
@@ -74,9 +74,9 @@ final class DemoOperators {
     private record ResolutionResponse(long id, String status) {}
 
     /**
-     * Decides each open review at a provider without idempotency keys, where the application cannot tell whether a request left before it
-     * was killed. Nobody else refunds in the demo, so if the provider's refunded total for the payment has risen (the review's evidence),
-     * the refund is confirmed as paid. Otherwise it is closed as unpaid.
+     * Decides each open manual review at a provider without idempotency keys, where the application cannot tell whether it had sent a
+     * refund before it was killed. Nobody else refunds in the demo, so if the review's evidence shows that the provider has refunded more
+     * of the payment than before, the refund is recorded as paid. Otherwise it is closed as unpaid.
      *
      * @return for each refund that was closed as unpaid, a request to replace it under a new operation key
      */

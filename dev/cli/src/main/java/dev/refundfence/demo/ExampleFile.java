@@ -50,7 +50,6 @@ final class ExampleFile {
                 .toList();
     }
 
-    /** Reads each line as a refund request of {@code caller}. */
     static List<RefundRequest> refunds(Path file, String caller) {
         return read(file).stream()
                 .map(line -> new RefundRequest(

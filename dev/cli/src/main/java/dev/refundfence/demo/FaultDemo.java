@@ -71,7 +71,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
         try (ApplicationTables tables = new ApplicationTables(stack.applicationSchema())) {
             long returns =
                     scenarios.stream().filter(FaultScenario::returnsMoney).count();
-            awaitEnd(tables, submitted.accepted(), returns);
+            decideReviewsUntilAllEnded(tables, submitted.accepted(), returns);
             List<Long> injectionCounts = provider.injectionCounts();
             // Clears the faults, because one of them hides refunds from the provider's answers, and the report must
             // count those too.
@@ -93,8 +93,8 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
     }
 
     /**
-     * Leaves two refunds in manual review, because the provider reports a wrong amount for them. One waits for a
-     * decision, and the other for the approval of a proposed decision.
+     * Leaves two refunds in manual review, by making the provider reply with wrong amounts. One waits for an operator's decision, and the
+     * other for a second operator to approve a decision.
      */
     void leaveTwoRefundsInReview() {
         List<ShopPayment> payments = List.of(
@@ -104,29 +104,28 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
         register(payments);
         provider.inject(payments.stream().map(FaultScenario::causingReview).toList());
         List<RefundRequest> requests = payments.stream()
-                .map(shopPayments -> new RefundRequest(
+                .map(payment -> new RefundRequest(
                         stack.caller().caller(),
-                        shopPayments.paymentId().replace("pay", "refund"),
-                        shopPayments.paymentId(),
-                        shopPayments.capturedMinor(),
-                        shopPayments.currency(),
+                        payment.paymentId().replace("pay", "refund"),
+                        payment.paymentId(),
+                        payment.capturedMinor(),
+                        payment.currency(),
                         "arrived damaged",
                         null))
                 .toList();
         submit(requests, () -> {});
-        DemoOperators reviewer = new DemoOperators(stack);
+        DemoOperators operators = new DemoOperators(stack);
         long deadline = System.nanoTime() + STALL_TIMEOUT.toNanos();
-        while (reviewer.openReviewCount() < requests.size() && System.nanoTime() < deadline) {
+        while (operators.openReviewCount() < requests.size() && System.nanoTime() < deadline) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
-        reviewer.proposeConfirmingPaid(requests.getLast());
+        operators.proposeConfirmingPaid(requests.getLast());
         out.printf(
                 Locale.ROOT,
                 "%n%d more refunds are left waiting for a person at the desk%n",
-                reviewer.openReviewCount());
+                operators.openReviewCount());
     }
 
-    /** Registers the payments with the application, as the shop's checkout would. */
     private void register(List<ShopPayment> orders) {
         HttpRefundClient shop = Demo.client(stack);
         for (ShopPayment order : orders) {
@@ -139,8 +138,8 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
     }
 
     private RefundSubmitter.Result submit(List<RefundRequest> requests, Runnable atHalfWay) {
-        try (RefundSubmitter submission = new RefundSubmitter(stack)) {
-            return submission.submit(requests, atHalfWay);
+        try (RefundSubmitter submitter = new RefundSubmitter(stack)) {
+            return submitter.submit(requests, atHalfWay);
         }
     }
 
@@ -153,30 +152,29 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
      * Waits until all accepted refunds have ended, and {@code returned} of them have failed or were sent back by the bank. Meanwhile it
      * plays the operators who decide manual reviews.
      */
-    private void awaitEnd(ApplicationTables tables, List<RefundRequest> accepted, long returned) {
-        DemoOperators reviewer = new DemoOperators(stack);
+    private void decideReviewsUntilAllEnded(ApplicationTables tables, List<RefundRequest> accepted, long returned) {
+        DemoOperators operators = new DemoOperators(stack);
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
         long stuckAt = System.nanoTime() + STALL_TIMEOUT.toNanos();
         try (ProgressDisplay bar = new ProgressDisplay("closing", accepted.size())) {
             while (System.nanoTime() < deadline) {
                 Map<String, Long> states = tables.countRefundsByState();
                 bar.stepTo(accepted.size() - Report.countUnfinished(states));
-                // Failed refunds count too: if the provider's reply is lost and the money comes back before the
-                // application asks again, the
-                // refund ends as failed, not as returned.
+                // Failed refunds count as returned too: if the provider's reply is lost and the bank sends the money
+                // back before the application asks again, the refund ends as failed.
                 if (Report.countUnfinished(states) == 0 && tables.countFailedOrReturned() >= returned) {
                     return;
                 }
                 if (provider.hasIdempotencyKeys()) {
-                    reviewer.lookUpAgain();
+                    operators.lookUpAgain();
                 } else {
-                    requestAgain(reviewer.decideByRefundedTotal());
+                    requestReplacements(operators.decideByRefundedTotal());
                 }
                 // On a busy machine, Temporal's embedded test server can refuse a workflow run's tasks for ever
                 // ("invalid history builder state"). Restarting the workflows gets them going again.
                 if (stack.temporal().isEmbedded() && System.nanoTime() > stuckAt) {
                     out.println("the embedded Temporal server may have lost track of a run: starting new runs");
-                    accepted.forEach(reviewer::restartWorkflow);
+                    accepted.forEach(operators::restartWorkflow);
                     stuckAt = System.nanoTime() + STALL_TIMEOUT.toNanos();
                 }
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
@@ -184,7 +182,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
         }
     }
 
-    private void requestAgain(List<RefundRequest> unsent) {
+    private void requestReplacements(List<RefundRequest> unsent) {
         if (!unsent.isEmpty()) {
             unsent.forEach(request ->
                     out.println("a request never left, and operators have ended its refund; the shop asks again: "

@@ -31,9 +31,7 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
         this(List.of(fault), description, outcome);
     }
 
-    /**
-     * Returns the scenarios for a provider with idempotency keys. Some hit every n-th request; the others each hit one of {@code payments}.
-     */
+    /** The scenarios for a provider with idempotency keys. Some hit every n-th request; the others each hit one of {@code payments}. */
     static List<FaultScenario> withIdempotencyKeys(
             List<RefundRequest> requests, List<ShopPayment> payments, boolean hasLookUp) {
         List<FaultScenario> scenarios = new ArrayList<>(List.of(

@@ -8,14 +8,13 @@ import java.util.Map;
 interface FaultyProvider {
 
     /** Captures the payment at the provider. Idempotent. */
-    void capture(ShopPayment order);
+    void capture(ShopPayment payment);
 
     /** Whether the provider can be asked what became of a refund. */
     default boolean hasLookUp() {
         return true;
     }
 
-    /** Whether the provider accepts an idempotency key with each refund. */
     default boolean hasIdempotencyKeys() {
         return true;
     }
@@ -27,8 +26,8 @@ interface FaultyProvider {
     List<Long> injectionCounts();
 
     /** Totals by payment id the refunds that were paid, without those whose money came back. */
-    Map<String, RefundTotal> paidByPayment(List<ShopPayment> orders);
+    Map<String, RefundTotal> paidByPayment(List<ShopPayment> payments);
 
     /** Totals by payment id the refunds that were paid, but whose money then came back. */
-    Map<String, RefundTotal> returnedByPayment(List<ShopPayment> orders);
+    Map<String, RefundTotal> returnedByPayment(List<ShopPayment> payments);
 }

@@ -54,10 +54,7 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
     private static final Duration TIME_LIMIT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    /**
-     * Runs the demo. Returns whether A's late reply was kept as evidence, A's update of the refund was refused, and the refund was paid
-     * once.
-     */
+    /** Runs the demo. Returns whether A's late reply was kept as evidence, A's update was refused, and the refund was paid once. */
     boolean run() {
         out.printf("%nOne worker stalls, and wakes too late%n");
         ledger.capture(PAYMENT);

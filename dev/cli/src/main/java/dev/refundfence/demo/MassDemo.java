@@ -38,7 +38,7 @@ final class MassDemo {
     private static final Duration SINGLE_REFUND_INTERVAL = Duration.ofSeconds(3);
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
     private static final int SINGLES_DURING_PAUSE = 5;
-    private static final Map<String, Long> EXPECTED_ACTIONS =
+    private static final Map<String, Long> EXPECTED_OPERATOR_ACTIONS =
             Map.of("upload_batch", 1L, "approve_batch", 1L, "pause_batch", 1L, "resume_batch", 1L, "report_top_up", 1L);
 
     private record Progress(Map<String, Long> outcomes, Map<String, Long> needs_person) {}
@@ -76,7 +76,7 @@ final class MassDemo {
 
     /**
      * Runs the batch through kills, a pause and an empty balance at Stripe. Returns whether Stripe has paid every line
-     * once, the result file agrees, and operators had to do nothing beyond {@link #EXPECTED_ACTIONS}. Throws
+     * once, the result file agrees, and operators had to do nothing beyond {@link #EXPECTED_OPERATOR_ACTIONS}. Throws
      * {@link IllegalStateException} if the batch stands still, or a phase ended before its kill.
      */
     boolean run(Set<Phase> killPhases, Path result) throws IOException {
@@ -108,7 +108,7 @@ final class MassDemo {
         return comparison.differences() == 0
                 && comparison.atProvider().count() == event.ticketCount
                 && didPauseStopSends
-                && actions.equals(EXPECTED_ACTIONS)
+                && actions.equals(EXPECTED_OPERATOR_ACTIONS)
                 && reviews == 0;
     }
 

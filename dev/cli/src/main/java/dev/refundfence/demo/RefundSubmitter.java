@@ -38,7 +38,6 @@ final class RefundSubmitter implements AutoCloseable {
     /** {@code refusals}: for each request that was not accepted, its key and the reason, ready to print. */
     record Result(List<RefundRequest> accepted, List<String> refusals) {
 
-        /** The accepted requests, summed by payment. */
         Map<String, RefundTotal> totalsByPayment() {
             Map<String, RefundTotal> asked = new HashMap<>();
             accepted.forEach(request -> asked.merge(
@@ -93,7 +92,7 @@ final class RefundSubmitter implements AutoCloseable {
                         }
                     }))
                     .toList();
-            asked.forEach(order -> await(order, "a refund request failed"));
+            asked.forEach(task -> await(task, "a refund request failed"));
             if (!requests.isEmpty()) {
                 await(halfWayTask, "the action half way through the requests failed");
             }
@@ -113,9 +112,7 @@ final class RefundSubmitter implements AutoCloseable {
 
     private Acceptance request(RefundRequest request, Future<?> halfWayTask) {
         for (int tries = 1; ; tries++) {
-            // Fails early if the half-way action (the application's restart) has failed. Otherwise each request would
-            // time out and hide
-            // why.
+            // Fails at once if the half-way action (the application's restart) has failed; a time-out would hide why.
             if (halfWayTask.state() == Future.State.FAILED) {
                 throw new IllegalStateException(
                         "the action half way through the requests failed", halfWayTask.exceptionNow());

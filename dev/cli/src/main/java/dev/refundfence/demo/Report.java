@@ -7,15 +7,9 @@ import java.util.Objects;
 import java.util.TreeSet;
 
 /**
- * The demo's result. It compares three independent records: what was requested, what the provider paid, and what the application recorded
- * as paid (booked). Except for {@code states}, each map's key is the payment's id.
- *
- * @param currencyByPayment each payment's currency
- * @param requested the accepted refund requests
- * @param paid the refunds that the provider paid, without returned ones
- * @param returned the refunds whose money came back to the provider
- * @param booked the refunds that the application booked, without returned ones
- * @param countsByState how many refunds are in each state
+ * The demo's result. It compares three independent records: the refund requests that were accepted, what the provider paid, and what the
+ * application recorded as paid (booked). Refunds whose money came back to the provider are only in {@code requested} and {@code returned}.
+ * Every map except {@code countsByState} has the payment's id as its key.
  */
 record Report(
         Map<String, String> currencyByPayment,
@@ -29,14 +23,13 @@ record Report(
     private static final int MAX_PRINTED_DIFFERENCES = 10;
     private static final String REVIEW_STATE = "manual_review";
 
-    /** Counts the payments for which the requested, paid and booked refunds do not agree. */
     long differences() {
         return currencyByPayment.keySet().stream()
                 .filter(payment -> !recordsAgree(payment))
                 .count();
     }
 
-    /** Counts the refunds at the provider beyond those that were requested. */
+    /** Counts the refunds that the provider has paid beyond those that were requested. */
     long duplicates() {
         return currencyByPayment.keySet().stream()
                 .mapToLong(payment -> Math.max(
@@ -49,15 +42,15 @@ record Report(
     }
 
     boolean passed() {
-        return differences() == 0 && duplicates() == 0 && countOpen(countsByState) == 0 && countInReview() == 0;
+        return differences() == 0 && duplicates() == 0 && countInProgress(countsByState) == 0 && countInReview() == 0;
     }
 
     /** Counts the refunds that are still waiting, running or in manual review. */
     static long countUnfinished(Map<String, Long> states) {
-        return countOpen(states) + states.getOrDefault(REVIEW_STATE, 0L);
+        return countInProgress(states) + states.getOrDefault(REVIEW_STATE, 0L);
     }
 
-    private static long countOpen(Map<String, Long> states) {
+    private static long countInProgress(Map<String, Long> states) {
         return states.getOrDefault("ready", 0L) + states.getOrDefault("running", 0L);
     }
 
@@ -80,7 +73,7 @@ record Report(
         out.printf(
                 Locale.ROOT,
                 "%nopen: %d   in review: %d   differences: %d   duplicates: %d%n",
-                countOpen(countsByState),
+                countInProgress(countsByState),
                 countInReview(),
                 differences(),
                 duplicates());

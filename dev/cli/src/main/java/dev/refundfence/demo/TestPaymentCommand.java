@@ -76,9 +76,8 @@ final class TestPaymentCommand implements Callable<Integer> {
         var ledger = new DemoLedger(
                 Objects.requireNonNull(addresses.get("ledger")),
                 new Signer("refunds", SigningSecret.of(LoginFile.ledgerSecret(LocalStack.folder()))));
-        // The ledger is called first, because it refuses a reused id with another amount. The application would not
-        // notice that mistake: it
-        // takes a higher amount as a further capture.
+        // The ledger is called first, because it refuses a reused id with another amount. The application would take a
+        // higher amount as a further capture, and miss the mistake.
         ledger.capture(new ShopPayment(id, "ledger", payment.providerPaymentId(), captured.minor(), currency));
         if (new HttpRefundClient(application, StackCaller.NAME, LoginFile.callerSecret(LocalStack.folder()))
                         .register(payment)

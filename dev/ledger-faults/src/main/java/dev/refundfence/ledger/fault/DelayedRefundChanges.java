@@ -27,10 +27,10 @@ class DelayedRefundChanges implements DisposableBean {
 
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("delayed-changes").daemon().factory());
-    private final Bookkeeper book;
+    private final Bookkeeper bookkeeper;
 
-    DelayedRefundChanges(Bookkeeper book) {
-        this.book = book;
+    DelayedRefundChanges(Bookkeeper bookkeeper) {
+        this.bookkeeper = bookkeeper;
     }
 
     void schedule(long millis, EntryKey refund, Function<Bookkeeper, ChangeResult> change) {
@@ -40,7 +40,7 @@ class DelayedRefundChanges implements DisposableBean {
 
     private void applyChange(EntryKey refund, Function<Bookkeeper, ChangeResult> change) {
         try {
-            LOG.info("delayed change of {}: {}", refund, change.apply(book));
+            LOG.info("delayed change of {}: {}", refund, change.apply(bookkeeper));
         } catch (Busy | DatabaseFailedException | CommitUnknownException outage) {
             LOG.warn("delayed change of {} will be retried: {}", refund, outage.getMessage());
             schedule(RETRY_MILLIS, refund, change);

@@ -50,8 +50,8 @@ class ExpiringKeys {
      */
     void expireIfDue(EntryKey key) {
         Instant expiry = expiries.get(key);
-        // Only one of several concurrent requests may rename: a second would rename the entry that the first has just
-        // booked.
+        // Only one of several concurrent requests may rename: a second would rename the new refund that the first has
+        // just stored under the key.
         if (expiry == null || expiry.isAfter(clock.instant()) || !expiries.remove(key, expiry)) {
             return;
         }
@@ -86,8 +86,8 @@ class ExpiringKeys {
     }
 
     /**
-     * The start of the name that an entry gets when its key expires; a UUID follows. A long key is cut and gets a hash
-     * of itself, so that the name fits the column and stays unique.
+     * The start of the generated key that replaces an expired one; a UUID follows. A long key is cut and gets a hash of itself, so that the
+     * result fits the column and stays unique.
      */
     private static String expiredPrefix(String key) {
         String name = key.length() <= MAX_UNSHORTENED_KEY_LENGTH

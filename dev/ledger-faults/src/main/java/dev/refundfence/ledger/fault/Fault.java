@@ -26,19 +26,18 @@ final class Fault {
     private long injectedCount;
 
     /** {@code spec} must be validated already. {@code seed} drives this fault's random choice of requests, and differs for each fault. */
-    Fault(FaultKind kind, InjectionPoint moment, FaultSpec spec, long seed) {
+    Fault(FaultKind kind, InjectionPoint point, FaultSpec spec, long seed) {
         this.kind = kind;
-        this.injectionPoint = moment;
+        this.injectionPoint = point;
         this.spec = spec;
         this.seed = seed;
     }
 
-    /** The length of the delay that this fault causes, in milliseconds; 0 if not given. */
     long delayMillis() {
         return Objects.requireNonNullElse(spec.ms(), 0L);
     }
 
-    /** The error added to a reported amount, in minor units. */
+    /** The error that this fault adds to the amounts in the ledger's reply, in minor units. */
     long amountErrorMinor() {
         return Objects.requireNonNullElse(spec.byMinor(), 1L);
     }

@@ -41,7 +41,6 @@ enum FaultKind {
         LOOK_UP_REPLY_BODY
     }
 
-    /** The point at which this fault is injected into a refund request. */
     final InjectionPoint refundInjectionPoint;
 
     /** The point at which this fault is injected into a look-up; null if it does not apply to look-ups. */

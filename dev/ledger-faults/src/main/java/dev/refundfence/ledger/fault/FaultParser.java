@@ -26,25 +26,24 @@ final class FaultParser {
     }
 
     /**
-     * @param seed the seed of this fault's random choices
-     * @throws ProblemException that names the field and what it must be
+     * Throws a {@link ProblemException} that names the invalid field and what it must be. {@code seed} drives the fault's random choices.
      */
     Fault parse(long seed) {
         FaultKind kind = Stream.of(FaultKind.values())
                 .filter(known -> known.jsonName().equals(spec.kind()))
                 .findFirst()
                 .orElseThrow(() -> invalid("do", "one of " + String.join(", ", FaultKind.jsonNames())));
-        InjectionPoint moment = switch (Objects.requireNonNullElse(spec.on(), "refund")) {
+        InjectionPoint point = switch (Objects.requireNonNullElse(spec.on(), "refund")) {
             case "refund" -> kind.refundInjectionPoint;
             case "look_up" -> kind.lookUpInjectionPoint;
             default -> throw invalid("on", "refund (the default) or look_up");
         };
-        if (moment == null) {
+        if (point == null) {
             throw invalid("on", "left out: " + kind.jsonName() + " applies only to refunds");
         }
         checkRequestSelectors();
         checkOptions(kind);
-        return new Fault(kind, moment, spec, seed);
+        return new Fault(kind, point, spec, seed);
     }
 
     private void checkRequestSelectors() {

@@ -32,8 +32,7 @@ class FaultPlan {
     private static final Logger LOG = LoggerFactory.getLogger(FaultPlan.class);
     private static final int MAX_FAULTS = 100;
 
-    // The keys of the refunds that are hidden from look-ups, and until when.
-    private final Map<String, Instant> hiddenUntilByKey = new ConcurrentHashMap<>();
+    private final Map<String, Instant> hiddenUntilByRefundKey = new ConcurrentHashMap<>();
     private final Clock clock;
     private volatile Plan active = new Plan(0, List.of(), new CountDownLatch(1));
 
@@ -44,18 +43,10 @@ class FaultPlan {
     /** The latch {@code replaced} opens when a new plan is set, which wakes the requests that this plan's faults are delaying. */
     private record Plan(long seed, List<Fault> faults, CountDownLatch replaced) {}
 
-    /**
-     * The plan as the HTTP API returns it.
-     *
-     * @param seed the seed of the random choices; the same plan and seed affect the same requests
-     */
+    /** The plan as the HTTP API returns it. The same faults with the same random {@code seed} affect the same requests. */
     record PlanResponse(long seed, List<FaultResponse> faults) {}
 
-    /**
-     * One fault as the HTTP API returns it.
-     *
-     * @param injected how often it was injected under this plan
-     */
+    /** One fault as the HTTP API returns it, with how often it was injected under this plan. */
     record FaultResponse(@JsonUnwrapped FaultSpec fault, long injected) {}
 
     /** Replaces all faults, which resets their injection counts, ends running delays and makes hidden refunds visible again. */
@@ -71,7 +62,7 @@ class FaultPlan {
         Plan before = active;
         active = new Plan(seed, faults, new CountDownLatch(1));
         before.replaced().countDown();
-        hiddenUntilByKey.clear();
+        hiddenUntilByRefundKey.clear();
         LOG.info("Faults: {}, seed {}", faults.size(), seed);
         return toResponse();
     }
@@ -86,12 +77,12 @@ class FaultPlan {
     }
 
     /**
-     * The faults to inject at this moment, in the plan's order. The stream is lazy, so if one fault ends the request,
-     * the later ones are not counted as injected.
+     * The faults to inject at this point of the request, in the plan's order. The stream is lazy, so if one fault ends the request, the
+     * later ones are not counted as injected.
      */
-    Stream<Fault> selectFaults(InjectionPoint moment, CandidateRequest target) {
+    Stream<Fault> selectFaults(InjectionPoint point, CandidateRequest target) {
         return active.faults().stream()
-                .filter(fault -> fault.injectionPoint == moment)
+                .filter(fault -> fault.injectionPoint == point)
                 .filter(fault -> fault.selectAndCount(target));
     }
 
@@ -111,14 +102,13 @@ class FaultPlan {
 
     /** Hides the refund from look-ups for {@code ms} milliseconds; if null, until the plan is replaced. */
     void hide(String key, @Nullable Long ms) {
-        hiddenUntilByKey.put(key, ms == null ? Instant.MAX : clock.instant().plusMillis(ms));
+        hiddenUntilByRefundKey.put(key, ms == null ? Instant.MAX : clock.instant().plusMillis(ms));
     }
 
     boolean isHidden(String key) {
-        return hiddenUntilByKey.getOrDefault(key, Instant.MIN).isAfter(clock.instant());
+        return hiddenUntilByRefundKey.getOrDefault(key, Instant.MIN).isAfter(clock.instant());
     }
 
-    /** The JSON of a plan. */
     static final class PlanBody {
 
         @JsonProperty

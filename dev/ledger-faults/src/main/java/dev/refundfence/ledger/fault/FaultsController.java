@@ -33,23 +33,18 @@ class FaultsController implements WebMvcConfigurer {
 
     private final FaultPlan plan;
     private final MovedMoney movedMoney;
-    private final Bookkeeper book;
+    private final Bookkeeper bookkeeper;
 
-    FaultsController(FaultPlan plan, MovedMoney movedMoney, Bookkeeper book) {
+    FaultsController(FaultPlan plan, MovedMoney movedMoney, Bookkeeper bookkeeper) {
         this.plan = plan;
         this.movedMoney = movedMoney;
-        this.book = book;
+        this.bookkeeper = bookkeeper;
     }
 
     /** The totals that were debited, refunded and taken back under one idempotency key, whatever the faulty replies said. */
     record Movements(List<MovedMoney.Total> items) {}
 
-    /**
-     * The result of a forced status change.
-     *
-     * @param applied whether the status changed
-     * @param answer the refund afterwards
-     */
+    /** Whether the request changed the refund's status ({@code applied}), and the refund as it is afterwards ({@code answer}). */
     record StatusChangeResponse(boolean applied, EntryResult answer) {}
 
     @Override
@@ -77,9 +72,9 @@ class FaultsController implements WebMvcConfigurer {
         StatusChangeBody body = RequestReader.readBody(request, StatusChangeBody.class);
         EntryKey refund = new EntryKey(body.caller(), body.txId());
         ChangeResult changed = switch (body.change()) {
-            case "ok" -> book.finishPendingRefund(refund, PendingOutcome.OK);
-            case "failed" -> book.finishPendingRefund(refund, PendingOutcome.FAILED);
-            case "return" -> book.returnRefund(refund);
+            case "ok" -> bookkeeper.finishPendingRefund(refund, PendingOutcome.OK);
+            case "failed" -> bookkeeper.finishPendingRefund(refund, PendingOutcome.FAILED);
+            case "return" -> bookkeeper.returnRefund(refund);
             default -> throw StrictJson.invalid("the field change must be ok, failed or return");
         };
         return switch (changed) {

@@ -89,12 +89,12 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
         timedPending.ifPresent(pending -> delayedChanges.schedule(
                 pending.delayMillis(),
                 refund.refund(),
-                book -> book.finishPendingRefund(refund.refund(), pending.pendingOutcome())));
+                keeper -> keeper.finishPendingRefund(refund.refund(), pending.pendingOutcome())));
         plan.selectFaults(InjectionPoint.AFTER_EXECUTION, target).forEach(fault -> {
             switch (fault.kind) {
                 case RETURN ->
                     delayedChanges.schedule(
-                            fault.delayMillis(), refund.refund(), book -> book.returnRefund(refund.refund()));
+                            fault.delayMillis(), refund.refund(), keeper -> keeper.returnRefund(refund.refund()));
                 case FORGET_KEY -> expiringKeys.expireAfter(refund.refund(), fault.spec.ms());
                 default -> throw new IllegalStateException("not a fault of an executed refund: " + fault.kind);
             }
@@ -126,8 +126,8 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
                 : null;
     }
 
-    private void inject(InjectionPoint moment, CandidateRequest target, HttpServletRequest request) {
-        plan.selectFaults(moment, target).forEach(fault -> {
+    private void inject(InjectionPoint point, CandidateRequest target, HttpServletRequest request) {
+        plan.selectFaults(point, target).forEach(fault -> {
             switch (fault.kind) {
                 case CUT_REPLY -> ((Runnable) request.getAttribute(CuttableConnections.CUT_CONNECTION_ATTRIBUTE)).run();
                 case DELAY_AFTER -> plan.pause(fault);
@@ -139,9 +139,9 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
         });
     }
 
-    private EntryResult withWrongAmount(EntryResult answer, InjectionPoint moment, CandidateRequest target) {
-        // Only wrong_amount faults exist at these moments. If several apply, their errors add up.
-        long errorMinor = plan.selectFaults(moment, target)
+    private EntryResult withWrongAmount(EntryResult answer, InjectionPoint point, CandidateRequest target) {
+        // Only wrong_amount faults are injected into a reply's body. If several apply, their errors add up.
+        long errorMinor = plan.selectFaults(point, target)
                 .mapToLong(Fault::amountErrorMinor)
                 .sum();
         return errorMinor == 0

@@ -31,8 +31,7 @@ class FaultyWebhookSender implements WebhookSender {
     }
 
     /**
-     * Sets the fault for this refund's webhooks. Call it before the refund is booked, because its event may be sent as
-     * soon as the booking commits.
+     * Sets the fault for this refund's webhooks. Call it before the refund is stored, because a webhook may leave right after that commit.
      */
     void setFault(String key, FaultKind fault) {
         if (fault == FaultKind.WEBHOOK_FIRST) {
@@ -70,7 +69,7 @@ class FaultyWebhookSender implements WebhookSender {
     private DeliveryResult sendWithFault(Webhook webhook, DueEvent event, @Nullable FaultKind fault) {
         return switch (fault) {
             case null -> real.send(webhook, event);
-            // Reported as delivered, so it is never retried.
+            // Nothing is sent, but the ledger takes the webhook as delivered and never retries it.
             case WEBHOOK_NEVER -> new Delivered();
             case WEBHOOK_TWICE -> {
                 DeliveryResult first = real.send(webhook, event);

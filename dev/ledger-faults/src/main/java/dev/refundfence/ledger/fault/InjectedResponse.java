@@ -38,7 +38,6 @@ final class InjectedResponse extends RuntimeException {
                 .body(problemJson(HttpStatus.INTERNAL_SERVER_ERROR, "fault_on_request")));
     }
 
-    /** A proxy's HTML error page. */
     static InjectedResponse badGateway() {
         return new InjectedResponse(ResponseEntity.status(HttpStatus.BAD_GATEWAY)
                 .contentType(MediaType.TEXT_HTML)

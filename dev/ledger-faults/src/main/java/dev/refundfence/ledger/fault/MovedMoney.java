@@ -35,24 +35,19 @@ class MovedMoney {
         this.transactions = transactions;
     }
 
-    /**
-     * The number and sum of the debits, refunds or refund reversals in one currency.
-     *
-     * @param op {@code DEBIT}, {@code REFUND} or {@code RETURN}
-     * @param sumMinor minor units of {@code currency}
-     */
+    /** The number and sum of the debits ({@code op} is DEBIT), refunds (REFUND) or refund reversals (RETURN) in one currency. */
     record Total(String currency, String op, long count, long sumMinor) {}
 
     /** The totals for this idempotency key over all callers, including rows that {@link ExpiringKeys} renamed when the key expired. */
     List<Total> totals(String key) {
         Condition hasKey = ExpiringKeys.hasOrHadKey(key);
-        Condition booked = EVER_SUCCEEDED
+        Condition hasMovedMoney = EVER_SUCCEEDED
                 .and(WALLET_TX.OP.in(Op.DEBIT.name(), Op.REFUND.name()))
                 .and(MOVED_AMOUNT.gt(0L))
                 .and(hasKey);
         var movements = DSL.select(WALLET_TX.CURRENCY, WALLET_TX.OP, MOVED_AMOUNT.as("amount"))
                 .from(WALLET_TX)
-                .where(booked)
+                .where(hasMovedMoney)
                 .unionAll(DSL.select(WALLET_TX.CURRENCY, DSL.inline(RETURN_OP), WALLET_TX.AMOUNT_MINOR)
                         .from(WALLET_TX)
                         .where(IS_RETURNED)

@@ -20,13 +20,13 @@ import org.springframework.web.context.request.RequestContextHolder;
 class PreExecutionFaults implements Function<EntryRequest, RefundTiming> {
 
     private final FaultPlan plan;
-    private final Bookkeeper book;
+    private final Bookkeeper bookkeeper;
     private final FaultyWebhookSender webhooks;
     private final ExpiringKeys expiringKeys;
 
-    PreExecutionFaults(FaultPlan plan, Bookkeeper book, FaultyWebhookSender webhooks, ExpiringKeys expiringKeys) {
+    PreExecutionFaults(FaultPlan plan, Bookkeeper bookkeeper, FaultyWebhookSender webhooks, ExpiringKeys expiringKeys) {
         this.plan = plan;
-        this.book = book;
+        this.bookkeeper = bookkeeper;
         this.webhooks = webhooks;
         this.expiringKeys = expiringKeys;
     }
@@ -40,7 +40,7 @@ class PreExecutionFaults implements Function<EntryRequest, RefundTiming> {
         EntryKey key = refund.key();
         expiringKeys.expireIfDue(key);
         CandidateRequest target =
-                new CandidateRequest(key.txId(), refund.refTx(), book.find(key).isPresent());
+                new CandidateRequest(key.txId(), refund.refTx(), bookkeeper.find(key).isPresent());
         plan.selectFaults(InjectionPoint.REQUEST_RECEIVED, target).forEach(this::inject);
         Optional<Fault> pending = target.replay() ? Optional.empty() : injectIntoFirstRequest(key.txId(), target);
         new CurrentRefund(key, pending).storeInRequest();
