@@ -16,7 +16,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 @SpringBootApplication
 public class LedgerApplication {
 
-    /** {@code arguments} may contain {@code verify}, and any {@code --key=value} that overrides a setting. */
     public static void main(String[] arguments) {
         // Libraries format numbers and change case in the default locale; the build checks only our own code.
         Locale.setDefault(Locale.ROOT);
@@ -44,7 +43,6 @@ public class LedgerApplication {
         }
     }
 
-    /** Unwraps a {@link LedgerStartException} from Spring's bean creation exceptions. */
     private static RuntimeException unwrapStartFailure(BeansException failed) {
         Throwable cause = failed;
         while (cause != null && !(cause instanceof LedgerStartException)) {

@@ -118,9 +118,7 @@ class LedgerConfiguration implements WebMvcConfigurer {
         return new ApiDocumentCustomizer("Ledger", List.of(Reason.values()), ApiDocumentCustomizer::requireSignature);
     }
 
-    /**
-     * Responds with JSON regardless of the Accept header. A 406 would come after the booking, and report a failure although money moved.
-     */
+    /** Always responds with JSON. A 406 for the Accept header would come after the request was executed, although money has moved. */
     @Override
     public void configureContentNegotiation(ContentNegotiationConfigurer negotiation) {
         negotiation.ignoreAcceptHeader(true).defaultContentType(MediaType.APPLICATION_JSON);

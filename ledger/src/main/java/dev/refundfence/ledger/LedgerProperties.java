@@ -65,18 +65,10 @@ record LedgerProperties(
         }
     }
 
-    /**
-     * The validated settings.
-     *
-     * @param webhooks by the caller's name; callers without a webhook are absent
-     */
+    /** The validated settings. {@code webhooks} is keyed by the caller's name, and omits callers without a webhook. */
     record Validated(SignatureVerifier verifier, Map<String, Webhook> webhooks) {}
 
-    /**
-     * Validates the settings.
-     *
-     * @throws LedgerStartException listing every validation error
-     */
+    /** Throws a {@link LedgerStartException} that lists every validation error, if there are any. */
     Validated validate() {
         List<String> errors = new ArrayList<>();
         Map<String, List<SigningSecret>> secrets = new TreeMap<>();

@@ -4,10 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/**
- * The ledger refuses to start, because its settings or its database are unsuitable. The exception carries the problem,
- * the fix and the exit status.
- */
+/** The ledger refuses to start, because its settings or its database are unsuitable. Carries the fix and the exit status. */
 public final class LedgerStartException extends RuntimeException {
 
     static final String DATABASE_FIX =
@@ -28,9 +25,9 @@ public final class LedgerStartException extends RuntimeException {
     private final String suggestedFix;
     private final int exitCode;
 
-    private LedgerStartException(String message, String action, int exitCode, @Nullable Throwable cause) {
+    private LedgerStartException(String message, String fix, int exitCode, @Nullable Throwable cause) {
         super(message, cause);
-        this.suggestedFix = action;
+        this.suggestedFix = fix;
         this.exitCode = exitCode;
     }
 

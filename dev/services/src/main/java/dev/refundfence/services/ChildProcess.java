@@ -25,12 +25,10 @@ public final class ChildProcess {
             + " exec \"$@\" </dev/null 3<&-";
 
     /**
-     * What to run.
+     * What to run. {@code name} appears in messages, and the process's output is appended to {@code log}.
      *
-     * @param name the program's name in messages
      * @param arguments the program and its arguments
      * @param environment added to this JVM's environment, from which the {@link ProductionVariables} are removed first
-     * @param log the file to which its standard output and error are appended
      */
     public record Command(String name, List<String> arguments, Map<String, String> environment, Path log) {
         public Command {
@@ -81,16 +79,11 @@ public final class ChildProcess {
         }
     }
 
-    /**
-     * Runs a program to its end.
-     *
-     * @throws ServiceMissingException if it fails or takes too long, with what its log says
-     */
+    /** Runs a program to its end. Throws {@link ServiceMissingException}, quoting its log, if it fails or takes too long. */
     static void run(List<String> command, Path log, Duration atMost) {
         run(command, Map.of(), log, atMost);
     }
 
-    /** Runs a program to its end, with these additional environment variables. */
     static void run(List<String> command, Map<String, String> environment, Path log, Duration atMost) {
         ChildProcess child = start(new Command(command.getFirst(), command, environment, log), Duration.ofSeconds(5));
         if (child.await(atMost) != 0) {
@@ -110,9 +103,7 @@ public final class ChildProcess {
         return command.log();
     }
 
-    /**
-     * The first three errors in the process's log, for a message about its failure; without any, the log's last line.
-     */
+    /** The first three errors in the process's log, for a message about its failure; without any, the log's last line. */
     String errorSummary() {
         List<String> lines = Folders.lines(log(), logSizeAtStart);
         List<String> errors = lines.stream()
@@ -177,9 +168,9 @@ public final class ChildProcess {
     }
 
     /** Suspends the process with SIGSTOP, or resumes it with SIGCONT, if it is alive. Java's process API can send neither signal. */
-    void setSuspended(boolean frozen) {
+    void setSuspended(boolean suspended) {
         if (isAlive()) {
-            run(List.of("sh", "-c", "kill -" + (frozen ? "STOP " : "CONT ") + pid()), log(), Duration.ofSeconds(10));
+            run(List.of("sh", "-c", "kill -" + (suspended ? "STOP " : "CONT ") + pid()), log(), Duration.ofSeconds(10));
         }
     }
 

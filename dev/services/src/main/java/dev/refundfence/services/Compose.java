@@ -22,7 +22,7 @@ final class Compose {
 
     private final StackPlan plan;
     private final Path log;
-    private final String project;
+    private final String projectName;
     private final Map<String, String> variables;
 
     private Compose(StackPlan plan) {
@@ -33,8 +33,8 @@ final class Compose {
         if (!Files.exists(name)) {
             Folders.write(name, "refund-fence-up-" + Randoms.alphanumeric(8));
         }
-        project = Folders.lines(name).getFirst();
-        // The project's .env is not used: it has the secrets of a "docker compose up" that is run by hand.
+        projectName = Folders.lines(name).getFirst();
+        // The checkout's .env file is not used, because its secrets belong to a "docker compose up" run by hand.
         variables = readOrCreateSecrets(plan.folder().resolve("compose.env"), log);
         plan.ports().forEach((port, number) -> variables.put(port.variable(), "" + number));
     }
@@ -45,7 +45,7 @@ final class Compose {
             return Optional.empty();
         }
         Compose compose = new Compose(plan);
-        ChildProcess down = compose.start("down");
+        ChildProcess down = compose.startCompose("down");
         if (down.await(DOWN_TIMEOUT) != 0) {
             progress.say("docker: skipped, compose says: " + down.errorSummary());
             return Optional.empty();
@@ -53,7 +53,6 @@ final class Compose {
         return Optional.of(compose);
     }
 
-    /** Whether the stack in this folder has kept its data in Docker's volumes. */
     static boolean hasData(Path folder) {
         return Files.exists(folder.resolve(HAS_DATA_MARKER));
     }
@@ -62,11 +61,11 @@ final class Compose {
     Optional<Servers> up(Progress progress) {
         progress.say("docker: compose brings up database and temporal (log " + log + ")");
         // If the start below is interrupted, there is no server object to close, so remove the containers at exit.
-        AtExit.add(() -> start("down").await(DOWN_TIMEOUT));
-        ChildProcess up = start("up", "--detach", "--wait", "database", "temporal");
+        AtExit.add(() -> startCompose("down").await(DOWN_TIMEOUT));
+        ChildProcess up = startCompose("up", "--detach", "--wait", "database", "temporal");
         if (up.await(UP_TIMEOUT) != 0) {
             progress.say("docker: skipped, compose says: " + up.errorSummary());
-            start("down").await(DOWN_TIMEOUT);
+            startCompose("down").await(DOWN_TIMEOUT);
             return Optional.empty();
         }
         Folders.write(plan.folder().resolve(HAS_DATA_MARKER), "");
@@ -82,7 +81,7 @@ final class Compose {
     }
 
     private ServerControl stopControl(String service) {
-        return () -> start("down", service).await(DOWN_TIMEOUT);
+        return () -> startCompose("down", service).await(DOWN_TIMEOUT);
     }
 
     /** Reads the secrets in the file, after generating the missing ones. */
@@ -97,8 +96,8 @@ final class Compose {
         return secrets;
     }
 
-    private ChildProcess start(String... arguments) {
-        List<String> command = new ArrayList<>(List.of("docker", "compose", "--project-name", project, "--file"));
+    private ChildProcess startCompose(String... arguments) {
+        List<String> command = new ArrayList<>(List.of("docker", "compose", "--project-name", projectName, "--file"));
         command.add(Folders.home().resolve("docker-compose.yml").toString());
         command.addAll(List.of(arguments));
         return ChildProcess.start(

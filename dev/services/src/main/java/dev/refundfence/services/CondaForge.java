@@ -41,9 +41,7 @@ public enum CondaForge {
                 .orElseThrow(() -> new ServiceMissingException(NO_INSTALLER)));
     }
 
-    /**
-     * The program on the PATH if there is one. Otherwise it is installed from conda-forge; empty without an installer.
-     */
+    /** The program on the PATH, or else conda-forge's build; empty if that must be installed and the PATH has no installer. */
     public Optional<Path> findOrInstall(Progress progress) {
         return Processes.findOnPath(program).or(() -> program(progress));
     }
@@ -86,10 +84,7 @@ public enum CondaForge {
         }
     }
 
-    /**
-     * The pinned versions and checksums of the package and its dependencies, one a line, as {@code .ci/pin} writes
-     * them.
-     */
+    /** The pinned versions and checksums of the package and its dependencies, one a line, as {@code .ci/pin} writes them. */
     List<String> pins(String platform) {
         String file = "/conda-forge/" + packageName + "." + platform + ".txt";
         try (InputStream lock = CondaForge.class.getResourceAsStream(file)) {

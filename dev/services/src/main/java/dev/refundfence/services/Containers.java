@@ -25,10 +25,7 @@ final class Containers {
 
     private Containers() {}
 
-    /**
-     * Whether Testcontainers can use Docker. That can be false although Docker runs, as when it may not download
-     * images.
-     */
+    /** Whether Testcontainers can use Docker. That can be false although Docker runs, as when it may not download images. */
     static boolean isDockerUsable(Progress progress) {
         try {
             return DockerClientFactory.instance().isDockerAvailable();
@@ -55,9 +52,7 @@ final class Containers {
         return Optional.of(new DatabaseServer(address, ServerSource.DOCKER, control));
     }
 
-    /**
-     * Starts Temporal's development server in a container. Empty without Docker, or if the data must outlive this JVM.
-     */
+    /** Starts Temporal's development server in a container. Empty without Docker, or if the data must outlive this JVM. */
     static Optional<TemporalServer> temporal(Progress progress, TemporalOptions options) {
         if (options.storage() == TemporalOptions.Storage.FILE_WITH_UI || !isDockerUsable(progress)) {
             return Optional.empty();

@@ -8,9 +8,9 @@ import java.sql.SQLException;
 record DatabaseAddress(int port, String user, String password) {
 
     /**
-     * Without the time-outs, a call to a dead server blocks its thread for ever. UTC keeps the expiry times of workers' leases comparable.
-     * With {@code useAffectedRows=false}, an UPDATE that repeats the stored values still counts one row; a count of 0 would tell the worker
-     * that it has lost its lease. TLS is off, because nothing leaves the machine and TLS slows the application's start.
+     * Without the time-outs, a call to a dead server blocks its thread for ever. UTC makes all connections agree on when a worker's lease
+     * on a refund expires. With {@code useAffectedRows=false}, an UPDATE that changes no value still counts its row; a worker takes a count
+     * of 0 to mean that it lost its lease. TLS is off, because nothing leaves the machine and TLS slows the application's start.
      */
     private static final String DRIVER_SETTINGS = "connectTimeout=3000&socketTimeout=15000"
             + "&connectionTimeZone=UTC&forceConnectionTimeZoneToSession=true&useAffectedRows=false"

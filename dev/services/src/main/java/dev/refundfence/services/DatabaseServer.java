@@ -15,10 +15,7 @@ import java.util.regex.Pattern;
  * can share one server. Thread-safe.
  */
 public final class DatabaseServer implements AutoCloseable {
-    /**
-     * A schema's name needs no quoting. It has at most 24 characters, because its user's name adds {@code _migrate},
-     * and MySQL allows 32.
-     */
+    /** Names that need no quoting. At most 24 characters, because a user's name adds {@code _migrate}, and MySQL allows 32. */
     private static final Pattern SCHEMA_NAME = Pattern.compile("[a-z][a-z0-9_]{0,23}");
 
     private final DatabaseAddress address;
@@ -81,7 +78,6 @@ public final class DatabaseServer implements AutoCloseable {
         return schemas.computeIfAbsent(name, this::create);
     }
 
-    /** Creates a schema with a unique name. */
     public SchemaAccess freshSchema() {
         return createSchema("fresh_" + Randoms.alphanumeric(12));
     }
@@ -121,7 +117,6 @@ public final class DatabaseServer implements AutoCloseable {
         control.stop();
     }
 
-    /** A lazy holder, so that the shared server starts only when a test asks for it. */
     private static final class Shared {
         static final DatabaseServer SERVER =
                 start(Progress.to(System.out), DatabaseOptions.nonDurable(Folders.temporary("refunds-database")));

@@ -55,10 +55,7 @@ public final class DetachedStack {
         }
     }
 
-    /**
-     * This JVM's class path, with the project's own jars replaced by copies. Otherwise the next build would overwrite
-     * them under the running process.
-     */
+    /** This JVM's class path with copies of the project's own jars, which the next build would overwrite under the running process. */
     private static String copiedClassPath(Path folder) {
         return Stream.of(System.getProperty("java.class.path", "").split(File.pathSeparator, -1))
                 .map(Path::of)

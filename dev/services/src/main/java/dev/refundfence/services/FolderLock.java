@@ -41,7 +41,6 @@ final class FolderLock implements AutoCloseable {
         }
     }
 
-    /** Locks the folder, after waiting until no other process or thread has it locked. */
     static FolderLock acquireWhenFree(Path folder) {
         while (true) {
             try {

@@ -110,7 +110,6 @@ public final class Folders {
         return lines(file, 0);
     }
 
-    /** The lines of a text file after its first {@code skippedBytes}. */
     static List<String> lines(Path file, long skippedBytes) {
         try {
             byte[] all = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];

@@ -109,8 +109,7 @@ final class InJvmTemporal implements ServerControl {
                 // A task in a dead worker's sticky queue never times out, so sticky queues are turned off.
                 case RespondWorkflowTaskCompletedRequest done ->
                     done.toBuilder().clearStickyAttributes().build();
-                // Repeating an update-with-start with the same request id throws a NullPointerException, so each gets a
-                // new id.
+                // The test server throws a NullPointerException if an update-with-start repeats a request id.
                 case ExecuteMultiOperationRequest updateWithStart -> {
                     ExecuteMultiOperationRequest.Builder copy = updateWithStart.toBuilder();
                     copy.getOperationsBuilder(0)

@@ -27,12 +27,10 @@ public final class Instance {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
     /**
-     * How to run a Java service.
+     * How to run a Java service. {@code name} appears in messages, and {@code managementPort} serves its health endpoint.
      *
-     * @param name the service's name in messages
      * @param arguments everything after {@code java} on the command line
      * @param environment added to this JVM's environment
-     * @param managementPort the port of its health endpoint
      */
     public record LaunchSpec(
             String name,
@@ -87,7 +85,7 @@ public final class Instance {
         }
     }
 
-    /** Starts it without waiting; see {@link #awaitReady}. */
+    /** Starts the service's process and returns without waiting for it; see {@link #awaitReady}. */
     public synchronized void launch() {
         progress.say(spec.name() + ": starting");
         // The heap is limited, because all services of a stack share one machine.
@@ -151,7 +149,7 @@ public final class Instance {
         }
     }
 
-    /** Stops it gracefully with SIGTERM and waits for the exit. */
+    /** Stops the service gracefully with SIGTERM and waits for the exit. */
     public synchronized void stop() {
         if (child != null) {
             // A suspended process handles the signal only after it is resumed.
@@ -170,12 +168,11 @@ public final class Instance {
 
     /** Simulates a stalled machine with SIGSTOP. */
     public void suspend() {
-        freeze(true);
+        setSuspended(true);
     }
 
-    /** Resumes it with SIGCONT. */
     public void resume() {
-        freeze(false);
+        setSuspended(false);
     }
 
     /** The process that runs now, empty after it was killed or stopped. */
@@ -183,12 +180,11 @@ public final class Instance {
         return child == null || !child.isAlive() ? Optional.empty() : ProcessHandle.of(child.pid());
     }
 
-    /** Where it serves HTTP, without a slash at the end. */
+    /** The service's base URL, without a slash at the end. */
     public String url() {
         return "http://127.0.0.1:" + spec.port();
     }
 
-    /** The file that has the process's output. */
     public Path log() {
         return spec.log();
     }
@@ -198,9 +194,9 @@ public final class Instance {
         return "http://127.0.0.1:" + spec.managementPort();
     }
 
-    private synchronized void freeze(boolean frozen) {
+    private synchronized void setSuspended(boolean suspended) {
         if (child != null) {
-            child.setSuspended(frozen);
+            child.setSuspended(suspended);
         }
     }
 }

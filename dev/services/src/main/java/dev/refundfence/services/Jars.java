@@ -72,12 +72,12 @@ public final class Jars {
             throw new ServiceMissingException(jar + " is not built. Run: ./refunds build");
         }
         Path jars = Folders.create(folder.resolve("jars"));
-        Path unpacked = jars.resolve(jar.getFileName() + "-" + contentHash(jar));
-        if (!Files.exists(unpacked)) {
-            transferAtomically(jar, jars, unpacked, transfer);
+        Path target = jars.resolve(jar.getFileName() + "-" + contentHash(jar));
+        if (!Files.exists(target)) {
+            transferAtomically(jar, jars, target, transfer);
             deleteOldCopies(jars, jar.getFileName() + "-");
         }
-        return unpacked.resolve(jar.getFileName());
+        return target.resolve(jar.getFileName());
     }
 
     /** Tells two builds apart. Modification times cannot, because reproducible builds all have the same. */
@@ -93,33 +93,31 @@ public final class Jars {
     }
 
     /**
-     * Fills a temporary folder and renames it to {@code unpacked}, so that nobody sees a half-filled folder. If another
+     * Fills a temporary folder and renames it to {@code target}, so that nobody sees a half-filled folder. If another
      * process gets there first, its copy is used.
      */
-    private static void transferAtomically(Path jar, Path jars, Path unpacked, CopyOrExtract transfer) {
+    private static void transferAtomically(Path jar, Path jars, Path target, CopyOrExtract transfer) {
         try {
             Path staging = Files.createTempDirectory(jars, "half");
             try {
                 transfer.run(jar, staging.resolve("all"));
-                Files.move(staging.resolve("all"), unpacked, StandardCopyOption.ATOMIC_MOVE);
+                Files.move(staging.resolve("all"), target, StandardCopyOption.ATOMIC_MOVE);
             } catch (FileSystemException taken) {
-                if (!Files.exists(unpacked)) {
+                if (!Files.exists(target)) {
                     throw taken;
                 }
             } finally {
                 Folders.delete(staging);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot unpack " + jar + " to " + unpacked, e);
+            throw new UncheckedIOException("cannot unpack " + jar + " to " + target, e);
         }
     }
 
-    /**
-     * Deletes all but the two newest copies of a jar. A stack that is still stopping may run from the second newest.
-     */
+    /** Deletes all but the two newest copies of a jar. A service that is still stopping may run from the second newest. */
     private static void deleteOldCopies(Path jars, String name) {
-        try (Stream<Path> unpacked = Files.list(jars)) {
-            unpacked.filter(build -> build.getFileName().toString().startsWith(name))
+        try (Stream<Path> copies = Files.list(jars)) {
+            copies.filter(build -> build.getFileName().toString().startsWith(name))
                     .sorted(Comparator.comparingLong(
                                     (Path build) -> build.toFile().lastModified())
                             .reversed())

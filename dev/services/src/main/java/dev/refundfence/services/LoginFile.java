@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 public final class LoginFile {
     private LoginFile() {}
 
-    /** The path of the login file of the stack in this folder. */
     public static Path path(Path folder) {
         return folder.resolve("logins.properties");
     }
@@ -41,7 +40,7 @@ public final class LoginFile {
         }
     }
 
-    /** The secret with which the stack's only caller, the shop, signs its requests to the application. */
+    /** The secret with which the example shop, the stack's only client, signs its requests to the refund application. */
     public static String callerSecret(Path folder) {
         return Folders.properties(path(folder)).getProperty("caller." + StackCaller.NAME, "");
     }

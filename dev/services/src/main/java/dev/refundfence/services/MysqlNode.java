@@ -33,10 +33,7 @@ public final class MysqlNode implements AutoCloseable {
         this.password = password;
     }
 
-    /**
-     * Creates a server with a new data folder, but does not start it. Empty if neither the PATH nor conda-forge has a
-     * {@code mysqld}.
-     */
+    /** Creates a server with a new data folder, but does not start it. Empty if neither the PATH nor conda-forge has a {@code mysqld}. */
     public static Optional<MysqlNode> initialise(Progress progress) {
         return CondaForge.MYSQL.findOrInstall(progress).map(mysqld -> {
             MysqlNode node = new MysqlNode(mysqld, Randoms.alphanumeric(24));
@@ -65,12 +62,11 @@ public final class MysqlNode implements AutoCloseable {
         Folders.delete(data().resolve("auto.cnf"));
     }
 
-    /** Sets additional {@code mysqld} options for all later starts. */
     public void setExtraOptions(List<String> mysqldOptions) {
         extraOptions = List.copyOf(mysqldOptions);
     }
 
-    /** Starts it and waits until it answers. */
+    /** Starts the server and waits until it accepts connections. */
     public void start() {
         List<String> arguments = new ArrayList<>(List.of(
                 "--port=" + port,
@@ -107,10 +103,7 @@ public final class MysqlNode implements AutoCloseable {
         };
     }
 
-    /**
-     * Creates a schema with its users. The schema's URL has {@code routerPort}, the port of a {@link Router} that must
-     * currently forward to this server.
-     */
+    /** Creates a schema with its users. Its URL has the port of a {@link Router}, which must currently forward to this server. */
     public SchemaAccess createSchema(String name, int routerPort) {
         try (DatabaseServer server = new DatabaseServer(address(routerPort), ServerSource.PATH, () -> {})) {
             return server.createSchema(name);
@@ -134,8 +127,8 @@ public final class MysqlNode implements AutoCloseable {
     }
 
     /** Suspends (true) or resumes (false) the server's process, to simulate a stalled machine. */
-    public void setSuspended(boolean frozen) {
-        Objects.requireNonNull(child, "not started").setSuspended(frozen);
+    public void setSuspended(boolean suspended) {
+        Objects.requireNonNull(child, "not started").setSuspended(suspended);
     }
 
     Optional<ProcessHandle> process() {
@@ -150,12 +143,11 @@ public final class MysqlNode implements AutoCloseable {
         return port;
     }
 
-    /** The password of {@link #USER}. */
     public String password() {
         return password;
     }
 
-    /** Kills it with SIGKILL. It can be started again. */
+    /** Kills the server with SIGKILL. It can be started again. */
     @Override
     public void close() {
         if (child != null) {

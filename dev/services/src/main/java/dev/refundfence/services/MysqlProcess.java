@@ -17,19 +17,11 @@ final class MysqlProcess implements ServerControl {
     private static final String ADMIN_USER = "services_admin";
     private static final String INITIALISED_MARKER = "initialised";
 
-    /**
-     * Options that turn flushing off; MariaDB does not support them. Data then survives a killed server, but not a
-     * power cut.
-     */
+    /** MySQL's options that turn flushing off; MariaDB lacks them. Data then survives a killed server, but not a power cut. */
     static final List<String> NO_FLUSH_OPTIONS =
             List.of("--innodb-flush-method=nosync", "--innodb-doublewrite=OFF", "--innodb-log-writer-threads=OFF");
 
-    /**
-     * The server's program and what it needs to run.
-     *
-     * @param command the program and its first arguments
-     * @param isMysql true for MySQL and false for MariaDB, which does not support some of the options
-     */
+    /** The server's program with its first arguments. {@code isMysql} is false for MariaDB, which lacks some of MySQL's options. */
     record Program(List<String> command, Map<String, String> environment, boolean isMysql) {}
 
     private final Program program;
@@ -107,10 +99,7 @@ final class MysqlProcess implements ServerControl {
         return options.folder().resolve("server.log");
     }
 
-    /**
-     * The option for the temporary folder. Each server needs its own, because a starting server deletes all temporary
-     * tables that it finds there.
-     */
+    /** Each server needs its own temporary folder, because a starting server deletes all temporary tables that it finds there. */
     static String tmpdirOption(DatabaseOptions options) {
         return "--tmpdir=" + Folders.create(options.folder().resolve("tmp"));
     }
@@ -163,8 +152,7 @@ final class MysqlProcess implements ServerControl {
                 tmpdirOption(options),
                 "--port=" + port,
                 "--bind-address=127.0.0.1",
-                // The socket's path is relative to the data folder, because an absolute path may be too long for a
-                // socket.
+                // Relative to the data folder, because an absolute path may be too long for a socket.
                 "--socket=mysql.sock",
                 "--pid-file=" + options.folder().resolve("server.pid"),
                 "--init-file=" + initSql,

@@ -47,12 +47,10 @@ public final class Ports {
         }
     }
 
-    /** The port itself, or a free one for 0. */
     static int orFree(int port) {
         return port == 0 ? reserveFree() : port;
     }
 
-    /** Whether a process listens on the port. */
     public static boolean isBusy(int port) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 500);

@@ -16,7 +16,6 @@ public final class Processes {
 
     private Processes() {}
 
-    /** The first executable file of that name on the PATH. */
     public static Optional<Path> findOnPath(String name) {
         String path = System.getenv().getOrDefault("PATH", "");
         return Arrays.stream(path.split(File.pathSeparator, -1))
@@ -45,11 +44,7 @@ public final class Processes {
                 .join();
     }
 
-    /**
-     * Sleeps for the interval between two polls of another process.
-     *
-     * @throws ServiceMissingException if the thread is interrupted
-     */
+    /** Throws {@link ServiceMissingException} if the thread is interrupted. */
     static void sleepBetweenPolls() {
         try {
             Thread.sleep(POLL_MILLIS);

@@ -74,10 +74,7 @@ public final class ProductionVariables {
         }
     }
 
-    /**
-     * The settings that were given with the prefix {@code TEST_}, with that prefix removed. Example:
-     * {@code TEST_REFUNDS_LEASE} gives {@code REFUNDS_LEASE}.
-     */
+    /** The variables that begin with {@code TEST_}, without that prefix: {@code TEST_REFUNDS_LEASE} gives {@code REFUNDS_LEASE}. */
     static Map<String, String> withoutTestPrefix(Map<String, String> environment) {
         return environment.entrySet().stream()
                 .filter(variable -> variable.getKey().startsWith(TEST_PREFIX))
@@ -96,10 +93,7 @@ public final class ProductionVariables {
                 .toList();
     }
 
-    /**
-     * The names of the settings that a variable such as {@code JAVA_TOOL_OPTIONS=-Drefunds.db.url=…} gives to every JVM as system
-     * properties.
-     */
+    /** The names of the system properties in a variable such as {@code JAVA_TOOL_OPTIONS=-Drefunds.db.url=…} that are our settings. */
     private static Stream<String> propertiesIn(Map.Entry<String, String> variable) {
         return PROPERTY_OPTION
                 .matcher(JVM_VARIABLES.contains(variable.getKey()) ? variable.getValue() : "")

@@ -32,10 +32,7 @@ public final class Router implements AutoCloseable {
         targetPort = port;
     }
 
-    /**
-     * Simulates a network partition: no byte passes, and no connection is closed. What was sent meanwhile arrives when
-     * the partition ends.
-     */
+    /** Simulates a network partition: no byte passes and no connection is closed. What was sent meanwhile arrives when it ends. */
     public void partition(boolean isPartitioned) {
         partitioned = isPartitioned;
     }
@@ -51,7 +48,6 @@ public final class Router implements AutoCloseable {
         return listener.getLocalPort();
     }
 
-    /** Runs until the listener is closed. */
     private boolean acceptConnections() {
         try {
             while (true) {

@@ -177,7 +177,7 @@ public final class Stack implements AutoCloseable {
         return ledger;
     }
 
-    /** The secret that signs requests to the ledger under the client name {@code refunds}. */
+    /** The secret with which the refund application signs its requests to the ledger, under the client name {@code refunds}. */
     public String ledgerSecret() {
         return settings.ledgerSecret;
     }

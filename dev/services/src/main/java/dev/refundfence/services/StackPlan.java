@@ -62,7 +62,7 @@ public record StackPlan(
     }
 
     /**
-     * The plan for a demo or a test: free ports, and workflows in memory. The database flushes each commit to the disk, as in production.
+     * The plan for a demo or a test: free ports, and Temporal's workflows in memory. The database flushes each commit, as in production.
      */
     public static StackPlan temporary(Path folder) {
         return new StackPlan(
@@ -72,19 +72,16 @@ public record StackPlan(
                 Map.of(JAVA_OPTIONS_VARIABLE, SHORT_LIVED_JVM_OPTIONS));
     }
 
-    /** A copy with one more environment variable for the application. */
     public StackPlan with(String name, String value) {
         return with(Map.of(name, value));
     }
 
-    /** A copy with these additional environment variables for the application. */
     public StackPlan with(Map<String, String> variables) {
         Map<String, String> more = new HashMap<>(settings);
         more.putAll(variables);
         return new StackPlan(folder, ports, temporal, more, program);
     }
 
-    /** A copy that runs another program in the application's place. */
     public StackPlan withProgram(List<String> program) {
         return new StackPlan(folder, ports, temporal, settings, program);
     }

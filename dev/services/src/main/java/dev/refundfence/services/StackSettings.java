@@ -43,9 +43,7 @@ final class StackSettings {
         return "whsec_" + Base64.getEncoder().encodeToString(letters);
     }
 
-    /**
-     * All of the application's environment variables. Call it once, because each call generates a new key for operators' browser sessions.
-     */
+    /** All of the application's environment variables. Call it once: each call generates a new key for operators' browser sessions. */
     Map<String, String> applicationEnvironment(TemporalServer temporal) {
         Map<String, String> environment = new HashMap<>(connectionVariables(temporal.address()));
         environment.putAll(operators.variables());

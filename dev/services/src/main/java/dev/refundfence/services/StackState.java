@@ -30,7 +30,6 @@ public record StackState(long pid, long startedAt, Map<String, String> addresses
         addresses = Collections.unmodifiableMap(new LinkedHashMap<>(addresses));
     }
 
-    /** The state of a stack that this process owns. */
     public static StackState ofThisProcess(Map<String, String> addresses) {
         ProcessHandle owner = ProcessHandle.current();
         return new StackState(owner.pid(), startTime(owner), addresses);
@@ -74,15 +73,11 @@ public record StackState(long pid, long startedAt, Map<String, String> addresses
         return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(process -> startTime(process) == startedAt);
     }
 
-    /**
-     * The process's start time. On Linux it is in ticks since boot, because the JDK's value shifts when the clock is
-     * set.
-     */
+    /** The process's start time. On Linux it is in ticks since boot, because the JDK's value shifts when the clock is set. */
     private static long startTime(ProcessHandle process) {
         try {
             String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
-            // The start time is the twentieth field after the process's name, which is in brackets and may contain
-            // spaces.
+            // The start time is the 20th field after the process's name, which is in brackets and may contain spaces.
             return Long.parseLong(stat.replaceFirst("(?s).*\\) ", "").split(" ", -1)[19]);
         } catch (IOException notThere) {
             return process.info().startInstant().map(Instant::toEpochMilli).orElse(0L);

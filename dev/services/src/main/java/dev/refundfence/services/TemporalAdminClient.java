@@ -25,10 +25,10 @@ final class TemporalAdminClient {
         this.address = address;
     }
 
-    /** Whether the namespace can be used now. */
+    /** Whether the server answers and already has the namespace {@link TemporalServer#NAMESPACE}. */
     boolean hasNamespace() {
         var request = DescribeNamespaceRequest.newBuilder().setNamespace(TemporalServer.NAMESPACE);
-        return call(2, server -> server.describeNamespace(request.build())) == Status.Code.OK;
+        return statusOf(2, server -> server.describeNamespace(request.build())) == Status.Code.OK;
     }
 
     /** Registers the namespace. Returns true if it exists afterwards, and false if the request fails, as while the server is starting. */
@@ -36,12 +36,12 @@ final class TemporalAdminClient {
         var request = RegisterNamespaceRequest.newBuilder().setNamespace(TemporalServer.NAMESPACE);
         request.getWorkflowExecutionRetentionPeriodBuilder()
                 .setSeconds(Duration.ofDays(1).toSeconds());
-        Status.Code status = call(10, server -> server.registerNamespace(request.build()));
+        Status.Code status = statusOf(10, server -> server.registerNamespace(request.build()));
         return status == Status.Code.OK || status == Status.Code.ALREADY_EXISTS;
     }
 
     /** Makes one request on a new connection, and returns its gRPC status. */
-    private Status.Code call(int timeoutSeconds, Consumer<WorkflowServiceBlockingStub> request) {
+    private Status.Code statusOf(int timeoutSeconds, Consumer<WorkflowServiceBlockingStub> request) {
         WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(
                 WorkflowServiceStubsOptions.newBuilder().setTarget(address).validateAndBuildWithDefaults());
         try {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public final class TemporalCluster implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final Map<String, String> SCHEMAS =
+    private static final Map<String, String> SCHEMA_PATHS =
             Map.of("temporal", "mysql/v8/temporal", "visibility", "mysql/v8/visibility");
 
     private final Path binFolder;
@@ -45,7 +45,7 @@ public final class TemporalCluster implements AutoCloseable {
         cluster.database.setExtraOptions(List.of(
                 "--max-connections=500", "--skip-log-bin", "--performance-schema=OFF", "--innodb-buffer-pool-size=1G"));
         cluster.database.start();
-        SCHEMAS.forEach(cluster::createSchema);
+        SCHEMA_PATHS.forEach(cluster::createSchema);
         for (int node = 0; node < size; node++) {
             cluster.writeConfig(node);
             cluster.restart(node);
@@ -88,7 +88,7 @@ public final class TemporalCluster implements AutoCloseable {
                 TemporalProcess.DYNAMIC_CONFIG.stream()
                         .map(setting -> setting.replace("=", ": [{value: ") + "}]\n")
                         .collect(Collectors.joining()));
-        String stores = SCHEMAS.keySet().stream()
+        String stores = SCHEMA_PATHS.keySet().stream()
                 .map(name ->
                         ("    %1$s: {sql: {pluginName: mysql8, databaseName: %1$s, connectAddr: \"127.0.0.1:%2$s\","
                                         + " connectProtocol: tcp, user: %3$s, password: \"%4$s\", maxConns: 20, maxIdleConns: 20}}")
@@ -148,11 +148,10 @@ public final class TemporalCluster implements AutoCloseable {
     }
 
     /** Suspends (true) or resumes (false) the node's process, to simulate a stalled machine. */
-    public void setSuspended(int node, boolean frozen) {
-        Objects.requireNonNull(nodes.get(node)).setSuspended(frozen);
+    public void setSuspended(int node, boolean suspended) {
+        Objects.requireNonNull(nodes.get(node)).setSuspended(suspended);
     }
 
-    /** The processes of the cluster's nodes and of its database. */
     public List<ProcessHandle> processes() {
         return Stream.concat(
                         nodes.values().stream().flatMap(node -> ProcessHandle.of(node.pid()).stream()),

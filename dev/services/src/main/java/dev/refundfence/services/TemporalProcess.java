@@ -12,8 +12,8 @@ final class TemporalProcess implements ServerControl {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     /**
-     * The server's settings that differ from the defaults. Without the higher poll rate, each workflow step waits 50 ms. A single partition
-     * applies a task queue's rate limit evenly, which the benchmark's comparison workflow relies on.
+     * Settings that differ from the defaults. Without the higher poll rate, each workflow step waits 50 ms. With one partition, a task
+     * queue's rate limit is applied evenly; a benchmark relies on that.
      */
     static final List<String> DYNAMIC_CONFIG = List.of(
             "history.transferProcessorMaxPollRPS=2000",

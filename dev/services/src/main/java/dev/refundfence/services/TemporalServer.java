@@ -8,10 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A running Temporal server that we started. The refund workflow's search attributes are registered on it. Thread-safe. */
 public final class TemporalServer implements AutoCloseable {
-    /**
-     * The name and type of each search attribute that the refund workflow uses. A test compares them with the
-     * workflow's.
-     */
+    /** The name and type of each search attribute that the refund workflow uses. A test compares them with the workflow's. */
     public static final Map<String, String> SEARCH_ATTRIBUTES = Collections.unmodifiableMap(new TreeMap<>(Map.of(
             "RefundState", "Keyword",
             "RefundNextAction", "Keyword",
@@ -35,7 +32,6 @@ public final class TemporalServer implements AutoCloseable {
     private final ServerControl control;
     private final Runnable closeAtExit = this::close;
 
-    /** {@code uiUrl} is null without a UI. */
     TemporalServer(String address, @Nullable String uiUrl, ServerSource source, ServerControl control) {
         this.address = address;
         this.uiUrl = uiUrl;
@@ -77,12 +73,12 @@ public final class TemporalServer implements AutoCloseable {
         return InJvmTemporal.startAt(Ports.orFree(port));
     }
 
-    /** Whether it is the test server, which cannot list, reset or delete workflows, add namespaces or limit a rate. */
+    /** Whether this is Temporal's in-JVM test server, which cannot list, reset or delete workflows, add namespaces or limit a rate. */
     public boolean isEmbedded() {
         return source == ServerSource.EMBEDDED;
     }
 
-    /** Host and port, as {@code TEMPORAL_ADDRESS} wants them. */
+    /** The server's {@code host:port}, the format of the environment variable {@code TEMPORAL_ADDRESS}. */
     public String address() {
         return address;
     }

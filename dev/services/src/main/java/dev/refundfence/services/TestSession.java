@@ -29,8 +29,7 @@ public final class TestSession implements TestExecutionListener {
             announce("no test is run: " + stillThere.getMessage());
             System.exit(1);
         }
-        // Folders caches the project's root at first use. Make it do so before a test changes the property
-        // refunds.home.
+        // Folders caches the project's root at first use; that must happen before a test changes refunds.home.
         Folders.home();
     }
 

@@ -28,19 +28,19 @@ public final class Bookkeeper {
         this.transactions = transactions;
     }
 
-    /** Books the request so that a refund moves its money immediately and is never left pending. */
+    /** Like {@link #bookOnce(EntryRequest, RefundTiming)}, but a refund is never left pending. */
     public BookingResult bookOnce(EntryRequest request) {
         return bookOnce(request, RefundTiming.AT_ONCE);
     }
 
     /**
-     * Books the request, or returns the stored result if its key was used before.
+     * Executes and stores the request, or returns the stored result if its idempotency key was used before.
      *
-     * @param execution whether a refund moves its money now or is left pending; ignored if the key was used before
-     * @throws Busy if rows stayed locked too long; nothing was booked
+     * @param timing whether a refund moves its money now or is left pending; ignored if the key was used before
+     * @throws Busy if rows stayed locked too long; nothing was stored
      * @throws CommitUnknownException if the COMMIT was not acknowledged; repeat the request to learn what happened
      */
-    public BookingResult bookOnce(EntryRequest request, RefundTiming execution) {
+    public BookingResult bookOnce(EntryRequest request, RefundTiming timing) {
         Optional<Refusal> invalid = Rules.validate(request);
         if (invalid.isPresent()) {
             // An invalid request is never stored, so an entry under its key must come from a different request. That
@@ -50,7 +50,7 @@ public final class Bookkeeper {
         for (int tries = 1; ; tries++) {
             try {
                 return transactions.run(sql -> {
-                    BookingResult booked = Posting.post(sql, request, execution);
+                    BookingResult booked = Posting.post(sql, request, timing);
                     return new TransactionResult<>(booked, booked instanceof BookingResult.Stored);
                 });
             } catch (DuplicateKeyException duplicate) {
@@ -73,8 +73,8 @@ public final class Bookkeeper {
      * @throws Busy if rows stayed locked too long; nothing was changed
      * @throws CommitUnknownException if the COMMIT was not acknowledged; look the refund up to learn what happened
      */
-    public ChangeResult finishPendingRefund(EntryKey refund, PendingOutcome ending) {
-        return applyTransition(refund, ending == PendingOutcome.OK ? Transition.SUCCEED : Transition.FAIL);
+    public ChangeResult finishPendingRefund(EntryKey refund, PendingOutcome outcome) {
+        return applyTransition(refund, outcome == PendingOutcome.OK ? Transition.SUCCEED : Transition.FAIL);
     }
 
     /**
@@ -101,11 +101,10 @@ public final class Bookkeeper {
     }
 
     /**
-     * All refunds of a debit, including refused ones, ordered by key.
+     * A page of a debit's refunds, including those that paid nothing, ordered by key. Empty if this caller has no such debit.
      *
      * @param afterTxId the last key of the previous page; null for the first page
      * @param limit the most entries to return, at least 1
-     * @return empty if this caller has no such debit
      */
     public Optional<List<EntryResult>> refundsOf(EntryKey debit, @Nullable String afterTxId, int limit) {
         return transactions.read(sql -> {
@@ -137,10 +136,9 @@ public final class Bookkeeper {
                         + " movement, or repeat the first request unchanged"));
     }
 
-    /** The result of booking a request. */
     public sealed interface BookingResult {
 
-        /** The entry is stored, by this request or an earlier one with the same key. Its status may be a refusal, such as no funds. */
+        /** The entry is stored, by this request or an earlier one with the same key. It may have moved no money, as with too few funds. */
         record Stored(EntryResult answer) implements BookingResult {}
 
         /** Timed out waiting for a concurrent request with the same key to finish. This request changed nothing. */
@@ -150,7 +148,7 @@ public final class Bookkeeper {
         record Refused(Refusal refusal) implements BookingResult {}
     }
 
-    /** The result of finishing or returning a refund. */
+    /** What came of an attempt to make a pending refund succeed or fail, or to take a paid refund back. */
     public sealed interface ChangeResult {
 
         record Applied(EntryResult answer) implements ChangeResult {}
@@ -161,9 +159,8 @@ public final class Bookkeeper {
         /** This caller has no refund under this key. */
         record NoSuchRefund() implements ChangeResult {}
 
-        /** Why a change was not made. */
         enum NotAppliedReason {
-            /** The refund is not PENDING (needed to finish it) or not OK (needed to return it). */
+            /** The refund is not PENDING (needed to make it succeed or fail) or not OK (needed to take it back). */
             WRONG_STATUS,
             /** The refund arrived before its debit, so it only cancelled that debit and paid nothing that could be taken back. */
             NOTHING_WAS_PAID,
@@ -172,7 +169,6 @@ public final class Bookkeeper {
         }
     }
 
-    /** How a pending refund ends. */
     public enum PendingOutcome {
         /** The refund succeeds: its amount is credited to the wallet. */
         OK,

@@ -8,7 +8,6 @@ package dev.refundfence.ledger.book;
  */
 public record EntryKey(String caller, String txId) {
 
-    /** The same caller with another idempotency key, such as that of the debit which a refund references. */
     EntryKey withTxId(String otherTxId) {
         return new EntryKey(caller, otherTxId);
     }

@@ -68,12 +68,6 @@ public sealed interface EntryRequest {
         return Stream.of(movement.accountId(), Long.toString(movement.amountMinor()), movement.currency(), reference);
     }
 
-    /**
-     * The wallet, amount and currency of a request.
-     *
-     * @param accountId the wallet, among the caller's wallets
-     * @param amountMinor minor units; not yet validated
-     * @param currency the ISO 4217 code; not yet validated
-     */
+    /** The wallet, amount (in minor units) and ISO 4217 currency that a request names. Not yet validated. */
     public record Movement(String accountId, long amountMinor, String currency) {}
 }

@@ -18,16 +18,13 @@ import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The SQL on {@code wallet_tx}, which has one row (an entry) for each debit, refund and settlement. Runs in the transaction of {@code sql}.
- */
+/** The SQL on {@code wallet_tx}, which has a row (an entry) for each debit, refund and settlement. Runs in the caller's transaction. */
 final class EntryRows {
 
     // Placeholder: a settlement's wallet and amount come from its debit, which is read after the insert.
     private static final Movement MOVEMENT_PLACEHOLDER = new Movement("", 0, "");
     // A CHECK constraint requires a response in a cancelled entry (see insertTombstone). The real response contains the
-    // wallet's balance,
-    // so it is written later in the transaction, once the wallet is locked.
+    // wallet's balance, so it is written later in the transaction, once the wallet is locked.
     private static final String RESPONSE_PLACEHOLDER = "{}";
 
     private static final Field<LocalDateTime> NOW = DSL.field("UTC_TIMESTAMP(6)", SQLDataType.LOCALDATETIME);
@@ -92,7 +89,7 @@ final class EntryRows {
                 .execute();
     }
 
-    /** Writes the first result into an entry that this transaction inserted. */
+    /** Stores the status and the response for the caller in an entry that this transaction has inserted. */
     void writeFirstResult(EntryKey key, Cause cause, EntryResult answer) {
         StateTable.ENTRIES.requireAllowed(null, cause, answer.status());
         // A tombstone is inserted with its final status; only its response is missing.
@@ -100,13 +97,13 @@ final class EntryRows {
         storeResult(key, expectedStatus, answer);
     }
 
-    /** Stores an existing entry's new status and result. Throws if its status is no longer the one in {@code seen}. */
-    void updateStatus(StoredEntry seen, Cause cause, EntryResult answer) {
-        StateTable.ENTRIES.requireAllowed(seen.status(), cause, answer.status());
-        storeResult(seen.key(), seen.status(), answer);
+    /** Stores an existing entry's new status and result. Throws if its status is no longer the one in {@code before}. */
+    void updateStatus(StoredEntry before, Cause cause, EntryResult answer) {
+        StateTable.ENTRIES.requireAllowed(before.status(), cause, answer.status());
+        storeResult(before.key(), before.status(), answer);
     }
 
-    /** Stores the result if the entry still has the status {@code expectedStatus}, and queues its webhook event. */
+    /** Stores the entry's status and response, and queues any webhook event. Throws unless its status is {@code expectedStatus}. */
     private void storeResult(EntryKey key, Status expectedStatus, EntryResult answer) {
         int rows = sql.update(WALLET_TX)
                 .set(WALLET_TX.ACCOUNT_ID, answer.accountId())
@@ -127,15 +124,15 @@ final class EntryRows {
      * guard, CHECK constraints reject refunding too much and settling a refunded debit.
      */
     void updateTotals(StoredEntry debit, Cause cause, Totals updated) {
-        Totals seen = debit.totals();
-        StateTable.DEBITS.requireAllowed(seen.state(), cause, updated.state());
+        Totals before = debit.totals();
+        StateTable.DEBITS.requireAllowed(before.state(), cause, updated.state());
         int rows = sql.update(WALLET_TX)
                 .set(WALLET_TX.REFUNDED_MINOR, updated.refundedMinor())
                 .set(WALLET_TX.PENDING_MINOR, updated.pendingMinor())
                 .set(WALLET_TX.SETTLED_AT, updated.settled() ? NOW : WALLET_TX.SETTLED_AT)
                 .where(hasKey(debit.key()))
-                .and(WALLET_TX.REFUNDED_MINOR.eq(seen.refundedMinor()))
-                .and(WALLET_TX.PENDING_MINOR.eq(seen.pendingMinor()))
+                .and(WALLET_TX.REFUNDED_MINOR.eq(before.refundedMinor()))
+                .and(WALLET_TX.PENDING_MINOR.eq(before.pendingMinor()))
                 // A settled debit must never change again.
                 .and(WALLET_TX.SETTLED_AT.isNull())
                 .execute();
@@ -163,7 +160,6 @@ final class EntryRows {
         return sql.selectFrom(WALLET_TX).where(hasKey(key)).forUpdate().fetchOptional(EntryRows::toEntry);
     }
 
-    /** The refunds of a debit in the order of their keys, after {@code afterTxId} if given. */
     List<StoredEntry> refundsOf(EntryKey debit, @Nullable String afterTxId, int limit) {
         Condition after = afterTxId == null ? DSL.noCondition() : WALLET_TX.TX_ID.gt(afterTxId);
         return sql.selectFrom(WALLET_TX)

@@ -32,8 +32,7 @@ public final class LedgerAudit {
     private static final String OK = Status.OK.name();
 
     // How much an entry changed its wallet's balance, without sign: a debit's amount_minor, or a refund's
-    // refunded_minor. The latter is 0
-    // if the refund arrived before its debit and so only cancelled that debit.
+    // refunded_minor. The latter is 0 if the refund arrived before its debit and so only cancelled that debit.
     private static final Field<Long> MOVED_AMOUNT =
             when(WALLET_TX.OP.eq(Op.DEBIT.name()), WALLET_TX.AMOUNT_MINOR).otherwise(WALLET_TX.REFUNDED_MINOR);
     private static final Condition MOVES_MONEY =
@@ -45,7 +44,6 @@ public final class LedgerAudit {
         this.transactions = transactions;
     }
 
-    /** All inconsistencies; empty if there are none. */
     public List<Difference> findDifferences() {
         return transactions.read(sql -> {
             // All statements must read one snapshot, or concurrent bookings would appear as differences.
@@ -157,12 +155,9 @@ public final class LedgerAudit {
     }
 
     /**
-     * A stored sum that differs from the entries, or an entry that breaks a rule that no constraint can express.
+     * A stored value that differs from the one recomputed from the debits, refunds and settlements.
      *
-     * @param rule the name of the broken rule
      * @param identity the wrong row, as {@code caller/account_id} for a wallet or {@code caller/tx_id} for an entry
-     * @param stored the stored value
-     * @param recomputed the value computed from the entries
      */
     public record Difference(String rule, String identity, String stored, String recomputed) {
 

@@ -26,8 +26,8 @@ final class Posting {
         this.movement = movement;
     }
 
-    /** Reserves the request's key by inserting its entry, and continues only if that succeeds. */
-    static BookingResult post(DSLContext sql, EntryRequest request, RefundTiming execution) {
+    /** Executes the request after inserting its entry, which keeps other requests with the same idempotency key from executing. */
+    static BookingResult post(DSLContext sql, EntryRequest request, RefundTiming timing) {
         if (!new EntryRows(sql).insert(request)) {
             return new BookingResult.InProgress();
         }
@@ -35,7 +35,7 @@ final class Posting {
             case EntryRequest.Debit debit -> new Posting(sql, debit, debit.movement()).postDebit();
             case EntryRequest.Refund refund ->
                 new Posting(sql, refund, refund.movement())
-                        .postRefund(refund.key().withTxId(refund.refTx()), execution);
+                        .postRefund(refund.key().withTxId(refund.refTx()), timing);
             case EntryRequest.Settlement settlement -> postSettlement(sql, settlement);
         };
     }
@@ -51,11 +51,11 @@ final class Posting {
         return moveAndStoreResult(status, balance, status == Status.OK ? -movement.amountMinor() : 0);
     }
 
-    private BookingResult postRefund(EntryKey debitKey, RefundTiming execution) {
-        return entries.exists(debitKey) ? refundExistingDebit(debitKey, execution) : cancelMissingDebit(debitKey);
+    private BookingResult postRefund(EntryKey debitKey, RefundTiming timing) {
+        return entries.exists(debitKey) ? refundExistingDebit(debitKey, timing) : cancelMissingDebit(debitKey);
     }
 
-    private BookingResult refundExistingDebit(EntryKey debitKey, RefundTiming execution) {
+    private BookingResult refundExistingDebit(EntryKey debitKey, RefundTiming timing) {
         StoredEntry debit = entries.lock(debitKey);
         Optional<Refusal> refusal = Rules.refuseUnlessMatchingDebit(debit, movement);
         if (refusal.isPresent()) {
@@ -68,7 +68,7 @@ final class Posting {
             return moveAndStoreResult(status, balance, 0);
         }
         long amount = movement.amountMinor();
-        return switch (execution) {
+        return switch (timing) {
             case AT_ONCE -> {
                 entries.updateTotals(debit, Cause.REFUND, debit.totals().plusRefunded(amount));
                 yield moveAndStoreResult(Status.OK, balance, amount);
@@ -150,8 +150,7 @@ final class Posting {
                 movement.amountMinor(),
                 movement.currency(),
                 balance + balanceChange,
-                // refundedMinor: what a refund paid into the wallet, and 0 for a debit, whose balanceChange is
-                // negative.
+                // refundedMinor: what a refund paid into the wallet; 0 for a debit, whose balanceChange is negative.
                 Math.max(balanceChange, 0),
                 false);
         entries.writeFirstResult(request.key(), Cause.of(request.op()), answer);

@@ -53,7 +53,6 @@ final class RefundChange {
         return answer;
     }
 
-    /** A status change of a refund that is already stored. */
     enum Transition {
         /** A pending refund succeeds: its amount is credited to the wallet. */
         SUCCEED(Status.PENDING, Cause.FINISH_OK, Status.OK),
@@ -72,7 +71,6 @@ final class RefundChange {
             this.to = to;
         }
 
-        /** The change to the wallet's balance for a refund of this amount. */
         long balanceChange(long amountMinor) {
             return switch (this) {
                 case SUCCEED -> amountMinor;

@@ -1,8 +1,8 @@
 package dev.refundfence.ledger.book;
 
 /**
- * Whether a refund moves its money during the request or later. Only a refund that will pay can be deferred: debits, settlements, refused
- * refunds and refunds that arrive before their debit always get their final result during the request.
+ * Whether a refund moves its money during the request or later. Only a refund that has money to pay can be deferred. Every other request,
+ * such as a refund of more than is left, gets its final status at once.
  */
 public enum RefundTiming {
     /** The money moves during the request. */

@@ -4,9 +4,8 @@ import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 
 /**
- * Why the ledger rejected a request. Nothing is stored, so its idempotency key can be used again.
+ * Why the ledger rejected a request. Nothing is stored, so the request's idempotency key can be used again.
  *
- * @param reason the rule that the request breaks
  * @param detail a sentence that names the field and the fix
  */
 public record Refusal(Reason reason, String detail) {

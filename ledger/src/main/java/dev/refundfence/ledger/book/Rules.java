@@ -58,11 +58,7 @@ final class Rules {
         return balanceMinor >= amountMinor ? Status.OK : Status.INSUFFICIENT_FUNDS;
     }
 
-    /**
-     * The status that a refund of this amount gets: OK, or why the debit cannot be refunded that much.
-     *
-     * @param debit the locked row
-     */
+    /** The status that a refund of this amount gets: OK, or why the debit cannot be refunded that much. */
     static Status refundStatus(StoredEntry debit, long amountMinor) {
         if (debit.status() != Status.OK) {
             return Status.NOTHING_TO_REFUND;
@@ -81,11 +77,7 @@ final class Rules {
         return amountMinor <= refundableMinor ? Status.OK : Status.EXCEEDS_REFUNDABLE;
     }
 
-    /**
-     * The status that a settlement gets: OK, or why the debit cannot be made final.
-     *
-     * @param debit the locked row
-     */
+    /** The status that a settlement gets: OK, or why the debit cannot be made final. */
     static Status settlementStatus(StoredEntry debit) {
         if (debit.status() != Status.OK) {
             return Status.NOTHING_TO_SETTLE;
@@ -97,12 +89,7 @@ final class Rules {
         };
     }
 
-    /**
-     * Why the transition cannot be applied to the refund; empty if it can.
-     *
-     * @param refund the locked row
-     * @param balanceMinor the balance of its locked wallet
-     */
+    /** Why the refund cannot change its status in this way; empty if it can. {@code balanceMinor} is the balance of the refund's wallet. */
     static Optional<NotAppliedReason> whyNotApplicable(Transition transition, StoredEntry refund, long balanceMinor) {
         long balanceChange = transition.balanceChange(refund.movement().amountMinor());
         if (refund.status() != transition.from) {
@@ -131,7 +118,6 @@ final class Rules {
         return Optional.empty();
     }
 
-    /** Refuses a reference to anything but a debit. */
     static Optional<Refusal> refuseUnlessDebit(StoredEntry referenced) {
         return referenced.op() == Op.DEBIT
                 ? Optional.empty()

@@ -7,18 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The allowed state transitions: one table for the status of an entry (a debit, refund or settlement), one for whether a successful debit
  * is refunded or settled. Immutable. The state diagrams in {@code docs/reference/ledger.md} are generated from both.
- *
- * @param <S> the states
  */
 final class StateTable<S> {
 
-    /**
-     * One allowed change.
-     *
-     * @param from the state before; null for a new entry
-     * @param cause the event that triggers the change
-     * @param to the state after
-     */
+    /** One allowed change of state; {@code from} is null for a new entry. */
     record AllowedChange<S>(@Nullable S from, Cause cause, S to) {}
 
     /** The statuses that a new debit, refund or settlement can get, and the later changes of a refund's status. */
@@ -67,12 +59,11 @@ final class StateTable<S> {
         }
     }
 
-    /** The allowed transitions, in the order in which they were declared. */
     List<AllowedChange<S>> allowedChanges() {
         return allowedChanges;
     }
 
-    /** Throws if the table has no such row. That is a bug, and the transaction rolls back. */
+    /** Throws if this change of state is not in the table. That is a bug, and the transaction rolls back. */
     void requireAllowed(@Nullable S from, Cause cause, S to) {
         if (!allowed.contains(new AllowedChange<>(from, cause, to))) {
             throw new IllegalStateException("no transition of " + subject + " from " + (from == null ? "nothing" : from)
@@ -80,19 +71,14 @@ final class StateTable<S> {
         }
     }
 
-    /** The event that changes an entry's status or a debit's state. */
+    /** The request or event that changes an entry's status or a debit's state. */
     enum Cause {
-        /** A debit was requested. */
         DEBIT,
         /** A refund arrived before its debit, and stored that debit as cancelled so that it moves no money when it arrives. */
         TOMBSTONE,
-        /** A refund was requested. */
         REFUND,
-        /** A settlement was requested. */
         SETTLE,
-        /** A pending refund succeeded. */
         FINISH_OK,
-        /** A pending refund failed. */
         FINISH_FAILED,
         /** A successful refund was reversed: its money was taken out of the wallet again. */
         RETURN;
@@ -108,7 +94,7 @@ final class StateTable<S> {
 
     /** The state of a successful debit. It cannot be both refunded and settled. */
     enum DebitState {
-        /** Can be refunded or settled. */
+        /** Has no successful or pending refund and is not settled, so it can be refunded or settled. */
         OPEN,
         /** Has successful or pending refunds; the rest can still be refunded. */
         REFUNDED,

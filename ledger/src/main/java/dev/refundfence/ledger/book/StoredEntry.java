@@ -24,12 +24,11 @@ record StoredEntry(
         return requestHash == null ? request instanceof EntryRequest.Debit : requestHash.equals(request.hash());
     }
 
-    /** The key of the debit that this refund or settlement references. */
     EntryKey debitKey() {
         return key.withTxId(Objects.requireNonNull(refTx, "a debit names no other entry"));
     }
 
-    /** The result stored at the last status change, marked as a replay. */
+    /** The response that was stored at this entry's last status change, marked as coming from an earlier request. */
     EntryResult replayedResult() {
         if (response == null) {
             throw new IllegalStateException("a committed entry has no answer: " + key);
@@ -37,7 +36,7 @@ record StoredEntry(
         return StoredJson.read(response).asReplay();
     }
 
-    /** Like {@link #replayedResult}, with the current refunded amount. */
+    /** Like {@link #replayedResult}, but for a debit with the amount that has been refunded by now. */
     EntryResult currentResult() {
         return replayedResult().withRefunded(totals.refundedMinor());
     }
@@ -51,7 +50,6 @@ record StoredEntry(
      */
     record Totals(long refundedMinor, long pendingMinor, boolean settled) {
 
-        /** The amount that is no longer refundable. */
         long refundedOrPendingMinor() {
             return refundedMinor + pendingMinor;
         }

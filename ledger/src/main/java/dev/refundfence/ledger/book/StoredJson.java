@@ -5,10 +5,10 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads and writes stored results and event data as JSON, with the field names of the API. */
+/** Converts the stored responses to callers' requests, and webhook events' data, to and from JSON with the API's field names. */
 final class StoredJson {
 
-    // Stored results are kept forever and may come from another version of the ledger, so unknown fields are ignored.
+    // Responses are stored forever and may come from another version of the ledger, so unknown fields are ignored.
     private static final JsonMapper JSON = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .changeDefaultPropertyInclusion(value -> value.withValueInclusion(Include.NON_NULL))

@@ -42,7 +42,6 @@ final class WalletRows {
         return sql.selectFrom(WALLETS).where(hasKey(caller, accountId)).fetchOptional(WalletRows::toWallet);
     }
 
-    /** Whether the wallet was opened with the currency and balance of {@code opening}. */
     boolean wasOpenedAs(OpenRequest opening) {
         return sql.fetchExists(
                 WALLETS,

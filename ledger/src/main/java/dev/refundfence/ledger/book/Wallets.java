@@ -58,20 +58,11 @@ public final class Wallets {
                         + "; repeat the first request unchanged, or choose another account_id"));
     }
 
-    /**
-     * A request to open a wallet.
-     *
-     * @param caller the caller that owns the wallet
-     * @param accountId its name, unique among the caller's wallets
-     * @param currency ISO 4217; never changes
-     * @param balanceMinor the opening balance in minor units
-     */
+    /** A request to create a wallet for {@code caller}. The opening balance is in minor units, and the ISO 4217 currency never changes. */
     public record OpenRequest(String caller, String accountId, String currency, long balanceMinor) {}
 
-    /** The result of opening a wallet. */
     public sealed interface OpenResult {
 
-        /** Created by this request. */
         record NewlyOpened(Wallet wallet) implements OpenResult {}
 
         /** Exists with the same currency and opening balance; {@code wallet} has the current balance. */

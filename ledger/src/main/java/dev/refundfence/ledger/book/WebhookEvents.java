@@ -56,7 +56,7 @@ public final class WebhookEvents {
             String currency,
             Status status) {}
 
-    /** Queues a webhook event in the transaction of {@code sql}, if this result is that of a refund which is no longer pending. */
+    /** Queues a webhook event in the transaction of {@code sql}, if {@code answer} is about a refund that is no longer pending. */
     static void enqueue(DSLContext sql, EntryKey key, EntryResult answer) {
         eventType(answer)
                 .ifPresent(type -> sql.insertInto(WEBHOOK_EVENTS)
@@ -196,7 +196,7 @@ public final class WebhookEvents {
         }
     }
 
-    /** The type of a result's event, as receivers see it; empty for debits and settlements, whose response is already final. */
+    /** The webhook event type for an entry's new status; empty for debits and settlements, whose HTTP response is already final. */
     private static Optional<String> eventType(EntryResult answer) {
         if (answer.op() != Op.REFUND) {
             return Optional.empty();

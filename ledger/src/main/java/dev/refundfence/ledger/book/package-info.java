@@ -1,4 +1,4 @@
-/** The ledger's booking rules and their SQL, with one transaction per entry. */
+/** The ledger's rules for debits, refunds and settlements, and their SQL. Each of those is stored in one transaction. */
 @NullMarked
 package dev.refundfence.ledger.book;
 

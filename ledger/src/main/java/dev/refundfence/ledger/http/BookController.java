@@ -40,8 +40,7 @@ class BookController {
 
     BookController(Bookkeeper book, ObjectProvider<Function<EntryRequest, RefundTiming>> refundTiming) {
         this.book = book;
-        // Without this optional bean every refund completes during its request. Fault injection supplies one to make
-        // refunds pending.
+        // Only the fault injection jar supplies this bean, to leave refunds pending. Otherwise they complete at once.
         this.refundTiming = refundTiming.getIfAvailable(() -> request -> RefundTiming.AT_ONCE);
     }
 

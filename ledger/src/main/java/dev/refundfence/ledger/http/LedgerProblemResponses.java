@@ -29,7 +29,7 @@ class LedgerProblemResponses extends ProblemResponses {
     }
 
     @ExceptionHandler({DatabaseFailedException.class, CommitUnknownException.class})
-    ResponseEntity<Problem> database(RuntimeException failure) {
+    ResponseEntity<Problem> databaseUnavailable(RuntimeException failure) {
         LOG.error("The database failed", failure);
         return respond(
                 RequestProblem.DATABASE_UNAVAILABLE.toProblem("whether it was booked is not known;"
