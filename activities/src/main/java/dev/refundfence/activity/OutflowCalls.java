@@ -83,7 +83,7 @@ public final class OutflowCalls {
         }
         ProviderResult result = findRefundAtProvider(gateway, claim);
         if (payment != null) {
-            inbox.storeListed(
+            inbox.storeListedRefunds(
                     payment.providerRef().provider(),
                     gateway.account(),
                     contract,

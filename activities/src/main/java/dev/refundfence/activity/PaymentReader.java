@@ -85,7 +85,7 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
                             .toList());
             if (result.read() instanceof PaymentRead.NoAnswer missing
                     && missing.notSent().lockOut() != null) {
-                controls.lockOut(query.provider(), missing.notSent().lockOut());
+                controls.recordLockOut(query.provider(), missing.notSent().lockOut());
             }
             return result;
         } catch (IllegalArgumentException e) {
@@ -118,9 +118,9 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
         // Only a read that succeeded as a whole is trusted as proof that the listed refunds exist. If it failed midway,
         // the list may hold an entry that is no refund, so the next statement stores the entries as unverified.
         if (result.read() instanceof PaymentRead.Described) {
-            inbox.confirmListed(query, contract, result.refunds());
+            inbox.confirmListedRefunds(query, contract, result.refunds());
         }
-        inbox.storeListed(query.provider(), query.account(), contract, result.refunds());
+        inbox.storeListedRefunds(query.provider(), query.account(), contract, result.refunds());
         result.disputes()
                 .forEach(dispute -> inbox.storeDisputeFromPaymentRead(
                         query.provider(),

@@ -186,7 +186,7 @@ public final class ProviderCall {
         String provider = send.provider();
         // Store the payment's other refunds that the reply lists first. Once the outcome "not found" is stored, our
         // refund may be sent again, and that decision must know whether one of them has paid the customer.
-        inbox.storeListed(
+        inbox.storeListedRefunds(
                 provider,
                 providers.get(provider).account(),
                 providers.get(provider).contract(),
@@ -197,7 +197,7 @@ public final class ProviderCall {
         pauseIfCredentialsRefused(provider, result.outcome());
         Duration lockOut = received.lockOut();
         if (lockOut != null) {
-            controls.lockOut(provider, lockOut);
+            controls.recordLockOut(provider, lockOut);
         }
     }
 

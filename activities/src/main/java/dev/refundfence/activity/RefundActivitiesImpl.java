@@ -60,13 +60,13 @@ public record RefundActivitiesImpl(
 
     @Override
     public CallReport send(Fence fence, Permits permits) {
-        return StepRunner.run("send", () -> permitBalances.spend(permits, () -> call(fence, NextAction.SEND)));
+        return StepRunner.run("send", () -> permitBalances.runWithPermits(permits, () -> call(fence, NextAction.SEND)));
     }
 
     @Override
     public CallReport reconcile(Fence fence, Permits permits) {
         return StepRunner.run(
-                "reconcile", () -> permitBalances.spend(permits, () -> call(fence, NextAction.RECONCILE)));
+                "reconcile", () -> permitBalances.runWithPermits(permits, () -> call(fence, NextAction.RECONCILE)));
     }
 
     @Override

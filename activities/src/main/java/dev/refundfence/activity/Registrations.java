@@ -82,7 +82,7 @@ public final class Registrations {
     /**
      * Like {@link #register}, but returns the same provider payment if the caller has it under another payment id, provided that one of the
      * two ids is simply the provider's. Example: support staff, who know no order number, register Stripe's pi_1 under the id pi_1. When
-     * the shop later calls that payment order-7, it gets the stored one. Two ids of the caller's own, such as order-7 and order-8,
+     * the caller later calls that payment order-7, it gets the stored one. Two ids of the caller's own, such as order-7 and order-8,
      * conflict.
      */
     public RegisterAnswer findOrRegister(ValidPaymentRequest request) {
@@ -212,7 +212,7 @@ public final class Registrations {
                 Objects.requireNonNullElse(at.account(), stored.providerRef().account());
         return new Payment.ProviderRef(at.provider(), account, at.providerPaymentId()).equals(stored.providerRef())
                 && (request.captured() == null || isAtLeast(stored.captured(), request.captured()))
-                && intake.hasEarlierRefunds(stored, request.earlierRefunds());
+                && intake.areEarlierRefundsStored(stored, request.earlierRefunds());
     }
 
     private static boolean isAtLeast(Money captured, Money part) {
@@ -260,7 +260,7 @@ public final class Registrations {
 
     /**
      * As {@link #findOrRegister}, for an operator who is about to decide on a refund. Example: the operator enters the Stripe charge ch_1,
-     * which the shop never registered. Stripe shows its payment pi_1 with 100.00 captured and 30.00 refunded, so pi_1 is registered with
+     * which the caller never registered. Stripe shows its payment pi_1 with 100.00 captured and 30.00 refunded, so pi_1 is registered with
      * 70.00 refundable.
      *
      * <p>The provider is always read, and its refunds, disputes and further captures are stored. Nothing is stored unless it answers. A
@@ -449,7 +449,7 @@ public final class Registrations {
             return gateway.findPayment(id);
         } catch (PaymentReadException missing) {
             if (missing.notSent().lockOut() != null) {
-                controls.lockOut(name, missing.notSent().lockOut());
+                controls.recordLockOut(name, missing.notSent().lockOut());
             }
             throw refusalForFailedRead(name, missing.notSent());
         }

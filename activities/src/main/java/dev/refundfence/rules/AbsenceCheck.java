@@ -19,7 +19,7 @@ final class AbsenceCheck {
     AbsenceCheck(RefundFacts facts, ProviderContract contract) {
         this.promise = contract.lookup();
         this.visibleFrom = facts.sendsVisibleFrom(contract);
-        this.notFoundAt = facts.notFoundAfter(visibleFrom);
+        this.notFoundAt = facts.notFoundLookUpStartsAfter(visibleFrom);
     }
 
     /** Whether as many look-ups have found nothing, over as long a span, as this provider needs before its "not found" is trusted. */

@@ -22,7 +22,7 @@ public final class Backoff {
     private Backoff() {}
 
     /** The wait after {@code tries} failed tries, counted from 1. */
-    static Duration afterTries(int tries) {
+    static Duration delayAfterTries(int tries) {
         int doublings = Math.clamp(tries - 1L, 0, MAX_DOUBLINGS);
         return shorter(MIN_WAIT.multipliedBy(1L << doublings), MAX_WAIT);
     }

@@ -91,7 +91,7 @@ record CaseRules(PaymentBooks books) {
 
     /**
      * The confirmed outflows that are checked for double payment. Left out are an open dispute, which may still be won, the money of a
-     * refund that is still open, and the refunds that the shop has declared as made earlier by another system.
+     * refund that is still open, and the refunds that the caller has declared as made earlier by another system.
      */
     private List<Payout> payouts() {
         Map<Long, List<Refund>> paid = new HashMap<>();
@@ -134,7 +134,7 @@ record CaseRules(PaymentBooks books) {
         }
         List<Outflow> paid = confirmedOutflowsOf(refund);
         if (paid.isEmpty()) {
-            return refund.isReportedAsPaid() ? CaseReason.NOT_PAID_AFTER_ALL : null;
+            return refund.isReportedToCallerAsPaid() ? CaseReason.NOT_PAID_AFTER_ALL : null;
         }
         if (paid.size() > 1) {
             return refund.paidAnotherWay() && amountLeftFor(refund, paid) < refund.amountMinor()
@@ -159,7 +159,7 @@ record CaseRules(PaymentBooks books) {
     }
 
     long shortfall(Refund refund, List<Outflow> others) {
-        if (!refund.isReportedAsPaid()) {
+        if (!refund.isReportedToCallerAsPaid()) {
             return 0;
         }
         Booking booking = refund.booking();
@@ -212,7 +212,7 @@ record CaseRules(PaymentBooks books) {
                 .sum();
         Refund own = outflow.paysRefundId() == null ? null : books.find(outflow.paysRefundId());
         if (own == null
-                || !(outflow.kind() == Kind.TRANSFER ? own.isReportedAsPaid() : books.isBookedPayout(outflow))) {
+                || !(outflow.kind() == Kind.TRANSFER ? own.isReportedToCallerAsPaid() : books.isBookedPayout(outflow))) {
             return declaredPaidMinor;
         }
         // The outflow has also paid the refund that it belongs to ("own"), so add that amount. Do not if operators have
@@ -230,7 +230,7 @@ record CaseRules(PaymentBooks books) {
     /** The refund's own confirmed outflows, and those that two operators have named as having already paid the customer for it. */
     private List<Outflow> confirmedOutflowsOf(Refund refund) {
         Stream<Outflow> others = books.sameDebtAnswers().stream()
-                .filter(answer -> refund.isReportedAsPaid() && answer.isSameDebt() && answer.refundId() == refund.id())
+                .filter(answer -> refund.isReportedToCallerAsPaid() && answer.isSameDebt() && answer.refundId() == refund.id())
                 .flatMap(answer ->
                         books.outflows().stream().filter(outflow -> Objects.equals(answer.outflowId(), outflow.id())));
         return Stream.concat(books.outflowsOf(refund).stream(), others)

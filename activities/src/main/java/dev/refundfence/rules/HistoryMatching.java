@@ -15,13 +15,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Matches the refunds that a shop declares as made by another system with those that we already know, so that none is deducted twice. For
+ * Matches the refunds that a caller declares as made by another system with those that we already know, so that none is deducted twice. For
  * example, it declares 15.00 of 3 June without an id, and Stripe lists re_1 of 15.00 of 4 June. They are one refund. If the match is
  * uncertain they count as two, which only lowers what is refundable. Pure.
  */
 public final class HistoryMatching {
 
-    /** How far the two dates may differ: the shop may have noted a Friday's request, and the provider Monday's payout. */
+    /** How far the two dates may differ: the caller may have noted a Friday's request, and the provider Monday's payout. */
     private static final Duration MAX_DATE_DIFFERENCE = Duration.ofDays(3);
 
     private HistoryMatching() {}
@@ -34,7 +34,7 @@ public final class HistoryMatching {
      * @param amount null if unknown
      * @param madeBy a time by which the provider had made it; null if unknown
      * @param operationKey the key of our refund that it belongs to; null if none
-     * @param shouldBeDeclared whether the shop's declaration should contain it, because it was declared before, or the provider lists all
+     * @param shouldBeDeclared whether the caller's declaration should contain it, because it was declared before, or the provider lists all
      *     refunds
      */
     public record KnownRefund(

@@ -38,7 +38,7 @@ public record Outflow(
 
     /**
      * A refund that we hear of only after a request is taken as older than that request if the provider dates it this much earlier. The
-     * margin allows for clock differences, and for a customer who asks the shop and its support on the same day.
+     * margin allows for clock differences, and for a customer who asks the caller and its support on the same day.
      */
     private static final Duration PROVIDER_DATE_MARGIN = Duration.ofDays(1);
 
@@ -101,7 +101,7 @@ public record Outflow(
     }
 
     /**
-     * Whether the caller has declared it as an earlier refund by another system. For example, a shop registers a ticket
+     * Whether the caller has declared it as an earlier refund by another system. For example, a caller registers a ticket
      * with the 15.00 that its old system gave back, and then asks for 15.00 under a new key. The old refund lowers the
      * balance, but does not stop the new one as a possible duplicate.
      */
@@ -160,7 +160,7 @@ public record Outflow(
     }
 
     /** Whether we had heard of this money, or the provider had paid it, before that time. */
-    public boolean leftBefore(Instant time) {
+    public boolean wasPaidOrKnownBefore(Instant time) {
         return isBefore(countedAt, time) || isBefore(createdNoLaterThan, time);
     }
 

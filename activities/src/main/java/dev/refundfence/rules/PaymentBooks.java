@@ -71,7 +71,7 @@ public final class PaymentBooks {
             return batch != null && batch.equals(other.batch());
         }
 
-        public boolean isReportedAsPaid() {
+        public boolean isReportedToCallerAsPaid() {
             return state == RefundState.SUCCEEDED || paidAnotherWay;
         }
 
@@ -436,7 +436,7 @@ public final class PaymentBooks {
     }
 
     /** Whether a request was refused or ended unpaid, or any outflow, even a reversed one, belongs to no refund. */
-    public boolean hasUnpaidOrOutsideMoney() {
+    public boolean hasUnpaidRequestOrOutsideOutflow() {
         return firstRefusedAt != null
                 || refunds.values().stream().anyMatch(refund -> refund.endedUnpaid() || refund.refused())
                 || outflows.stream().anyMatch(outflow -> outflow.paysRefundId() == null);
@@ -551,7 +551,7 @@ public final class PaymentBooks {
                                 .filter(outflow -> outflow.isReversedButContradicted()
                                         || outflow.mayHaveFurtherChargeback()
                                         || (isBookedPayout(outflow) && outflow.mayHaveComeBack())),
-                        irregularOutflows().filter(outflow -> !outflow.isConfirmed()))
+                        outflowsBeyondOwnSends().filter(outflow -> !outflow.isConfirmed()))
                 .toList();
     }
 
@@ -586,7 +586,7 @@ public final class PaymentBooks {
     }
 
     /** The outflows that lower the balance and are not just our own sends, such as dashboard refunds. */
-    public Stream<Outflow> irregularOutflows() {
+    public Stream<Outflow> outflowsBeyondOwnSends() {
         return outflows.stream().filter(outflow -> outflow.lowersBalance() && !isOrdinarySend(outflow));
     }
 

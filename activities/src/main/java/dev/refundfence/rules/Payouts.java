@@ -125,9 +125,9 @@ record Payouts(PaymentBooks books) {
     private boolean leftAfterSendSucceeded(Payout payout, Payout send) {
         Outflow outflow = payout.outflow();
         return send.outflow().status().proven() == ReportedRefund.Status.SUCCEEDED
-                && !outflow.leftBefore(
+                && !outflow.wasPaidOrKnownBefore(
                         Objects.requireNonNull(refundOf(send).booking()).at())
-                && !outflow.leftBefore(Objects.requireNonNull(send.outflow().confirmedAt()));
+                && !outflow.wasPaidOrKnownBefore(Objects.requireNonNull(send.outflow().confirmedAt()));
     }
 
     /**

@@ -62,7 +62,7 @@ public record RefundFacts(
     }
 
     /** Whether the provider declined a send, and no later attempt has found a cause, such as a missing capture, or led to a review. */
-    public boolean isRefusalUnexplained() {
+    public boolean isDeclineUnexplained() {
         List<Call> since = latestCallsWhile(call -> !call.isDeclined());
         return since.size() < calls.size()
                 && since.stream()
@@ -154,7 +154,7 @@ public record RefundFacts(
     }
 
     /** The start times of the look-ups that began after {@code time} and found nothing, oldest first. */
-    List<Instant> notFoundAfter(Instant time) {
+    List<Instant> notFoundLookUpStartsAfter(Instant time) {
         return calls.stream()
                 .filter(call -> call.isLookUpWithOutcome(Call.NOT_FOUND))
                 .map(Call::begunAt)
@@ -168,7 +168,7 @@ public record RefundFacts(
     }
 
     /** How many of the newest sends that may have reached the provider it has declined in a row. */
-    long refusalsInARow() {
+    long declinedSendsInARow() {
         return openSends().reversed().stream().takeWhile(Call::isDeclined).count();
     }
 

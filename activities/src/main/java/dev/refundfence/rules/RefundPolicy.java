@@ -187,7 +187,7 @@ public final class RefundPolicy {
                 && !hasExpired(contract.timeLimits().pendingFor(), facts.timeLimitsStart())) {
             return new Reschedule(
                     NextAction.SEND,
-                    Backoff.afterTries(facts.openSends().size() - 1),
+                    Backoff.delayAfterTries(facts.openSends().size() - 1),
                     Explanation.because(text + "; that is the provider's stored reply, so it is sent under a new key"));
         }
         return review(reason, text + "; our request paid nothing");
@@ -228,7 +228,7 @@ public final class RefundPolicy {
                 && facts.action() == NextAction.RECONCILE
                 && absence.isConfirmed()
                 && isResendAllowedNow()
-                && facts.refusalsInARow() < 2;
+                && facts.declinedSendsInARow() < 2;
     }
 
     private Decision onDeclinedButMayBePaid(String refusal) {
@@ -281,7 +281,7 @@ public final class RefundPolicy {
             case NOT_CAPTURED, OTHER_REFUND_PENDING ->
                 Backoff.shorter(timeUntilReview(wait), contract.timeLimits().pollDelay(Math.max(0, tries - 1)));
             case TOTAL_DIFFERS -> backoff(tries);
-            default -> Backoff.atLeastRetryAfter(Backoff.afterTries(tries), notSent);
+            default -> Backoff.atLeastRetryAfter(Backoff.delayAfterTries(tries), notSent);
         };
         return new Reschedule(actionToRetry(), Backoff.longer(Backoff.MIN_WAIT, pause), why);
     }
@@ -434,7 +434,7 @@ public final class RefundPolicy {
             return reviewAfterTimeLimit(waiting, Explanation.because(text + "; retried until the time limit"));
         }
         int repeats = facts.stoppedCalls().size() - 1;
-        Duration wait = repeats <= 0 ? Duration.ZERO : Backoff.afterTries(repeats);
+        Duration wait = repeats <= 0 ? Duration.ZERO : Backoff.delayAfterTries(repeats);
         return new Reschedule(NextAction.SEND, wait, Explanation.because(text));
     }
 
@@ -523,7 +523,7 @@ public final class RefundPolicy {
     }
 
     private Duration backoff(int tries) {
-        Duration usual = Backoff.afterTries(tries);
+        Duration usual = Backoff.delayAfterTries(tries);
         // Providers without keys lock out an account that calls too often, so they are polled more slowly.
         return contract.looksUpByDifference()
                 ? Backoff.longer(usual, contract.timeLimits().pollDelay(Math.max(0, tries - 1)))

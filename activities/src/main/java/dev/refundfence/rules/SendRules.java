@@ -57,7 +57,7 @@ import org.jspecify.annotations.Nullable;
  * <em>read</em> fetches the payment from the provider. A worker takes a leased <em>claim</em> on the refund for each call. A refund that
  * nothing here stops only waits for its due time, or for the rate limit.
  *
- * <p>For example, a shop asks for 30.00, and support has just refunded 30.00 in the provider's dashboard. While only a webhook says so, the
+ * <p>For example, a caller asks for 30.00, and support has just refunded 30.00 in the provider's dashboard. While only a webhook says so, the
  * row {@code unconfirmedOutflowNote} makes the refund wait. Once the provider has confirmed that money, the row
  * {@code possibleDuplicateNote} sends the refund to review. The refund's {@code pending_reason} quotes the row's note.
  *
@@ -259,7 +259,7 @@ public final class SendRules {
         }
         if ((lacksApproval || disputed)
                 && history.openSends().isEmpty()
-                && !books.suspects(refund).hasLostDispute()) {
+                && !books.suspects(refund).hasLostDisputeSinceAcceptance()) {
             return lacksApproval ? HoldReason.APPROVAL : HoldReason.DISPUTED;
         }
         return books.isBlockedByRefundInFlight(refund) ? HoldReason.TURN : null;
@@ -315,7 +315,7 @@ public final class SendRules {
         return trust.check() != DatabaseTrust.LossCheck.PASSED;
     }
 
-    // A failover that loses webhooks can also lose an operation key. For example, a shop tells us of a refund of 30.00
+    // A failover that loses webhooks can also lose an operation key. For example, a caller tells us of a refund of 30.00
     // by its old system, and later adds that refund's key. If the key is lost, a request under it would pay again.
     private boolean isBlockedByWebhookGap() {
         return trust.isBlockedByWebhookGap(contract())
@@ -380,7 +380,7 @@ public final class SendRules {
     // A lost dispute stops the refund even if the rest of the payment would cover it, because a customer who waits for
     // a refund often disputes that very amount.
     private boolean hasLostDispute() {
-        return books.suspects(refund).hasLostDispute();
+        return books.suspects(refund).hasLostDisputeSinceAcceptance();
     }
 
     private boolean lacksApproval() {
@@ -460,7 +460,7 @@ public final class SendRules {
         return read().disputeOpen();
     }
 
-    // Example: the shop registered 100.00, but the provider has captured 60.00. Operators may still have a refund of
+    // Example: the caller registered 100.00, but the provider has captured 60.00. Operators may still have a refund of
     // 30.00 sent, but not one of 70.00.
     private @Nullable String capturedLessNote() {
         long captured = read().captured().minor();
@@ -537,7 +537,7 @@ public final class SendRules {
 
     private boolean mayBePaidByHand() {
         return !books.isPlain()
-                || books.hasUnpaidOrOutsideMoney()
+                || books.hasUnpaidRequestOrOutsideOutflow()
                 || facts.refund().neededOperator()
                 || facts.payment().refundWithoutPayment() != SendFacts.RefundWithoutPayment.NONE
                 || facts.now().isAfter(refund.requestedAt().plus(READ_PAYMENT_AFTER));

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds a payment's other refunds and outflows (money that went back to the customer) that may be for the same thing as one refund, so that
  * paying this refund would pay the customer twice (docs/explanation/outflows.md). For example, support has refunded 30.00 in the provider's
- * dashboard, and the shop (the <em>caller</em> of our API) asks for 30.00 too. Pure and immutable.
+ * dashboard, and the caller of our API asks for 30.00 too. Pure and immutable.
  */
 public record Suspects(PaymentBooks books, Refund refund) {
 
@@ -52,7 +52,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
         Stream<Outflow> dismissed = books.outflows().stream().filter(Outflow::isDismissedButShownPaid);
         return Stream.concat(
                         dismissed,
-                        books.irregularOutflows().filter(outflow -> outflow.isConfirmed() && !outflow.isHistory()))
+                        books.outflowsBeyondOwnSends().filter(outflow -> outflow.isConfirmed() && !outflow.isHistory()))
                 .filter(outflow -> !isAlsoOwed(outflow))
                 .toList();
     }
@@ -68,7 +68,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
     }
 
     /** Whether a dispute was lost after the refund was accepted. */
-    public boolean hasLostDispute() {
+    public boolean hasLostDisputeSinceAcceptance() {
         return books.outflows().stream()
                 .anyMatch(outflow -> outflow.kind() == Outflow.Kind.DISPUTE
                         && outflow.isConfirmed()
@@ -86,7 +86,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
     public List<Refund> possibleDuplicates() {
         return books.refunds().stream()
                 .filter(refund::mayBeRepeatedBy)
-                .filter(other -> !other.state().isClosed() || other.isReportedAsPaid())
+                .filter(other -> !other.state().isClosed() || other.isReportedToCallerAsPaid())
                 .filter(other -> !isAlsoOwed(other))
                 .toList();
     }
@@ -129,7 +129,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
      * The refund with which the caller may have replaced this one, if a database failover has lost our refusal of this one; null if there
      * is none. Needs all refunds loaded.
      *
-     * <p>For example, a request for 30.00 is refused, and the shop asks again under a new key. A failover loses both, and the shop repeats
+     * <p>For example, a request for 30.00 is refused, and the caller asks again under a new key. A failover loses both, and the caller repeats
      * both. Nothing shows that the first was refused. So of two refunds of the same amount, only one is sent without a review: the one that
      * is already sent, or else the later one. A refund that was paid without a recorded send is a possible replacement whatever its amount.
      *
@@ -149,14 +149,14 @@ public record Suspects(PaymentBooks books, Refund refund) {
     }
 
     private boolean mayReplaceThisRefund(Refund other) {
-        boolean isPaid = other.isReportedAsPaid() || !books.outflowsOf(other).isEmpty();
+        boolean isPaid = other.isReportedToCallerAsPaid() || !books.outflowsOf(other).isEmpty();
         boolean goesFirst = !other.state().isClosed() && (other.sent() || other.id() > refund.id());
         return other.amountMinor() == refund.amountMinor() ? isPaid || goesFirst : isPaid && !other.sent();
     }
 
     private boolean stopsSend(Refund other) {
         boolean mayBePaid = other.sent()
-                || other.isReportedAsPaid()
+                || other.isReportedToCallerAsPaid()
                 || !books.outflowsOf(other).isEmpty();
         if (!refund.byOperator()) {
             // This is the caller's refund. An operator's refund stops it if that is newer, has the same amount, or had

@@ -78,7 +78,7 @@ class ListedPaymentTest {
         outside.status = ReportedRefund.Status.FAILED;
         ProviderEvent full = provider.event(outside, DashboardProvider.Form.FULL);
 
-        books.inbox.storeListed(
+        books.inbox.storeListedRefunds(
                 StoreFixture.LEDGER,
                 provider.name,
                 provider.contract(),

@@ -96,7 +96,7 @@ class StepRunnerTest {
     void call_names_the_write_that_follows_and_so_does_its_copy(String heard, CallReport.Verdict verdict) {
         Fence fence = store.held();
         PROVIDER.answersNext(send -> new ProviderResult(
-                OutcomeColumns.outcome(heard, "pr-" + fence.jobId(), "words", null, false),
+                OutcomeColumns.toOutcome(heard, "pr-" + fence.jobId(), "words", null, false),
                 new Reply("200", null, "{}")));
         assertThat(steps.send(fence, ONE_REQUEST).verdict()).isEqualTo(verdict);
         assertThat(steps.send(fence, ONE_REQUEST).verdict()).isEqualTo(verdict);

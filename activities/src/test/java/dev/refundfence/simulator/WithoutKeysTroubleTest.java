@@ -169,7 +169,7 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
         at("ecpay", false);
         account.provider.setDelays(ofDays(100), Duration.ZERO);
         refund("a", 1_000, Duration.ofSeconds(1));
-        new ProviderControls(till.transactions).lockOut("ecpay", ofDays(15));
+        new ProviderControls(till.transactions).recordLockOut("ecpay", ofDays(15));
 
         till.pass(ofDays(15).plusMinutes(50));
 
@@ -206,7 +206,7 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
         at("ecpay", false);
         refund("a", 1_000, Duration.ofSeconds(1));
         account.provider.lockOut(ofDays(100));
-        new ProviderControls(till.transactions).lockOut("ecpay", ofDays(28));
+        new ProviderControls(till.transactions).recordLockOut("ecpay", ofDays(28));
 
         till.pass(ofDays(29));
 

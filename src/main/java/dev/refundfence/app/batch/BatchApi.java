@@ -102,13 +102,13 @@ public final class BatchApi {
     }
 
     /** Streams the lines with their outcomes as CSV. A failure midway cuts the connection, so a partial file never looks complete. */
-    public void sendResult(Actor actor, String id, HttpServletResponse response) throws IOException {
+    public void sendResultFile(Actor actor, String id, HttpServletResponse response) throws IOException {
         Batch batch = findVisibleOrThrow(actor, id);
-        if (!BatchFileService.hasResult(batch)) {
+        if (!BatchFileService.areAllLinesChecked(batch)) {
             throw new ProblemException(
                     BatchProblem.WRONG_STATE, "the batch has no result, because its lines are not all checked");
         }
-        CsvDownload.send(response, "batch-" + batch.id() + ".result.csv", bytes -> files.writeResult(batch, bytes));
+        CsvDownload.send(response, "batch-" + batch.id() + ".result.csv", bytes -> files.writeResultFile(batch, bytes));
     }
 
     private Batch findVisibleOrThrow(Actor actor, String id) {

@@ -102,15 +102,15 @@ public final class BatchFileService {
         }
     }
 
-    public static boolean hasResult(Batch batch) {
+    public static boolean areAllLinesChecked(Batch batch) {
         return batch.checkedLines() == batch.lines();
     }
 
     /**
      * Writes the uploaded lines with their outcomes as they are now, as CSV in UTF-8, escaped so that a spreadsheet runs no cell as a
-     * formula. An upload that was separated by semicolons gets semicolons back. The stream stays open. Ask {@link #hasResult} first.
+     * formula. An upload that was separated by semicolons gets semicolons back. The stream stays open. Ask {@link #areAllLinesChecked} first.
      */
-    public void writeResult(Batch batch, OutputStream bytes) throws IOException {
+    public void writeResultFile(Batch batch, OutputStream bytes) throws IOException {
         CsvWriter csv = new CsvWriter(
                 bytes,
                 batch.format().equals(";") ? ';' : ',',

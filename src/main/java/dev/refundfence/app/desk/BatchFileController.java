@@ -81,9 +81,9 @@ class BatchFileController {
     @GetMapping("/desk/batch.csv")
     void downloadResult(@RequestParam long id, CurrentUser user, HttpServletResponse response) throws IOException {
         Batch batch = batches.find(id)
-                .filter(BatchFileService::hasResult)
+                .filter(BatchFileService::areAllLinesChecked)
                 .orElseThrow(() -> DeskProblem.DESK_NOT_FOUND.exception("batch.no_result"));
         exports.export(
-                user, "batch-" + id, new ListFilters(Map.of()), response, bytes -> files.writeResult(batch, bytes));
+                user, "batch-" + id, new ListFilters(Map.of()), response, bytes -> files.writeResultFile(batch, bytes));
     }
 }

@@ -134,7 +134,7 @@ class ProvidersPageController {
                         .findFirst()
                         .orElse(new HourlyCalls(name, 0, 0, 0, 0, 0, 0, 0)),
                 open.stream().mapToLong(Backlog.JobCount::count).sum(),
-                Duration.ofSeconds(now.oldest().getOrDefault(name, 0L)),
+                Duration.ofSeconds(now.oldestAgeSeconds().getOrDefault(name, 0L)),
                 byReview.getOrDefault(true, List.of()).stream()
                         .mapToLong(Backlog.JobCount::count)
                         .sum(),

@@ -14,7 +14,7 @@ import dev.refundfence.store.batch.Batch;
  * staff's next step all come from this one value, so they cannot contradict each other. The message about a review reason only says why an
  * operator is needed, and never whether the refund was paid.
  *
- * <p>The stored state is not enough. Example: two refunds are in review because the provider has captured less than the shop told us. One
+ * <p>The stored state is not enough. Example: two refunds are in review because the provider has captured less than the caller told us. One
  * was stopped before it was sent to the provider, and is {@link #IN_REVIEW_UNPAID}. The other was sent and the reply was lost, so it is
  * {@link #IN_REVIEW_UNKNOWN}.
  */

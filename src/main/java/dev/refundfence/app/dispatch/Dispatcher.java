@@ -172,7 +172,7 @@ public final class Dispatcher {
         String provider = lookUp.permits().provider();
         Long outflowId = lookUp.outflowId();
         try {
-            pause = permitBalances.spend(
+            pause = permitBalances.runWithPermits(
                     lookUp.permits(),
                     () -> outflowId == null
                             ? outflowCalls.readPayment(

@@ -147,7 +147,7 @@ class BatchesController {
             content = @Content(mediaType = "text/csv", schema = @Schema(type = "string", format = "binary")))
     void result(@RequestAttribute(CALLER) String caller, @PathVariable String id, HttpServletResponse response)
             throws IOException {
-        api.sendResult(actor(caller), id, response);
+        api.sendResultFile(actor(caller), id, response);
     }
 
     private static Actor actor(String caller) {

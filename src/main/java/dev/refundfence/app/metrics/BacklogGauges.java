@@ -76,10 +76,10 @@ class BacklogGauges {
         publish(
                 "refund.jobs.open",
                 open.jobs().stream().collect(Collectors.toMap(BacklogGauges::tags, JobCount::count)));
-        publish("refund.oldest.open.age", keyedByTag("provider", open.oldest()));
+        publish("refund.oldest.open.age", keyedByTag("provider", open.oldestAgeSeconds()));
         publish("refund.review.open", keyedByTag("reason", withEveryReason(open.reviews())));
         publish("refund.held", keyedByTag("reason", open.held()));
-        publish("refund.oldest.held.age", keyedByTag("reason", open.longestHeld()));
+        publish("refund.oldest.held.age", keyedByTag("reason", open.longestHoldSeconds()));
         publish("refund.provider.paused", keyedByTag("provider", pausedFlagsByProvider(open)));
         publish("refund.balance.missing", missingBalances(open.alerts().lowBalances()));
         publish("refund.orphans.open", Map.of(Tags.empty(), open.alerts().orphans()));

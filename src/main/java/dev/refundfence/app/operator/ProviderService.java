@@ -79,7 +79,7 @@ public final class ProviderService {
         try {
             if (!failoverMonitor.confirmNotRestored(
                     since, new ProviderControl.AuditInfo(operator, ResolutionBody.requireText("reason", reason)))) {
-                throw failoverMonitor.isUnadopted()
+                throw failoverMonitor.isDatabaseAwaitingOperator()
                         ? databaseDecisionNeededProblem()
                         : new ProblemException(
                                 OperatorProblem.PAUSE_CHANGED,
@@ -106,7 +106,7 @@ public final class ProviderService {
             acceptPossibleDataLoss(by, body.hasCheckedTransfers());
         } else if (notRestoredSince != null) {
             confirmNotRestored(notRestoredSince, by.reason(), by.operator());
-        } else if (failoverMonitor.isUnadopted()) {
+        } else if (failoverMonitor.isDatabaseAwaitingOperator()) {
             throw databaseDecisionNeededProblem();
         }
     }

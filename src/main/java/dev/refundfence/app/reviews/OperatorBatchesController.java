@@ -135,7 +135,7 @@ class OperatorBatchesController {
     @ApiResponse(responseCode = "200", content = @Content(mediaType = "text/csv", schema = @Schema(type = "string")))
     @GetMapping("/{id}/result")
     void getBatchResult(@PathVariable String id, HttpServletResponse response, Principal operator) throws IOException {
-        api.sendResult(actor(operator), id, response);
+        api.sendResultFile(actor(operator), id, response);
     }
 
     private static Actor actor(Principal operator) {

@@ -122,7 +122,7 @@ public record ProviderProperties(
             errors.addAll(installedType().validate(settings));
             errors.addAll(RefundLabels.validate(installedType(), settings));
             if (!webhookSecrets.isEmpty()) {
-                SettingsValidator.checkParses(
+                SettingsValidator.addErrorIfUnparsable(
                         errors, "webhook-secrets", () -> installedType().webhookReader(settings));
             }
         } catch (IllegalArgumentException impossible) {

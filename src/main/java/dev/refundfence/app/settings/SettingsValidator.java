@@ -70,9 +70,9 @@ final class SettingsValidator {
                     "refunds.callers." + caller + ".bearer-key-hashes has a key that is already in use");
             RefundsProperties.EventReceiver hook = callerSettings.events();
             if (hook.isSet()) {
-                checkParses(
+                addErrorIfUnparsable(
                         errors, "refunds.callers." + caller + ".events.url", () -> Webhook.parseAddress(hook.url()));
-                checkParses(
+                addErrorIfUnparsable(
                         errors,
                         "refunds.callers." + caller + ".events.secret",
                         () -> WebhookSecret.decode(hook.secret()));
@@ -105,7 +105,7 @@ final class SettingsValidator {
                 key + currency + " must be an ISO 4217 code and 0 to " + Money.MAX_MINOR + " minor units"));
     }
 
-    static void checkParses(List<String> errors, String key, Runnable parsing) {
+    static void addErrorIfUnparsable(List<String> errors, String key, Runnable parsing) {
         try {
             parsing.run();
         } catch (IllegalArgumentException wrong) {

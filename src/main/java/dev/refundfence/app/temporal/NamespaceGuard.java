@@ -100,7 +100,7 @@ final class NamespaceGuard implements AutoCloseable {
         try {
             if (!mayStillOwnNamespace()) {
                 // A graceful shutdown would keep taking workflow tasks of the other database. A crash loses nothing.
-                Runtime.getRuntime().halt(StartRefusedException.SERVICE_MISSING);
+                Runtime.getRuntime().halt(StartRefusedException.EXIT_SERVICE_MISSING);
             }
         } finally {
             checkLock.release();
@@ -138,7 +138,7 @@ final class NamespaceGuard implements AutoCloseable {
             return;
         }
         for (String provider : providers) {
-            if (failoverMonitor.pauseIfUnadopted(provider)) {
+            if (failoverMonitor.pauseSendsIfDatabaseAwaitsOperator(provider)) {
                 LOG.error(
                         "database_changed: {}, so sends to {} are paused; ./refunds resume {} says what to do",
                         obstacle == Cause.RESTORE_QUESTION_OPEN

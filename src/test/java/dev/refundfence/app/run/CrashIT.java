@@ -52,7 +52,7 @@ class CrashIT {
     void start() {
         observer = new PausePointServer();
         stack = Stack.start(
-                Progress.to(System.out),
+                Progress.printingTo(System.out),
                 StackPlan.temporary(folder)
                         .with("REFUNDS_SWEEP_EVERY", "1s")
                         .with("REFUNDS_ADMISSION_TIMEOUT", "5s")

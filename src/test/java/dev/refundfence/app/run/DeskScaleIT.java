@@ -68,7 +68,7 @@ class DeskScaleIT {
         StackPlan plan = StackPlan.temporary(Folders.temporary("desk-scale"))
                 .with("REFUNDS_SWEEP_EVERY", "1h")
                 .with("REFUNDS_ADMISSION_TIMEOUT", "1h");
-        stack = Stack.start(Progress.to(System.out), plan, DatabaseStartup::migrate);
+        stack = Stack.start(Progress.printingTo(System.out), plan, DatabaseStartup::migrate);
         administrator = stack.database().connectAsAdministrator();
         administrator.setCatalog(stack.applicationSchema().url().replaceAll(".*/|\\?.*", ""));
         // On a busy machine a batch takes longer than the usual time-out.

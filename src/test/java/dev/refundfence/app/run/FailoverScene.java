@@ -65,7 +65,7 @@ final class FailoverScene implements AutoCloseable {
     private MysqlNode primary;
 
     FailoverScene(MysqlNode primary, String... grants) throws IOException {
-        this(primary, TemporalCluster.start(Progress.to(System.out), 2), grants);
+        this(primary, TemporalCluster.start(Progress.printingTo(System.out), 2), grants);
     }
 
     /** On the stack's own Temporal server, which needs no Go and loses its data when it is killed. */
@@ -83,7 +83,7 @@ final class FailoverScene implements AutoCloseable {
         primary.run(grants);
         stripe.observe((request, reply) -> stripe.forgetKeys());
         stack = Stack.start(
-                Progress.to(System.out),
+                Progress.printingTo(System.out),
                 StripeAccount.at(stripe, StackPlan.temporary(Folders.temporary("refunds-failover")))
                         .with(balancer == null ? Map.of() : Map.of("TEMPORAL_ADDRESS", "127.0.0.1:" + balancer.port()))
                         .with("REFUNDS_DB_URL", schema.url())

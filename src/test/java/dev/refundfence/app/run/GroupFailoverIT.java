@@ -135,7 +135,7 @@ class GroupFailoverIT {
             scene.temporal.kill(0);
             scene.balancer.routeTo(scene.temporal.port(1));
         });
-        scene.temporal.restart(0);
+        scene.temporal.startNode(0);
     }
 
     @Test
@@ -144,7 +144,7 @@ class GroupFailoverIT {
         refundsAround("frozennode", () -> {
             scene.temporal.setSuspended(1, true);
             scene.balancer.routeTo(scene.temporal.port(0));
-            scene.balancer.disconnect();
+            scene.balancer.disconnectClients();
             FailoverScene.pause(OUTAGE);
             scene.temporal.setSuspended(1, false);
         });
@@ -166,11 +166,11 @@ class GroupFailoverIT {
     @Order(7)
     void instance_behind_a_partition_needs_no_person_and_says_that_it_does_not_send() throws Throwable {
         refundsAround("partition", () -> {
-            networkOfThird.forEach(router -> router.partition(true));
+            networkOfThird.forEach(router -> router.setPartitioned(true));
             FailoverScene.pause(OUTAGE);
-            networkOfThird.getLast().partition(false);
+            networkOfThird.getLast().setPartitioned(false);
             scene.await("the loss of its lease", () -> health(third, "temporal").contains("neither sends nor cancels"));
-            networkOfThird.getFirst().partition(false);
+            networkOfThird.getFirst().setPartitioned(false);
         });
     }
 

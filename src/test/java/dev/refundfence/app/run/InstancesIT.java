@@ -35,7 +35,7 @@ class InstancesIT {
     @BeforeAll
     static void start() {
         stack = Stack.start(
-                Progress.to(System.out),
+                Progress.printingTo(System.out),
                 StackPlan.temporary(folder)
                         // A ledger that is slow on a busy machine must not cause time-outs.
                         .with("REFUNDS_PROVIDERS_LEDGER_READ_TIMEOUT", "9s"),

@@ -56,7 +56,7 @@ class LargeSettlementIT {
                             key + "SETTLEMENT_FORMAT",
                             provider.equals("LARGE") ? "stripe" : provider.toLowerCase(Locale.ROOT));
         }
-        stack = Stack.start(Progress.to(System.out), plan, DatabaseStartup::migrate);
+        stack = Stack.start(Progress.printingTo(System.out), plan, DatabaseStartup::migrate);
     }
 
     @AfterAll

@@ -42,7 +42,7 @@ class LossyFailoverIT {
 
     @BeforeAll
     static void start() throws IOException {
-        source = MysqlNode.initialise(Progress.to(System.out)).orElseGet(() -> abort("there is no mysqld"));
+        source = MysqlNode.initialise(Progress.printingTo(System.out)).orElseGet(() -> abort("there is no mysqld"));
         replica = source.copy();
         source.start();
         replica.start();

@@ -49,7 +49,7 @@ class PackagedJarIT {
         StackPlan plan = PAPER.install(folder, StackPlan.temporary(folder.resolve("stack")))
                 .with("REFUNDS_CALLERS_SHOP_EVENTS_URL", "" + receiver.address())
                 .with("REFUNDS_CALLERS_SHOP_EVENTS_SECRET", Receiver.SECRET);
-        stack = Stack.start(Progress.to(System.out), plan, DatabaseStartup::migrate);
+        stack = Stack.start(Progress.printingTo(System.out), plan, DatabaseStartup::migrate);
     }
 
     @Test

@@ -45,7 +45,7 @@ class RateLimitIT {
     @BeforeEach
     void start() {
         stack = Stack.start(
-                Progress.to(System.out),
+                Progress.printingTo(System.out),
                 StackPlan.temporary(folder).with("REFUNDS_PROVIDERS_LEDGER_REQUESTS_PER_SECOND", "" + LIMIT),
                 DatabaseStartup::migrate);
         shop = Shop.at(stack, stack.caller().caller());

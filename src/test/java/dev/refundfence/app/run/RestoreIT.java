@@ -52,9 +52,9 @@ class RestoreIT {
 
     @BeforeAll
     static void start() throws IOException {
-        Progress progress = Progress.to(System.out);
+        Progress progress = Progress.printingTo(System.out);
         Path mysqldump =
-                CondaForge.MYSQL_CLIENT.findOrInstall(progress).orElseGet(() -> abort("there is no mysqldump"));
+                CondaForge.MYSQL_CLIENT.findOnPathOrInstall(progress).orElseGet(() -> abort("there is no mysqldump"));
         first = MysqlNode.initialise(progress).orElseGet(() -> abort("there is no mysqld"));
         spare = first.copy();
         first.start();

@@ -75,7 +75,7 @@ final class SharedStack {
             throw new UncheckedIOException(e);
         }
         STACK = Stack.startWithoutApplication(
-                Progress.to(System.out),
+                Progress.printingTo(System.out),
                 StripeAccount.at(STRIPE, StackPlan.temporary(FOLDER))
                         .with(others)
                         .with(

@@ -57,7 +57,7 @@ class SilentProviderIT {
         stripe = new FakeStripe();
         observer = new PausePointServer();
         stack = Stack.start(
-                Progress.to(System.out),
+                Progress.printingTo(System.out),
                 StripeAccount.at(stripe, StackPlan.temporary(folder))
                         .with(ObservedApplication.PORT, observer.port())
                         .withProgram(PausePointServer.program()),

@@ -50,7 +50,7 @@ class SoakIT {
         observer = new PausePointServer();
         observer.respondWith(SoakIT::takesItsTime);
         stack = Stack.start(
-                Progress.to(System.out),
+                Progress.printingTo(System.out),
                 StackPlan.temporary(folder)
                         .with("REFUNDS_LEASE", "15s")
                         .with("REFUNDS_SWEEP_EVERY", "1s")

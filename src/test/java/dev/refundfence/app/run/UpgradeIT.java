@@ -50,7 +50,7 @@ class UpgradeIT {
 
     private static final String OLD = "refund-fence-old.jar";
     private static final String NEW = "refund-fence-new.jar";
-    private static final Progress PROGRESS = Progress.to(System.out);
+    private static final Progress PROGRESS = Progress.printingTo(System.out);
 
     private final Path folder = Folders.temporary("refunds-upgrade");
     private final Path log = folder.resolve("instances.log");

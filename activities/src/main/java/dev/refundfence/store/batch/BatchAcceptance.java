@@ -65,7 +65,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                 return TransactionResult.rollBack(false);
             }
             List<AcceptAnswer> answers =
-                    requests.isEmpty() ? List.of() : intake.acceptAll(sql, batchTerms(row, mayHaveRun), requests);
+                    requests.isEmpty() ? List.of() : intake.acceptBatchLines(sql, batchTerms(row, mayHaveRun), requests);
             AcceptAnswer.Refused overLimit = !answers.isEmpty()
                             && answers.getLast() instanceof AcceptAnswer.Refused refused
                             && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED

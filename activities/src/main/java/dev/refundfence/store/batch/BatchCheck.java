@@ -240,7 +240,7 @@ final class BatchCheck {
     }
 
     private void checkNewRefund(ValidRefundRequest request, Entry payment, BatchVerdictsRecord verdict) {
-        AcceptAnswer.Refused refused = intake.checkLine(request, payment.row, payment.earlierLinesMinor);
+        AcceptAnswer.Refused refused = intake.previewLineRefusal(request, payment.row, payment.earlierLinesMinor);
         if (refused != null) {
             CheckedLine.refuse(verdict, refused.code().word(), refused.message());
             return;

@@ -87,7 +87,7 @@ final class CheckedPayments implements KnownPayments {
             }
             return books.refunds().stream()
                             .anyMatch(refund -> refund.amountMinor() == amountMinor
-                                    && (refund.isReportedAsPaid()
+                                    && (refund.isReportedToCallerAsPaid()
                                             || !refund.state().isClosed()))
                     || books.outflows().stream()
                             .anyMatch(outflow -> outflow.lowersBalance() && books.countedMinor(outflow) == amountMinor);

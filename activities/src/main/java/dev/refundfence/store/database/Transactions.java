@@ -27,8 +27,7 @@ public final class Transactions extends TransactionRunner {
     static final int MAX_TRIES = 4;
 
     // Locking rows in a fixed order prevents deadlocks between transactions on one payment. InnoDB's checks of unique
-    // keys can still cause
-    // one between payments.
+    // keys can still cause one between payments.
     private static final int MAX_DEADLOCK_TRIES = 4;
 
     private final DataSource dataSource;
@@ -75,14 +74,14 @@ public final class Transactions extends TransactionRunner {
      * Stops the transaction of {@code sql} from raising the counter by which {@link Witnesses} detects lost commits, which saves two
      * statements. Use it only if losing the commit would be harmless: nobody is told of it, and its work would simply be done again.
      */
-    public static void skipHeartbeat(DSLContext sql) {
+    public static void skipLostCommitCounter(DSLContext sql) {
         sql.data(Witnesses.class, true);
     }
 
     @Override
     public <T> T writeHousekeeping(Function<DSLContext, T> work) {
         return write(sql -> {
-            skipHeartbeat(sql);
+            skipLostCommitCounter(sql);
             return work.apply(sql);
         });
     }
@@ -164,8 +163,7 @@ public final class Transactions extends TransactionRunner {
                     beforeCommit.remove().run();
                 }
                 // The counter that detects lost commits is raised last. All threads share its row, so whoever has
-                // locked that row must not
-                // wait for another lock.
+                // locked that row must not wait for another lock.
                 if (sql.data(Witnesses.class) == null) {
                     witnesses.raiseHeartbeat(sql);
                 }

@@ -81,7 +81,7 @@ public final class Witnesses {
      */
     public static void rememberTransitionOnCommit(DSLContext sql, long id, Instant at) {
         Witnesses witnesses = Transactions.of(sql).witnesses();
-        Transactions.skipHeartbeat(sql);
+        Transactions.skipLostCommitCounter(sql);
         Transactions.afterCommit(sql, () -> witnesses.rememberTransition(id, at));
     }
 
@@ -90,7 +90,7 @@ public final class Witnesses {
      */
     public static void rememberSendOnCommit(DSLContext sql, long inEpoch, UUID claimId) {
         Witnesses witnesses = Transactions.of(sql).witnesses();
-        Transactions.skipHeartbeat(sql);
+        Transactions.skipLostCommitCounter(sql);
         Transactions.afterCommit(sql, () -> witnesses.rememberSend(inEpoch, claimId));
     }
 

@@ -133,8 +133,7 @@ public final class EvidenceFold {
 
     private ProviderOutcome declinedOrCurrent() {
         // An operator may have asked for another send after a temporary decline. If that send never reached the
-        // provider, ignore the old
-        // decline, so that the send is tried again.
+        // provider, ignore the old decline, so that the send is tried again.
         ProviderOutcome outcome = findProof(Declined.class)
                 .filter(refusal ->
                         !(current instanceof ProviderOutcome.NotSent) || ((Declined) refusal).reviewReason() == null)

@@ -53,7 +53,7 @@ public final class OutcomeColumns {
     }
 
     /** Throws {@link IllegalStateException} if the columns hold no valid outcome. */
-    public static ProviderOutcome outcome(
+    public static ProviderOutcome toOutcome(
             String word,
             @Nullable String providerRefundId,
             @Nullable String detail,

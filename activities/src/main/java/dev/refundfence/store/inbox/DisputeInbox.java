@@ -154,7 +154,7 @@ public final class DisputeInbox {
             boolean saved = EvidenceApplier.saveOutflow(sql, null, outflow, "failed");
             LockedPayment payment = outflow.payment();
             if ((saved || isReversal) && payment != null) {
-                Outflows.flagCallerReportedLosses(payment);
+                Outflows.markCallerReportedLossesDoubtful(payment);
                 // The file reverses a chargeback that does not lower our balance: we may have missed the loss, or the
                 // id is wrong. Fetch the payment from the provider to find out.
                 if (isReversal && !outflow.outflow().lowersBalance()) {

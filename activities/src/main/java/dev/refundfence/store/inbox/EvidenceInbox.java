@@ -113,7 +113,7 @@ public final class EvidenceInbox {
     }
 
     /** Stores the refunds of a provider's list that our records lack, to be checked by look-ups. Idempotent. */
-    public void storeListed(String provider, String account, ProviderContract contract, List<ProviderEvent> listed) {
+    public void storeListedRefunds(String provider, String account, ProviderContract contract, List<ProviderEvent> listed) {
         if (listed.isEmpty()) {
             return;
         }
@@ -135,7 +135,7 @@ public final class EvidenceInbox {
      * Accepts a payment's list of refunds as confirming those that succeeded outside this application, so that 300 of them do not need 300
      * look-ups. Overrules no earlier confirmation, no decision of operators and no report of a failure. Idempotent.
      */
-    public void confirmListed(PaymentQuery query, ProviderContract contract, List<ProviderEvent> listed) {
+    public void confirmListedRefunds(PaymentQuery query, ProviderContract contract, List<ProviderEvent> listed) {
         var origin = Origin.ofLookUp(query.provider(), query.account(), contract, Origin.Grade.PROOF);
         List<ProviderEvent> outside = listed.stream()
                 .filter(event -> ListedRefunds.isPaidOutside(event, query))
@@ -189,7 +189,7 @@ public final class EvidenceInbox {
             // The report only repeated a known total, so skip the work that detects the loss of this commit in a
             // failover.
             if (!applyPaymentHint(sql, origin, hint)) {
-                Transactions.skipHeartbeat(sql);
+                Transactions.skipLostCommitCounter(sql);
             }
             return true;
         });
@@ -296,7 +296,7 @@ public final class EvidenceInbox {
                         && event.reply().hint() == null
                         && reported.status() == ReportedRefund.Status.SUCCEEDED
                         && origin.grade() == Origin.Grade.HINT) {
-                    Transactions.skipHeartbeat(sql);
+                    Transactions.skipLostCommitCounter(sql);
                 }
             }
         }

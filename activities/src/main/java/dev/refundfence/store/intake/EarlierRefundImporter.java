@@ -225,7 +225,7 @@ final class EarlierRefundImporter {
         }
         boolean isNewlyDeclared = key != null || (isHistory && !outflow.outflow().isHistory());
         if (isHistory) {
-            outflow.markAsHistory();
+            outflow.markAsDeclaredEarlierRefund();
         }
         if (requested != null) {
             outflow.assignTo(requested);

@@ -166,7 +166,7 @@ public final class PaymentIntake {
     }
 
     /** Whether the stored payment has all of these refunds already, so that its provider need not be asked about them again. */
-    public boolean hasEarlierRefunds(Payment stored, List<EarlierRefund> refunds) {
+    public boolean areEarlierRefundsStored(Payment stored, List<EarlierRefund> refunds) {
         return refunds.isEmpty()
                 || transactions.read(sql -> EarlierRefundImporter.areImported(lock(sql, stored), refunds));
     }

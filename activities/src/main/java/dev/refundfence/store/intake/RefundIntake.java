@@ -230,7 +230,7 @@ public final class RefundIntake {
      * @param lines at least one, with different keys
      * @return the answers for the first lines: it stops before a line whose payment is locked, and after one that exceeds the daily limit
      */
-    public List<AcceptAnswer> acceptAll(DSLContext sql, BatchTerms batch, List<BatchRequest> lines) {
+    public List<AcceptAnswer> acceptBatchLines(DSLContext sql, BatchTerms batch, List<BatchRequest> lines) {
         List<ValidRefundRequest> requests =
                 lines.stream().map(BatchRequest::request).toList();
         // Wait only for the first payment's lock, so that we never wait while holding another payment.
@@ -276,12 +276,12 @@ public final class RefundIntake {
     }
 
     /**
-     * Why {@link #acceptAll} would now refuse a new line; null if it would not. Locks and stores nothing.
+     * Why {@link #acceptBatchLines} would now refuse a new line; null if it would not. Locks and stores nothing.
      *
      * @param payment need not be registered yet; null if the line's payment is unknown
      * @param earlierMinor the sum of the batch's earlier lines for the same payment
      */
-    public @Nullable Refused checkLine(
+    public @Nullable Refused previewLineRefusal(
             ValidRefundRequest request, @Nullable PaymentsRecord payment, long earlierMinor) {
         Refused invalid = RequestValidation.firstError(
                 request, payment, payment == null ? null : contracts.apply(payment.getProvider()));

@@ -59,8 +59,7 @@ public final class Admissions {
     // that no worker has claimed may hold only this many seconds of the rate limit: 15 permits at 25 requests a second.
     private static final double MAX_UNCLAIMED_RATE_LIMIT_SECONDS = 0.6;
     // Two unclaimed admissions are allowed whatever the rate limit is, so that one stuck workflow does not stop a
-    // provider with a low
-    // limit.
+    // provider with a low limit.
     private static final int ALWAYS_ALLOWED_UNCLAIMED = 2;
     private static final int MAX_UNCLAIMED = 64;
     private static final int MAX_LOOK_UPS_IN_FLIGHT = 16;
@@ -295,9 +294,8 @@ public final class Admissions {
                             && (heldPermits >= reserve * 3 / 4 || !shared.allowsAnotherCall())
                     : heldPermits == 0;
             // TokenBucket reads an overdrawn rate limit as at most about ten seconds of waiting. Store that capped
-            // value: a stored wait of
-            // an hour would otherwise be read as ten seconds again and again, and block the provider for the whole
-            // hour.
+            // value: a stored wait of an hour would otherwise be read as ten seconds again and again, and block the
+            // provider for the whole hour.
             if (!needsNoRebalancing || !selection.queuesWithRoom().isEmpty() || shared.isAtDebtCap()) {
                 selection = transactions.run(sql -> admit(sql, shared, heldPermits, reserve));
             }
@@ -320,7 +318,7 @@ public final class Admissions {
          */
         private TransactionResult<Selection> admit(
                 DSLContext sql, TokenBucket shared, double heldPermits, double reserve) {
-            Transactions.skipHeartbeat(sql);
+            Transactions.skipLostCommitCounter(sql);
             Selection selection = new Selection(shared.minus(-heldPermits));
             selection.selectWork(sql);
             markAdmitted(sql, selection.admitted);

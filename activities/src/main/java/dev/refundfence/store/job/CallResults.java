@@ -86,8 +86,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
             storeAndApplyReply(refund, result, result.reply(), late);
         }
         // This send has paid nothing, so a refund at the provider that we took for its result may be somebody else's.
-        // Recompute the
-        // payment's balance.
+        // Recompute the payment's balance.
         if ((notSent != null || outcome instanceof ProviderOutcome.Declined)
                 && (late || !refund.outflows().isEmpty())) {
             refund.payment.markForRecount();
@@ -202,9 +201,8 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         PaymentHint hint = reply.hint();
         boolean succeeded = result.outcome() instanceof ProviderOutcome.Succeeded;
         // FencedWrites records the money of a timely success later; until then the refund's amount stays reserved. But
-        // a reply with a
-        // PaymentHint makes us fetch the payment from the provider, perhaps before that write, so its money is recorded
-        // now.
+        // a reply with a PaymentHint makes us fetch the payment from the provider, perhaps before that write, so its
+        // money is recorded now.
         if (late || !succeeded || hint != null) {
             EvidenceApplier.applyReport(refund, result.outcome(), reply, origin);
         }

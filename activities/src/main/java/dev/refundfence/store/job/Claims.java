@@ -85,8 +85,7 @@ public final class Claims {
     private TransactionResult<ClaimAnswer> claim(LockedRefund refund, UUID claimId, boolean hasAdmission) {
         if (mustWaitForConfiguredWorker(refund)) {
             // This process is not configured for the refund's merchant account. When the admission expires, the
-            // dispatcher restarts the
-            // workflow, which may then reach a worker that is.
+            // dispatcher restarts the workflow, which may then reach a worker that is.
             RefundStatus paused = refund.status().withReason("paused: " + StopReason.WRONG_ACCOUNT.word());
             return TransactionResult.rollBack(new ClaimAnswer(Result.PAUSED, paused, null, null));
         }
@@ -99,8 +98,7 @@ public final class Claims {
         }
         if (wasAdmitted && refusal.result() == Result.QUEUED) {
             // The admission has expired, or this instance is stopping. Without a delay, the dispatcher would keep
-            // handing the refund to
-            // this same worker again.
+            // handing the refund to this same worker again.
             refund.row.setWakeAt(refund.now().plus(DELAY_AFTER_UNUSED_ADMISSION));
         }
         return changed || refund.saveWakeUpIfChanged()

@@ -122,7 +122,7 @@ public final class FencedCalls {
                 Witnesses.rememberSendOnCommit(
                         sql, refund.history().lostCommits().epoch(), fence.claimId());
             } else {
-                Transactions.skipHeartbeat(sql);
+                Transactions.skipLostCommitCounter(sql);
             }
             return TransactionResult.commit(refusal == null ? begun(refund) : refusal);
         });
@@ -214,7 +214,7 @@ public final class FencedCalls {
                 // This commit need not be tracked for loss in a failover: nobody learns of the provider's answer before FencedWrites
                 // commits, and the loss of that later commit is detected.
                 if (stored == StoreOutcome.IN_TIME) {
-                    Transactions.skipHeartbeat(sql);
+                    Transactions.skipLostCommitCounter(sql);
                 }
                 return stored;
             });

@@ -156,10 +156,9 @@ public final class FencedWrites {
         }
         ProviderOutcome current = history.lastOutcome();
         // No send of this refund ever began, for example because a worker stalled, and the fence keeps that worker from
-        // sending later. So
-        // an unclear look-up counts as "not found", unless a report names a refund under our idempotency key. If the
-        // look-up saw a refund
-        // of the same amount from the provider's dashboard, the checks before the next send deal with it.
+        // sending later. So an unclear look-up counts as "not found", unless a report names a refund under our
+        // idempotency key. If the look-up saw a refund of the same amount from the provider's dashboard, the checks
+        // before the next send deal with it.
         if ((current instanceof Unknown || current instanceof Ambiguous)
                 && history.facts().isLookUpOfUnsentRefund()
                 && observations.stream()
@@ -245,8 +244,7 @@ public final class FencedWrites {
             origin = refund.payment.origin(Outflow.Source.INFERRED, origin.grade(), true);
         }
         // A provider without idempotency keys sends no webhooks either. So the outflow is polled after its success:
-        // only a later query
-        // shows a refund that the provider did not list yet, or has cancelled.
+        // only a later query shows a refund that the provider did not list yet, or has cancelled.
         boolean needsPolling = contract.looksUpByDifference();
         boolean mayBeReplayed = refund.facts().maySuccessBeReplayed();
         if (!mayBeReplayed
@@ -279,8 +277,7 @@ public final class FencedWrites {
         Transitions.apply(refund, TransitionCause.COMPLETED, worker, providerRefundId);
 
         // The provider may have proven this refund's failure before its success reached us. The refund then goes
-        // straight on to the state
-        // RETURNED.
+        // straight on to the state RETURNED.
         EvidenceApplier.markReturnedIfUnpaid(refund, "failed");
     }
 

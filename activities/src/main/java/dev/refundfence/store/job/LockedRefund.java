@@ -129,7 +129,7 @@ public final class LockedRefund {
     public RefundHistory history() {
         if (history == null) {
             history = RefundHistory.read(sql, row);
-            if (!history.hasOtherRefunds() && !history.hasOutflows()) {
+            if (!history.hasOtherRefundsToLoad() && !history.hasOutflows()) {
                 payment.preloadOnlyRefund(history.asBooksEntry(row.original()));
             }
         }
@@ -201,8 +201,7 @@ public final class LockedRefund {
         isLockedByItsWorkflow = true;
         row.setPermits(isAdmitted() ? row.getPermits() : 0);
         // A current claim may belong to an older workflow run that this run has replaced. Nothing tells this run if the
-        // old one closes the
-        // refund, so it is woken when the claim's lease ends.
+        // old one closes the refund, so it is woken when the claim's lease ends.
         row.setWakeAt(row.getLeaseUntil());
         row.setLane(Lane.forNextStep(this).word());
     }
@@ -222,8 +221,8 @@ public final class LockedRefund {
     }
 
     // Puts the refund into the queue for its next step, from which the dispatcher wakes its workflow. For example, a
-    // cancel over HTTP
-    // leaves no provider call due, so wake_at is set, and the waiting workflow wakes, reads the row and ends.
+    // cancel over HTTP leaves no provider call due, so wake_at is set, and the waiting workflow wakes, reads the row
+    // and ends.
     private void requeue() {
         if (isAdmitted()) {
             return;

@@ -92,8 +92,8 @@ public record LostCommits(
     }
 
     // This instance may send only for a short lease after each check of the database. The lease is tested after the
-    // query has read the
-    // database's time, so if the test passes, the time that is recorded for the send lies within the lease.
+    // query has read the database's time, so if the test passes, the time that is recorded for the send lies within the
+    // lease.
     private static LossCheck readLossCheck(ResultSet row, Witnesses witnesses) throws SQLException {
         if (row.getBoolean("database_changed")) {
             return LossCheck.FAILED;
@@ -151,8 +151,7 @@ public record LostCommits(
     }
 
     // Example: a send whose record is lost has refunded payment pi_12, and the caller then corrects the payment's id to
-    // pi_21. Asking the
-    // provider about pi_21 does not find that refund.
+    // pi_21. Asking the provider about pi_21 does not find that refund.
     private boolean mayLostSendHaveUsedOldPaymentId() {
         return paymentIdCorrectedAt != null && (lostFrom == null || paymentIdCorrectedAt.isAfter(lostFrom));
     }

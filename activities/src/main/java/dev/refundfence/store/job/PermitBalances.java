@@ -32,7 +32,7 @@ public final class PermitBalances {
     }
 
     /** Runs {@code call}, whose requests on this thread use up {@code permits} first. Unused ones go back to this instance's balance. */
-    public <T> T spend(Permits permits, Supplier<T> call) {
+    public <T> T runWithPermits(Permits permits, Supplier<T> call) {
         prepaid.set(permits);
         try {
             return call.get();

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param row the refund. If it is locked, its changes in this transaction show here
  * @param now the database's time
- * @param hasOtherRefunds whether the payment has other refunds that must be loaded row by row, and not as one sum
+ * @param hasOtherRefundsToLoad whether the payment has other refunds that must be loaded row by row, and not as one sum
  * @param hasOutflows whether the payment has a movement of money that belongs to this refund, or to none of our refunds
  * @param hasSimilarRefundWithoutPayment whether the provider has told us of a refund of this or an unknown amount, without its payment
  * @param providerPauseReason null unless sends to the provider are paused
@@ -57,7 +57,7 @@ import org.jspecify.annotations.Nullable;
 public record RefundHistory(
         RefundJobsRecord row,
         Instant now,
-        boolean hasOtherRefunds,
+        boolean hasOtherRefundsToLoad,
         boolean hasOutflows,
         boolean hasSimilarRefundWithoutPayment,
         @Nullable String providerPauseReason,
@@ -210,7 +210,7 @@ public record RefundHistory(
                 row.getLong("id"),
                 row.getString("source"),
                 row.getObject("reply_to", Long.class),
-                OutcomeColumns.outcome(
+                OutcomeColumns.toOutcome(
                         row.getString("outcome"),
                         row.getString("provider_refund_id"),
                         row.getString("words"),
@@ -230,8 +230,7 @@ public record RefundHistory(
             return "batch " + row.getBatchId() + " is paused";
         }
         // An unsent refund of a cancelled batch waits here until its next claim closes it. If a failover may have lost
-        // its send, it is not
-        // paused, because the provider must first be asked whether it has paid.
+        // its send, it is not paused, because the provider must first be asked whether it has paid.
         return isCancelRequested()
                         && row.getFirstSentAt() == null
                         && facts().trust().allowsCancel()

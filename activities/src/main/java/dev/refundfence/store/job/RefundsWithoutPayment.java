@@ -37,7 +37,7 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
     static SendFacts.RefundWithoutPayment checkBeforeSend(
             LockedRefund refund, ProviderContract contract, Instant askedAt) {
         boolean mayBePaidByHand =
-                refund.books().hasUnpaidOrOutsideMoney() || refund.history().wasInReview();
+                refund.books().hasUnpaidRequestOrOutsideOutflow() || refund.history().wasInReview();
         if (!mayBePaidByHand && !refund.history().hasSimilarRefundWithoutPayment()) {
             return SendFacts.RefundWithoutPayment.NONE;
         }

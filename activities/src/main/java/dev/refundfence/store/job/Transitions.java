@@ -37,10 +37,8 @@ public final class Transitions {
     private static final int MAX_ACTOR_LENGTH = 128;
 
     // Witnesses detects commits that a database failover has lost. For these frequent causes it looks for the
-    // transition's own row later,
-    // which costs no extra write. Any other transition, such as a cancel, may forbid a send, so its commit raises a
-    // counter that is checked
-    // before every send.
+    // transition's own row later, which costs no extra write. Any other transition, such as a cancel, may forbid a
+    // send, so its commit raises a counter that is checked before every send.
     private static final Set<TransitionCause> CAUSES_WITHOUT_HEARTBEAT = Set.of(
             TransitionCause.ACCEPTED, TransitionCause.CLAIMED, TransitionCause.RESCHEDULED, TransitionCause.COMPLETED);
 
@@ -111,8 +109,8 @@ public final class Transitions {
                 && (transition.to().isClosed() || !history.maySendHavePaid())) {
             Holds.setOrLift(refund.payment);
             // While this refund was open, a rise of the refunded total that the provider shows could have been its
-            // send, and was not
-            // recorded as somebody else's refund. That send may also still be executed. So fetch the payment again.
+            // send, and was not recorded as somebody else's refund. That send may also still be executed. So fetch the
+            // payment again.
             if (transition.to() != RefundState.SUCCEEDED && history.maySendHavePaid()) {
                 PaymentReads.request(refund.payment);
             }
@@ -121,8 +119,7 @@ public final class Transitions {
 
     private static void setStateColumns(RefundJobsRecord row, RefundState state, Instant now) {
         // A returned refund keeps the time of its success, and a refund that another system has paid keeps the time
-        // that the calling
-        // service gave for it.
+        // that the calling service gave for it.
         boolean keepsTime = state == RefundState.RETURNED || state.word().equals(row.getState());
         row.setState(state.word());
 
@@ -164,7 +161,7 @@ public final class Transitions {
             Witnesses.rememberTransitionOnCommit(sql, id, row.getUpdatedAt());
         }
         if (transition.event() != null) {
-            OutboxWriter.publish(sql, transition.event(), row, PaymentTables.reportedPaidAmount(row));
+            OutboxWriter.publish(sql, transition.event(), row, PaymentTables.paidAmountToldToCaller(row));
             if (from != null && from != transition.to()) {
                 Duration sinceAccepted = Duration.between(row.getCreatedAt(), row.getUpdatedAt());
                 Transactions.reportAfterCommit(

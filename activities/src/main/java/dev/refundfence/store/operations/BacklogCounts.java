@@ -58,18 +58,18 @@ public record BacklogCounts(Transactions transactions) {
      * A snapshot of open work.
      *
      * @param jobs the open refunds, with an entry for every open state of every provider that ever had a refund
-     * @param oldest by provider, the age in seconds of its oldest open refund, or zero. Refunds that are held, in review or
+     * @param oldestAgeSeconds by provider, the age in seconds of its oldest open refund, or zero. Refunds that are held, in review or
      *     waiting for a top-up are left out
      * @param reviews how many refunds wait for an operator, by review reason; a reason with no refunds may be missing
      * @param held how many refunds are held, that is wait without a time limit for something like an approval, by cause
-     * @param longestHeld by cause, the longest present hold in seconds, or zero
+     * @param longestHoldSeconds by cause, the longest present hold in seconds, or zero
      */
     public record Backlog(
             List<JobCount> jobs,
-            Map<String, Long> oldest,
+            Map<String, Long> oldestAgeSeconds,
             Map<String, Long> reviews,
             Map<String, Long> held,
-            Map<String, Long> longestHeld,
+            Map<String, Long> longestHoldSeconds,
             Alerts alerts) {
         /**
          * The open refunds of one provider in one state. A count of {@link BacklogCounts#MAX_COUNTED_JOBS} stands for that many or more.

@@ -56,12 +56,12 @@ public record ConsistencyCheck(Transactions transactions) {
     }
 
     /** How many questions about a payment's money wait for an operator. An open question is not an inconsistency. */
-    public int openCases() {
+    public int countOpenCases() {
         return transactions.read(sql -> sql.fetchCount(CASES, CASES.ACCEPTED.isFalse()));
     }
 
     /** The providers whose webhooks a failover may have lost, so that even consistent records may be wrong. */
-    public List<String> webhookGaps() {
+    public List<String> providersWithWebhookGaps() {
         return transactions.read(WebhookGaps::open).stream()
                 .map(WebhookGaps.Gap::provider)
                 .toList();

@@ -170,7 +170,7 @@ final class DatabaseIdentityRow {
                         DSL.max(HEARTBEATS.CHECKED_AT)))
                 .from(HEARTBEATS));
         recordLossFrom(row.getHeartbeatGapFrom() == null ? from : row.getCheckedUntil());
-        recordOldLeaseEnd(lease);
+        recordCancelsLostUntil(lease);
     }
 
     private void recordLossFrom(@Nullable Instant from) {
@@ -178,8 +178,7 @@ final class DatabaseIdentityRow {
         clearHeartbeatGap();
         Instant now = DatabaseClock.read(sql);
         // Keep the start of a recent earlier loss, so that refunds which may have been sent in that period are still
-        // treated as possibly
-        // sent.
+        // treated as possibly sent.
         boolean continuesEarlierLoss = row.getLostUntil() != null
                 && (now.isBefore(row.getDoubtUntil())
                         || now.isBefore(row.getLostUntil().plus(MERGE_LOSSES_WITHIN)));
@@ -211,13 +210,13 @@ final class DatabaseIdentityRow {
     }
 
     /** Moves future heartbeats to now. After the clock has stepped back, they would look like a gap at every check. */
-    void forgetFutureHeartbeats() {
+    void moveFutureHeartbeatsToNow() {
         sql.execute("UPDATE heartbeats SET checked_at = LEAST(checked_at, UTC_TIMESTAMP(6)), at = UTC_TIMESTAMP(6)"
                 + " WHERE at > UTC_TIMESTAMP(6)");
     }
 
     /** Records until when cancels may be lost: an instance on the old database can tell callers "cancelled" for one more lease. */
-    void recordOldLeaseEnd(Duration lease) {
+    void recordCancelsLostUntil(Duration lease) {
         row.setCancelsLostUntil(DatabaseClock.read(sql).plus(lease));
     }
 

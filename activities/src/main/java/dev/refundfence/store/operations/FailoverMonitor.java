@@ -189,7 +189,7 @@ public final class FailoverMonitor {
         if (!challenge.equals(owner) && replaceBinding(entry, challenge) && !owner.challenged()) {
             transactions.writeHousekeeping(sql -> {
                 DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
-                identity.recordOldLeaseEnd(settings.lease());
+                identity.recordCancelsLostUntil(settings.lease());
                 return identity.save();
             });
         }
@@ -237,7 +237,7 @@ public final class FailoverMonitor {
 
     private TransactionResult<Comparison> compare(
             DSLContext sql, NamespaceBinding.@Nullable VersionedBinding entry, Heartbeat heartbeat) {
-        Transactions.skipHeartbeat(sql);
+        Transactions.skipLostCommitCounter(sql);
         NamespaceBinding owner = entry == null ? null : entry.owner();
         InstanceHeartbeats others = InstanceHeartbeats.read(sql, heartbeat.instance(), settings, lastHeartbeats);
         Loss lossAtRestart = others.possibleLossAtRestart(
@@ -268,7 +268,7 @@ public final class FailoverMonitor {
                     lossAtRestart == null ? identity.findLoss(witnesses, heartbeat, owner) : lossAtRestart,
                     gapStart);
             if (identity.state() == State.UNADOPTED && owner != null && !owner.challenged()) {
-                identity.recordOldLeaseEnd(settings.lease());
+                identity.recordCancelsLostUntil(settings.lease());
             }
             identity.save();
         }
@@ -287,7 +287,7 @@ public final class FailoverMonitor {
     private void recordFindings(
             DSLContext sql, DatabaseIdentityRow identity, @Nullable Loss loss, @Nullable Instant gapStart) {
         if (gapStart != null) {
-            identity.forgetFutureHeartbeats();
+            identity.moveFutureHeartbeatsToNow();
         }
         if (identity.state() == State.UNADOPTED) {
             return;
@@ -374,7 +374,7 @@ public final class FailoverMonitor {
     }
 
     /** Whether sends wait for an operator, who must accept a possible loss of commits or answer the {@link #restoreQuestion}. */
-    public boolean isUnadopted() {
+    public boolean isDatabaseAwaitingOperator() {
         return transactions.read(sql -> sql.fetchExists(DATABASE_IDENTITY, DATABASE_IDENTITY.UNADOPTED.isTrue()));
     }
 
@@ -390,7 +390,7 @@ public final class FailoverMonitor {
      * Sends are refused anyway while an operator must judge a possible loss of commits. But operators see a pause, and paused time does not
      * count against a refund's time limits. Returns whether this call paused the provider's sends.
      */
-    public boolean pauseIfUnadopted(String provider) {
+    public boolean pauseSendsIfDatabaseAwaitsOperator(String provider) {
         // Read under the row's lock, or an outdated reading could pause the sends that an operator has just resumed.
         return transactions.run(sql -> DatabaseIdentityRow.lock(sql).row.getUnadopted()
                 ? ProviderControls.pauseAutomatically(sql, PAUSE_REASON, provider)
@@ -398,7 +398,7 @@ public final class FailoverMonitor {
     }
 
     /**
-     * Answers the {@link RestoreQuestion} with "no", and lifts the pauses that {@link #pauseIfUnadopted} has set. Unlike after
+     * Answers the {@link RestoreQuestion} with "no", and lifts the pauses that {@link #pauseSendsIfDatabaseAwaitsOperator} has set. Unlike after
      * {@link #adopt}, no refund is then treated as possibly sent.
      *
      * @param since the time that the question names, so that an answer cannot be given in advance
@@ -424,7 +424,7 @@ public final class FailoverMonitor {
 
     /**
      * Accepts a database that may have lost commits: records it in Temporal as the one in use, treats its open refunds as possibly sent,
-     * and lifts the pauses that {@link #pauseIfUnadopted} has set.
+     * and lifts the pauses that {@link #pauseSendsIfDatabaseAwaitsOperator} has set.
      *
      * @param transfersChecked whether the operator says that every bank transfer on the bank's statement is recorded
      * @return the state before; nothing is adopted unless that is {@link State#UNADOPTED} or {@link State#RESTORE_SUSPECTED}
@@ -466,8 +466,7 @@ public final class FailoverMonitor {
             throw new TransfersLostException(missing, lostFrom);
         }
         // Even if the database has as many transfers as Temporal has counted, the operator must check the bank's
-        // statement: Temporal may
-        // have been restored too, or a new transfer may hide a lost one.
+        // statement: Temporal may have been restored too, or a new transfer may hide a lost one.
         if (!checked) {
             throw new TransfersLostException(null, lostFrom);
         }

@@ -122,8 +122,7 @@ record InstanceHeartbeats(
         }
         Instant checked = Objects.requireNonNullElse(lastBeatWithTemporal, lastBeat);
         // Temporal has lost its record of which database is in use. That record may have said that another server
-        // replaced this one, so the
-        // time since the last check with Temporal is treated as a gap.
+        // replaced this one, so the time since the last check with Temporal is treated as a gap.
         if (temporalHasNoRecord && checked.plus(settings.maxHeartbeatGap()).isBefore(now)) {
             return checked;
         }

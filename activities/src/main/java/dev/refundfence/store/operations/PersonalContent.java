@@ -66,8 +66,7 @@ public final class PersonalContent {
                     REFUND.SUMMED.eq(false),
                     REFUND.WAITS_FOR.eq(WaitingRefunds.RETURNED)),
             // An operator's proposed decision that awaits a second operator. One made before the refund's latest
-            // attempt is ignored,
-            // because it can never be approved.
+            // attempt is ignored, because it can never be approved.
             exists(
                     List.of(PROPOSAL.leftJoin(REFUND).on(REFUND.ID.eq(PROPOSAL.JOB_ID))),
                     paymentMatches(PROPOSAL.CALLER, PROPOSAL.PAYMENT_ID),

@@ -152,12 +152,11 @@ public record ProviderControls(Transactions transactions) {
      * Records that the provider refuses all our calls for {@code length} from now, so that no instance calls it
      * meanwhile. A lock-out that ends later is kept.
      */
-    public void lockOut(String provider, Duration length) {
+    public void recordLockOut(String provider, Duration length) {
         transactions.write(sql -> {
             Instant until = DatabaseClock.read(sql).plus(length);
             // A new row is dated 1970, because a recent changed_at would look like a resume, which restarts the time
-            // limits of waiting
-            // refunds.
+            // limits of waiting refunds.
             return PlainSql.execute(
                     sql,
                     "INSERT INTO provider_controls (provider, changed_by, changed_at, locked_until) VALUES (?, ?, '1970-01-01', ?)"

@@ -196,15 +196,15 @@ public final class DisputeReports {
         return !hasStatus(result, Status.OPEN)
                 && reports.stream()
                         .anyMatch(other -> (hasStatus(other, Status.OPEN)
-                                        && latestTime(other).equals(latestTime(result)))
+                                        && reportedOrReceivedAt(other).equals(reportedOrReceivedAt(result)))
                                 || (won != null && other.getAmountMinor() != null && won < other.getAmountMinor()));
     }
 
     private static boolean isNewer(DisputeReportsRecord report, DisputeReportsRecord than) {
-        return report.getReportedAt() != null && report.getReportedAt().isAfter(latestTime(than));
+        return report.getReportedAt() != null && report.getReportedAt().isAfter(reportedOrReceivedAt(than));
     }
 
-    static Instant latestTime(DisputeReportsRecord report) {
+    static Instant reportedOrReceivedAt(DisputeReportsRecord report) {
         return Objects.requireNonNullElse(report.getReportedAt(), report.getReceivedAt());
     }
 
@@ -226,7 +226,7 @@ public final class DisputeReports {
     /** Now, or just after the newest report if that is later: events are dated by the provider's clock, which may be ahead of ours. */
     private static Instant timeAfterAllReports(List<DisputeReportsRecord> reports, Instant now) {
         return reports.stream()
-                .map(report -> latestTime(report).plus(1, ChronoUnit.MICROS))
+                .map(report -> reportedOrReceivedAt(report).plus(1, ChronoUnit.MICROS))
                 .reduce(now, BinaryOperator.maxBy(Comparator.naturalOrder()));
     }
 }

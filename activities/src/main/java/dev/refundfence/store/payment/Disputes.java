@@ -6,7 +6,7 @@ import static dev.refundfence.store.payment.DisputeReports.currentStatus;
 import static dev.refundfence.store.payment.DisputeReports.decidingReport;
 import static dev.refundfence.store.payment.DisputeReports.find;
 import static dev.refundfence.store.payment.DisputeReports.hasStatus;
-import static dev.refundfence.store.payment.DisputeReports.latestTime;
+import static dev.refundfence.store.payment.DisputeReports.reportedOrReceivedAt;
 import static dev.refundfence.store.payment.DisputeReports.status;
 
 import dev.refundfence.core.Money;
@@ -125,7 +125,7 @@ public final class Disputes {
             outflow.applyReport(loss, origin, null);
             outflow.save();
             if (hasWinOrLossFromProviderOrFile(payment.sql, row)) {
-                Outflows.flagCallerReportedLosses(payment);
+                Outflows.markCallerReportedLossesDoubtful(payment);
             }
             return true;
         }
@@ -252,7 +252,7 @@ public final class Disputes {
         boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !fromRead));
         if (isWin) {
             Cases.reopenAccepted(payment.sql, payment.row);
-            Outflows.flagCallerReportedLosses(payment);
+            Outflows.markCallerReportedLossesDoubtful(payment);
         }
         // If a win or a loss has changed, ask the provider again, because the order of reports is uncertain: webhooks
         // and our calls are dated by different clocks, and a slow reply can be older than a webhook.
@@ -330,7 +330,7 @@ public final class Disputes {
         Outflow was = outflow.outflow();
         Instant decidedAt =
                 was.lowersBalance() ? was.confirmedAt() : outflow.row().getReversedAt();
-        boolean isLater = decidedAt != null && latestTime(deciding).isAfter(decidedAt);
+        boolean isLater = decidedAt != null && reportedOrReceivedAt(deciding).isAfter(decidedAt);
         boolean isOtherAmount = amount != null && !amount.equals(was.amount());
         if (was.status().overruled()
                 && (hasStatus(deciding, Status.LOST) ? isFreshReport || isOtherAmount : isFreshReport && isLater)) {
@@ -348,7 +348,7 @@ public final class Disputes {
         boolean changed = outflow.save();
 
         if (!was.isConfirmed() && outflow.outflow().isConfirmed()) {
-            Outflows.flagCallerReportedLosses(locked);
+            Outflows.markCallerReportedLossesDoubtful(locked);
         }
         return changed;
     }

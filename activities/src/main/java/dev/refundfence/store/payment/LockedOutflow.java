@@ -329,11 +329,11 @@ public final class LockedOutflow {
     }
 
     /** Marks it as an earlier refund that the caller declared: it lowers the balance, but stops no new refund as a possible duplicate. */
-    public void markAsHistory() {
+    public void markAsDeclaredEarlierRefund() {
         row.setSource(Outflow.Source.HISTORY.word());
     }
 
-    /** Records that this outflow, which we did not send, pays {@code job}. Undoes {@link #markAsHistory}. */
+    /** Records that this outflow, which we did not send, pays {@code job}. Undoes {@link #markAsDeclaredEarlierRefund}. */
     public void assignTo(RefundJobsRecord job) {
         if (outflow().isHistory()) {
             row.setSource(Outflow.Source.CALLER.word());
@@ -500,7 +500,7 @@ public final class LockedOutflow {
 
     private static boolean hasEarlierCreationTime(Outflow was, Outflow is) {
         Instant createdBy = is.createdNoLaterThan();
-        return createdBy != null && is.isConfirmed() && !was.leftBefore(createdBy.plusNanos(1));
+        return createdBy != null && is.isConfirmed() && !was.wasPaidOrKnownBefore(createdBy.plusNanos(1));
     }
 
     private void keepEarliestCreationTime(@Nullable Instant time) {

@@ -242,7 +242,7 @@ public final class LockedPayment {
     /** Applies what was reported about this provider id before it was registered. Returns whether there was anything. */
     private static boolean applyEarlierReports(DSLContext sql, Payment.ProviderRef at) {
         boolean any = Outflows.attachEarlierOutflows(sql, at);
-        any |= PaymentReads.applyEarlierRequest(sql, at);
+        any |= PaymentReads.applyRequestFromBeforeRegistration(sql, at);
         any |= Disputes.applyEarlierReports(sql, at);
         return any;
     }

@@ -188,7 +188,7 @@ public final class Outflows {
      * Marks as doubtful the lost disputes that only the caller has reported. For example, the caller reports a loss of 40.00, and then so
      * does the provider. That may be one dispute or two. The provider cannot tell us, so operators end up being asked.
      */
-    public static void flagCallerReportedLosses(LockedPayment payment) {
+    public static void markCallerReportedLossesDoubtful(LockedPayment payment) {
         for (Outflow loss : payment.books().outflows()) {
             if (loss.isCallerReportedLoss() && loss.lowersBalance()) {
                 LockedOutflow outflow = LockedOutflow.lock(payment.sql, loss.id());
@@ -298,7 +298,7 @@ public final class Outflows {
     }
 
     /**
-     * Whether the event is only about the part of an authorisation that was not captured. For example, a shop authorises 100.00, and
+     * Whether the event is only about the part of an authorisation that was not captured. For example, a caller authorises 100.00, and
      * captures and registers 60.00. The event that releases the rest names 40.00 or 100.00, and must not stop refunds of the 60.00.
      */
     private static boolean isUncapturedRemainder(@Nullable Money uncollected, PaymentsRecord payment) {

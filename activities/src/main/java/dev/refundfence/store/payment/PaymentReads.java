@@ -83,7 +83,7 @@ public final class PaymentReads {
     }
 
     /** Applies a {@link #requestOnceRegistered} to the payment that this transaction has registered. Returns whether there was one. */
-    static boolean applyEarlierRequest(DSLContext sql, Payment.ProviderRef at) {
+    static boolean applyRequestFromBeforeRegistration(DSLContext sql, Payment.ProviderRef at) {
         // FOR UPDATE waits for a request that another transaction is storing.
         boolean isRequested = sql.selectOne()
                         .from(READ_REQUESTS)

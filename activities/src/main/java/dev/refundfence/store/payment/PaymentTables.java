@@ -268,7 +268,7 @@ public final class PaymentTables {
     }
 
     /** What the provider paid for this refund, as we last reported it to the caller, even if it came back since; null if none. */
-    public static @Nullable Money reportedPaidAmount(Record job) {
+    public static @Nullable Money paidAmountToldToCaller(Record job) {
         Long minor = job.get(REFUND_JOBS.MOVED_MINOR);
         return minor == null
                 ? null
@@ -316,7 +316,7 @@ public final class PaymentTables {
                         ? new PaymentBooks.Booking(
                                 row.get(REFUND_JOBS.PROVIDER_REFUND_ID),
                                 Objects.requireNonNullElse(
-                                        reportedPaidAmount(row), new Money(amountMinor, row.get(REFUND_JOBS.CURRENCY))),
+                                        paidAmountToldToCaller(row), new Money(amountMinor, row.get(REFUND_JOBS.CURRENCY))),
                                 row.get(REFUND_JOBS.CLOSED_AT))
                         : null,
                 batchId == null ? null : new PaymentBooks.InBatch(batchId, row.get(REFUND_JOBS.UPLOADED_AT)));

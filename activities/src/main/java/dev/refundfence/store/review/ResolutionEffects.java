@@ -102,7 +102,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
             setStateByOperators(loss, Outflow.State.CONFIRMED);
         }
         Disputes.close(payment, disputeId);
-        Outflows.flagCallerReportedLosses(payment);
+        Outflows.markCallerReportedLossesDoubtful(payment);
         Holds.setOrLift(payment);
     }
 

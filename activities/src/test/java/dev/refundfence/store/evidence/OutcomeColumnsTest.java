@@ -59,14 +59,14 @@ class OutcomeColumnsTest {
 
     @Test
     void unknown_stored_outcome_is_an_error() {
-        assertThatThrownBy(() -> OutcomeColumns.outcome("maybe", null, null, null, false))
+        assertThatThrownBy(() -> OutcomeColumns.toOutcome("maybe", null, null, null, false))
                 .hasMessageContaining("maybe");
-        assertThatThrownBy(() -> OutcomeColumns.outcome("succeeded", null, null, null, false))
+        assertThatThrownBy(() -> OutcomeColumns.toOutcome("succeeded", null, null, null, false))
                 .hasMessageContaining("provider_refund_id");
     }
 
     private static ProviderOutcome back(ProviderOutcome outcome) {
-        return OutcomeColumns.outcome(
+        return OutcomeColumns.toOutcome(
                 outcome.word(), outcome.namedRefundId(), OutcomeColumns.detail(outcome), null, false);
     }
 }

@@ -135,11 +135,11 @@ class AdmissionsTest {
         Permits permits = admissions.admitDueWork().getFirst().permits();
         Instant afterAdmission = paidUntil();
 
-        balances.spend(permits, () -> requests(4));
+        balances.runWithPermits(permits, () -> requests(4));
         admissions.admitDueWork();
         assertThat(secondsBetween(afterAdmission, paidUntil())).isEqualTo(300);
 
-        balances.spend(permits, () -> requests(0));
+        balances.runWithPermits(permits, () -> requests(0));
         admissions.admitDueWork();
         assertThat(secondsBetween(afterAdmission, paidUntil())).isEqualTo(200);
     }
@@ -311,7 +311,7 @@ class AdmissionsTest {
     void a_lock_out_stops_look_ups_too() {
         store.rows.leaseIsOver(store.sending().jobId());
 
-        new ProviderControls(store.transactions).lockOut(LEDGER, Duration.ofMinutes(30));
+        new ProviderControls(store.transactions).recordLockOut(LEDGER, Duration.ofMinutes(30));
 
         assertThat(admitted()).isEmpty();
     }

@@ -92,7 +92,7 @@ class EvidenceApplierTest {
     private static ProviderOutcome outcome(long job, String says) {
         return says.equals("changed")
                 ? ProviderEvent.CHANGED
-                : OutcomeColumns.outcome(
+                : OutcomeColumns.toOutcome(
                         says.replace("another ", ""),
                         says.startsWith("another") ? "another-" + job : "pr-" + job,
                         "words",

@@ -68,7 +68,7 @@ class HoldsTest {
 
         assertThat(store.rows.job(job).getDueAt()).isNull();
         assertThat(holds.liftAfterFailover(10)).isEmpty();
-        assertThat(new BacklogCounts(store.transactions).read().oldest()).containsEntry("ledger", 0L);
+        assertThat(new BacklogCounts(store.transactions).read().oldestAgeSeconds()).containsEntry("ledger", 0L);
     }
 
     @Test
@@ -76,7 +76,7 @@ class HoldsTest {
         report(OPEN);
         store.rows.execute("UPDATE refund_jobs SET waiting_since = waiting_since - INTERVAL 31 DAY");
 
-        assertThat(new BacklogCounts(store.transactions).read().longestHeld())
+        assertThat(new BacklogCounts(store.transactions).read().longestHoldSeconds())
                 .containsEntry("approval", 0L)
                 .hasEntrySatisfying("disputed", seconds -> assertThat(seconds).isGreaterThan(30 * 86_400));
     }

@@ -110,11 +110,11 @@ class ConsistencyCheckTest {
     @Test
     void open_case_is_counted_and_is_no_difference() {
         long job = store.closedAsFailed().jobId();
-        int before = books.openCases();
+        int before = books.countOpenCases();
 
         store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), true);
 
-        assertThat(books.openCases()).isEqualTo(before + 1);
+        assertThat(books.countOpenCases()).isEqualTo(before + 1);
         assertThat(books.findInconsistencies()).isEmpty();
     }
 

@@ -419,7 +419,7 @@ class FailoverMonitorTest {
 
         assertThatThrownBy(() -> watch.adopt(ADA, true)).isInstanceOf(NamespaceBinding.UnavailableException.class);
 
-        assertThat(watch.isUnadopted()).isTrue();
+        assertThat(watch.isDatabaseAwaitingOperator()).isTrue();
     }
 
     @Test
@@ -428,15 +428,15 @@ class FailoverMonitorTest {
         controls.change("by-hand", Change.PAUSE, new AuditInfo("ann", "database_changed"));
         store.rows.execute(PROMOTE);
         watch.check();
-        assertThat(watch.pauseIfUnadopted("ledger")).isTrue();
-        assertThat(watch.pauseIfUnadopted("ledger")).isFalse();
+        assertThat(watch.pauseSendsIfDatabaseAwaitsOperator("ledger")).isTrue();
+        assertThat(watch.pauseSendsIfDatabaseAwaitsOperator("ledger")).isFalse();
 
         watch.adopt(ADA, true);
 
         assertThat(controls.get("ledger").sendsPaused()).isFalse();
         assertThat(controls.get("ledger").changedBy()).isEqualTo("ada");
         assertThat(controls.get("by-hand").sendsPaused()).isTrue();
-        assertThat(watch.pauseIfUnadopted("ledger"))
+        assertThat(watch.pauseSendsIfDatabaseAwaitsOperator("ledger"))
                 .as("a check from before the adoption")
                 .isFalse();
     }

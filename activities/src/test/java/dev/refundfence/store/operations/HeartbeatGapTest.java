@@ -203,8 +203,8 @@ class HeartbeatGapTest {
     void no_resumes_all_providers_and_leaves_no_doubt() {
         String before = identity();
         Instant since = nightPasses();
-        first.pauseIfUnadopted("adyen");
-        first.pauseIfUnadopted("stripe");
+        first.pauseSendsIfDatabaseAwaitsOperator("adyen");
+        first.pauseSendsIfDatabaseAwaitsOperator("stripe");
         assertThat(first.whyCannotSend()).isEqualTo(Cause.RESTORE_QUESTION_OPEN);
         assertThat(send()).satisfies(AnswerWord.stoppedBy(StopReason.DATABASE_IN_DOUBT));
         assertThat(first.confirmNotRestored(since.minusSeconds(1), ANN))

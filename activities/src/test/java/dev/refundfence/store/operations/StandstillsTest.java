@@ -79,7 +79,7 @@ class StandstillsTest {
         account = "another";
         assertThat(causes()).containsExactly(Cause.NOT_CONFIGURED);
 
-        new ProviderControls(store.transactions).lockOut(StoreFixture.LEDGER, Duration.ofHours(1));
+        new ProviderControls(store.transactions).recordLockOut(StoreFixture.LEDGER, Duration.ofHours(1));
         assertThat(causes()).containsExactly(Cause.LOCKED_OUT);
 
         store.rows.pauseSends("maintenance");

@@ -40,7 +40,7 @@ final class BenchDatabase {
      * Copies Refund Fence's row of this refund into a temporary table, as the template for {@link #addCopies}. Throws
      * if a worker has already claimed the refund, because the copies must look like refunds that are still waiting.
      */
-    synchronized void keepAsTemplate(String key) {
+    synchronized void saveRefundAsTemplate(String key) {
         // At READ COMMITTED, CREATE TABLE ... SELECT does not lock the row that it reads.
         jdbc.execute("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
         jdbc.execute("CREATE TEMPORARY TABLE product.template AS SELECT * FROM product.refund_jobs WHERE "
@@ -51,7 +51,7 @@ final class BenchDatabase {
     }
 
     /**
-     * Fills the backlog without HTTP: inserts these refunds as copies of the row saved by {@link #keepAsTemplate}, and reserves their
+     * Fills the backlog without HTTP: inserts these refunds as copies of the row saved by {@link #saveRefundAsTemplate}, and reserves their
      * amounts on their payments. No other refund may be in state {@code ready}, or its amount would be reserved twice.
      */
     synchronized void addCopies(List<Refund> refunds) throws JsonProcessingException {
@@ -99,7 +99,7 @@ final class BenchDatabase {
         return queryColumn("SELECT operation_key FROM `" + design + "`.refund_jobs WHERE state = 'succeeded'");
     }
 
-    List<String> openKeys() {
+    List<String> unfinishedRefundKeys() {
         return queryColumn("SELECT operation_key FROM product.refund_jobs WHERE closed_at IS NULL");
     }
 

@@ -26,8 +26,7 @@ final class Contender {
             // distort the CPU figures.
             "-XX:TieredStopAtLevel=1",
             // Compiles methods sooner. By default the JVM waits for 200 calls, and longer while its compiler is busy,
-            // so code that runs
-            // once per refund would still be interpreted after the warm-up's few hundred refunds.
+            // so code that runs once per refund would still be interpreted after the warm-up's few hundred refunds.
             "-XX:CompileThresholdScaling=0.1",
             "-XX:Tier3LoadFeedback=10000",
             "-XX:ReservedCodeCacheSize=240m");

@@ -71,7 +71,7 @@ final class FakeLedger {
         }
     }
 
-    int duplicates(List<String> payments) {
+    int duplicatePayouts(List<String> payments) {
         return payments.stream()
                 .mapToInt(payment -> timesPaid.getOrDefault(payment, 1) - 1)
                 .sum();

@@ -100,7 +100,7 @@ final class LoadGenerator {
     Map<Metric, Double> awaitRecovery(int calls) throws Exception {
         contender.worker.awaitReady();
         awaitFinished();
-        double duplicates = provider.duplicates(keys(requestCount - calls, calls));
+        double duplicates = provider.duplicatePayouts(keys(requestCount - calls, calls));
         return Map.of(
                 Metric.CALLS_IN_FLIGHT,
                 (double) calls,
@@ -128,7 +128,7 @@ final class LoadGenerator {
     }
 
     void requireNoDuplicates() {
-        if (provider.duplicates(keys(0, requestCount)) > 0) {
+        if (provider.duplicatePayouts(keys(0, requestCount)) > 0) {
             throw new IllegalStateException("a refund was paid twice without a crash, by " + design);
         }
     }

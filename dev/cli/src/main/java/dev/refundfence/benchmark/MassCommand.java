@@ -71,7 +71,7 @@ final class MassCommand implements Callable<Integer> {
             }
         } finally {
             // Refund Fence's results are printed even if the naive workflow's run fails.
-            Path plot = Files.writeString(SharedServers.LOG_FOLDER.resolve("mass.svg"), report.plot());
+            Path plot = Files.writeString(SharedServers.LOG_FOLDER.resolve("mass.svg"), report.plotSvg());
             System.out.println("\n" + report.text() + "\nThe plot: " + plot);
         }
         if (bench.writeToDocs) {

@@ -150,7 +150,7 @@ final class MassReport {
         return Report.row(String.format(Locale.ROOT, "%-39s", title), cells.keySet(), cell);
     }
 
-    String plot() {
+    String plotSvg() {
         return MassPlot.svg(periods, limitPerSecond);
     }
 
@@ -158,6 +158,6 @@ final class MassReport {
     void write(Path docs) throws IOException {
         String image = "![Calls at the provider and waiting times, during the burst](../images/benchmark-mass.svg)";
         Report.replaceInPage(docs, "mass results", image + "\n\n" + text());
-        Files.writeString(docs.resolve("images/benchmark-mass.svg"), plot());
+        Files.writeString(docs.resolve("images/benchmark-mass.svg"), plotSvg());
     }
 }

@@ -129,7 +129,7 @@ final class MassRun {
         double before = database.statusCounter("Questions");
         requestAll(firstBurst.subList(1, firstBurst.size()));
         if (keepTemplate) {
-            database.keepAsTemplate(firstBurst.getLast().key());
+            database.saveRefundAsTemplate(firstBurst.getLast().key());
         }
         Wait.until("the first burst has succeeded", 100, () -> database.succeededCount(design) == firstBurst.size());
         report.put(design, Row.STATEMENTS, (database.statusCounter("Questions") - before) / (firstBurst.size() - 1));
@@ -291,7 +291,7 @@ final class MassRun {
         if (design != Design.PRODUCT) {
             return stripe.duplicatePayouts() == 0;
         }
-        database.openKeys().forEach(unpaid::remove);
+        database.unfinishedRefundKeys().forEach(unpaid::remove);
         long reviewsAndCases = database.countReviewsAndCases();
         report.put(design, Row.LOST, unpaid.size());
         report.put(design, Row.NEEDED_A_PERSON, (double) reviewsAndCases);

@@ -38,7 +38,7 @@ final class ApplicationTables implements AutoCloseable {
         return count("refund_jobs WHERE state IN ('failed', 'returned') AND attempt > 0");
     }
 
-    long reviewCount() {
+    long countManualReviews() {
         return count("refund_transitions WHERE to_state = 'manual_review'");
     }
 

@@ -135,11 +135,11 @@ final class CancelledEvent implements AutoCloseable {
         return singleRefundCount;
     }
 
-    synchronized Duration longestSingleWait() {
+    synchronized Duration longestSingleRefundWait() {
         return Duration.ofNanos(longestSingleWaitNanos);
     }
 
-    synchronized int receivedTicketCount() {
+    synchronized int ticketsReceivedByStripe() {
         return ticketsReceived.size();
     }
 

@@ -133,7 +133,7 @@ final class Demo implements Callable<Integer> {
         long started = System.nanoTime();
         Path folder = plan.folder();
         boolean passed;
-        try (Stack stack = Stack.start(Progress.to(out), plan, DatabaseStartup::migrate)) {
+        try (Stack stack = Stack.start(Progress.printingTo(out), plan, DatabaseStartup::migrate)) {
             passed = script.play(stack);
             out.printf(
                     Locale.ROOT,

@@ -71,8 +71,7 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
     StackPlan addTo(StackPlan plan) {
         String contract = "REFUNDS_PROVIDERS_" + name.toUpperCase(Locale.ROOT) + "_CONTRACT_";
         // ONLY_REFUNDER declares that nobody else refunds at the provider. The application may then take a rise of the
-        // provider's refunded
-        // total for a payment as proof that its own refund was paid.
+        // provider's refunded total for a payment as proof that its own refund was paid.
         return (hasIdempotencyKeys() ? plan : plan.with(contract + "ONLY_REFUNDER", "true"))
                 .with(fake.environment(name))
                 // The fault "hide" makes one look-up miss a paid refund, so only two misses may lead to a resend.

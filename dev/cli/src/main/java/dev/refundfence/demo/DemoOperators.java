@@ -61,8 +61,8 @@ final class DemoOperators {
     }
 
     /** Resolves every open review by telling the application to ask the provider again for the refund's outcome. */
-    void lookUpAgain() {
-        openReviews().forEach(this::lookUpAgain);
+    void resolveByNewLookUp() {
+        openReviews().forEach(this::resolveByNewLookUp);
     }
 
     private record Refund(String payment_id, long amount_minor, String currency) {}
@@ -94,7 +94,7 @@ final class DemoOperators {
             try {
                 proposeAndApprove(review, providerRefundId, new Money(refund.amount_minor(), refund.currency()));
             } catch (HttpClientErrorException.Conflict tooEarly) {
-                lookUpAgain(review);
+                resolveByNewLookUp(review);
                 continue;
             }
             if (providerRefundId == null) {
@@ -158,7 +158,7 @@ final class DemoOperators {
                 .toBodilessEntity();
     }
 
-    private void lookUpAgain(Review review) {
+    private void resolveByNewLookUp(Review review) {
         Map<String, String> resolution = Map.of(
                 "resolution", "look_up_again",
                 "evidence", "the demo's list of injected faults",

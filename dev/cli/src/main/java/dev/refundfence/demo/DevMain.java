@@ -15,8 +15,7 @@ import picocli.CommandLine.IExecutionExceptionHandler;
 /** The production command line plus the commands that start services on a developer's machine. */
 public final class DevMain {
     // Silences a notice that OpenTelemetry logs when MySQL's driver uses it. It is a field because a logger that is
-    // garbage-collected loses
-    // its level.
+    // garbage-collected loses its level.
     private static final Logger OPEN_TELEMETRY_LOGGER = Logger.getLogger("io.opentelemetry");
 
     private static final Set<String> COMMANDS_WITH_OWN_SERVERS = Set.of("demo", "up", "bench");

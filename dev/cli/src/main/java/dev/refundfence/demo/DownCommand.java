@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 final class DownCommand implements Callable<Integer> {
     @Override
     public Integer call() {
-        Progress progress = Progress.to(System.out);
+        Progress progress = Progress.printingTo(System.out);
         Optional<StackState> running = StackState.findRunning(LocalStack.folder());
         if (running.isEmpty()) {
             progress.say("no stack is running (looked in " + LocalStack.folder() + ")");

@@ -70,7 +70,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
         RefundSubmitter.Result submitted = submit(requests, kill ? this::killAndRestart : () -> {});
         try (ApplicationTables tables = new ApplicationTables(stack.applicationSchema())) {
             long returns =
-                    scenarios.stream().filter(FaultScenario::returnsMoney).count();
+                    scenarios.stream().filter(FaultScenario::simulatesBankReturn).count();
             decideReviewsUntilAllEnded(tables, submitted.accepted(), returns);
             List<Long> injectionCounts = provider.injectionCounts();
             // Clears the faults, because one of them hides refunds from the provider's answers, and the report must
@@ -166,7 +166,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
                     return;
                 }
                 if (provider.hasIdempotencyKeys()) {
-                    operators.lookUpAgain();
+                    operators.resolveByNewLookUp();
                 } else {
                     requestReplacements(operators.decideByRefundedTotal());
                 }

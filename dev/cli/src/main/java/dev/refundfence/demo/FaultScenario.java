@@ -104,8 +104,7 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
                         "reply cut, and the money back at once",
                         "looked up, and never booked: failed"),
                 // The 502 is tied to one payment. If it hit every n-th request, it could replace a reply that one of
-                // the scenarios above
-                // needs.
+                // the scenarios above needs.
                 new FaultScenario(
                         Map.of("do", "answer_502", "for_ref_tx", debits.get(4), "times", 1),
                         "\"502\" for what was carried out",
@@ -144,7 +143,7 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
                 "waits for a person");
     }
 
-    boolean returnsMoney() {
+    boolean simulatesBankReturn() {
         return "return".equals(faults.getFirst().get("do"));
     }
 }

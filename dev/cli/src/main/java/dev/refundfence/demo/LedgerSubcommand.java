@@ -24,6 +24,6 @@ final class LedgerSubcommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return LedgerCommand.run(Progress.to(System.err), LocalStack.folder(), arguments);
+        return LedgerCommand.run(Progress.printingTo(System.err), LocalStack.folder(), arguments);
     }
 }

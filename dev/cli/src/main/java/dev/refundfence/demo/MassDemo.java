@@ -92,7 +92,7 @@ final class MassDemo {
         if (killPhases.contains(Phase.SENDS)) {
             await("the single refunds", event::haveSinglesReachedStripe);
             stack.application().kill();
-            printProgress("kill -9 during the sends, after " + event.receivedTicketCount() + " lines");
+            printProgress("kill -9 during the sends, after " + event.ticketsReceivedByStripe() + " lines");
             stack.application().start();
         }
         awaitPercentPaid(40);
@@ -100,7 +100,7 @@ final class MassDemo {
         awaitPercentPaid(60);
         emptyBalanceAndTopUp();
 
-        Comparison comparison = finish(result);
+        Comparison comparison = awaitEndAndCompare(result);
         Map<String, Long> actions = tables.countOperatorActions();
         long reviews = tables.countResolutionsAndCases();
         out.println("People, by the audit log: " + formatCounts(actions) + ". Decisions of reviews, and cases: "
@@ -158,14 +158,13 @@ final class MassDemo {
     private boolean pauseAndResume() {
         post("/batches/" + batchId + "/pause", Map.of("reason", "the organiser is on the phone"));
         // A request begun just before the pause may still reach Stripe. Waiting for one single refund gives the
-        // application time to record
-        // such requests, so that they are counted as begun before the pause.
+        // application time to record such requests, so that they are counted as begun before the pause.
         sendSingleRefund();
         long begun = tables.countSendsBegun(batchId);
         for (int i = 1; i < SINGLES_DURING_PAUSE; i++) {
             sendSingleRefund();
         }
-        long further = Math.max(0, event.receivedTicketCount() - begun);
+        long further = Math.max(0, event.ticketsReceivedByStripe() - begun);
         post("/batches/" + batchId + "/resume", Map.of());
         printProgress("paused and resumed; meanwhile Stripe got " + SINGLES_DURING_PAUSE + " single refunds and "
                 + further + " further lines");
@@ -188,11 +187,11 @@ final class MassDemo {
 
     void cancel() {
         post("/batches/" + batchId + "/cancel", Map.of("reason", "the event takes place after all"));
-        printProgress("cancelled after " + event.receivedTicketCount() + " lines");
+        printProgress("cancelled after " + event.ticketsReceivedByStripe() + " lines");
     }
 
     /** Waits for the batch's end, saves its result file, and prints how it compares with Stripe's records. */
-    Comparison finish(Path result) throws IOException {
+    Comparison awaitEndAndCompare(Path result) throws IOException {
         watchUntil(batch -> batch.ended_at() != null);
         await("the single refunds", event::haveSinglesReachedStripe);
         printProgress("the batch has ended");
@@ -219,7 +218,7 @@ final class MassDemo {
                 comparison.paidTwice(),
                 event.lostReplies(),
                 event.singleRefundCount(),
-                event.longestSingleWait().toMillis() / 1e3);
+                event.longestSingleRefundWait().toMillis() / 1e3);
         return comparison;
     }
 

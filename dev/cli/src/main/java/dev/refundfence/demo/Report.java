@@ -23,14 +23,14 @@ record Report(
     private static final int MAX_PRINTED_DIFFERENCES = 10;
     private static final String REVIEW_STATE = "manual_review";
 
-    long differences() {
+    long countDisagreeingPayments() {
         return currencyByPayment.keySet().stream()
                 .filter(payment -> !recordsAgree(payment))
                 .count();
     }
 
     /** Counts the refunds that the provider has paid beyond those that were requested. */
-    long duplicates() {
+    long countDuplicatePayouts() {
         return currencyByPayment.keySet().stream()
                 .mapToLong(payment -> Math.max(
                         0,
@@ -42,7 +42,7 @@ record Report(
     }
 
     boolean passed() {
-        return differences() == 0 && duplicates() == 0 && countInProgress(countsByState) == 0 && countInReview() == 0;
+        return countDisagreeingPayments() == 0 && countDuplicatePayouts() == 0 && countInProgress(countsByState) == 0 && countInReview() == 0;
     }
 
     /** Counts the refunds that are still waiting, running or in manual review. */
@@ -75,8 +75,8 @@ record Report(
                 "%nopen: %d   in review: %d   differences: %d   duplicates: %d%n",
                 countInProgress(countsByState),
                 countInReview(),
-                differences(),
-                duplicates());
+                countDisagreeingPayments(),
+                countDuplicatePayouts());
         currencyByPayment.keySet().stream()
                 .filter(payment -> !recordsAgree(payment))
                 .sorted()

@@ -44,7 +44,7 @@ final class UpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Progress progress = Progress.to(System.out);
+        Progress progress = Progress.printingTo(System.out);
         Optional<StackState> running = StackState.findRunning(LocalStack.folder());
         if (running.isPresent()) {
             URI application = URI.create(running.get().addresses().getOrDefault("application", ""));

@@ -101,7 +101,7 @@ class FakeProviderDemoIT {
             String provider, @TempDir Path folder) throws Exception {
         try (var shop = new DemoFakeProvider(provider);
                 Stack stack =
-                        Stack.start(Progress.to(System.out), shop.addTo(Demo.plan(folder)), DatabaseStartup::migrate);
+                        Stack.start(Progress.printingTo(System.out), shop.addTo(Demo.plan(folder)), DatabaseStartup::migrate);
                 var records = new ApplicationTables(stack.applicationSchema())) {
             if (!shop.hasLookUp()) {
                 shop.sendWebhooksTo(stack);
@@ -121,11 +121,11 @@ class FakeProviderDemoIT {
                     .run(requests, payments, any -> List.of(lost));
 
             String text = said.toString(StandardCharsets.UTF_8);
-            System.out.println(text + "needed a person: " + records.reviewCount());
+            System.out.println(text + "needed a person: " + records.countManualReviews());
             assertThat(clean).as(text).isTrue();
             assertThat(text).containsPattern("[1-9]\\d* +replies lost at");
             assertThat(shop.paidByPayment(payments).values()).containsOnly(new RefundTotal(1, 3_000));
-            assertThat(records.reviewCount()).isZero();
+            assertThat(records.countManualReviews()).isZero();
         }
     }
 }

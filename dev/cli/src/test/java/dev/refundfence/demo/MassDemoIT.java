@@ -70,7 +70,7 @@ class MassDemoIT {
 
             demo.cancel();
             Path result = folder.resolve("result.csv");
-            demo.finish(result);
+            demo.awaitEndAndCompare(result);
             // Whatever the application still had under way has reached Stripe after this.
             stack.application().stop();
 
@@ -99,6 +99,6 @@ class MassDemoIT {
     }
 
     private Stack start(CancelledEvent event) {
-        return Stack.start(Progress.to(System.out), event.addTo(Demo.plan(folder)), DatabaseStartup::migrate);
+        return Stack.start(Progress.printingTo(System.out), event.addTo(Demo.plan(folder)), DatabaseStartup::migrate);
     }
 }

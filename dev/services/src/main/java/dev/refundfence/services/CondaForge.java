@@ -37,12 +37,12 @@ public enum CondaForge {
     /** Prints the path of the program that the first argument names, such as {@code HELM}. The script {@code .ci/release} runs this. */
     public static void main(String[] arguments) {
         System.out.println(valueOf(arguments[0])
-                .findOrInstall(Progress.to(System.err))
+                .findOnPathOrInstall(Progress.printingTo(System.err))
                 .orElseThrow(() -> new ServiceMissingException(NO_INSTALLER)));
     }
 
     /** The program on the PATH, or else conda-forge's build; empty if that must be installed and the PATH has no installer. */
-    public Optional<Path> findOrInstall(Progress progress) {
+    public Optional<Path> findOnPathOrInstall(Progress progress) {
         return Processes.findOnPath(program).or(() -> program(progress));
     }
 

@@ -23,9 +23,9 @@ final class EmbeddedDatabase {
         return MysqlProcess.start(options, ServerSource.EMBEDDED, () -> {
             // MariaDB's programs are unpacked once, into the cached empty database's folder. Every server runs them
             // from there.
-            DatabaseOptions template = MysqlProcess.template("mariadb");
+            DatabaseOptions template = MysqlProcess.templateOptions("mariadb");
             DBConfiguration configuration = configuration(template);
-            MysqlProcess.initialise(options, template, () -> install(progress, configuration, template));
+            MysqlProcess.ensureDataFolder(options, template, () -> install(progress, configuration, template));
             List<String> command = List.of(
                     configuration.getExecutable(Executable.Server).getPath(),
                     "--no-defaults",

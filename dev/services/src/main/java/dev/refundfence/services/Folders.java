@@ -87,7 +87,7 @@ public final class Folders {
     }
 
     /** Copies a database server's data folder, without the socket that the server has left in it. {@code to} must not exist. */
-    static void copy(Path from, Path to) {
+    static void copyDataFolder(Path from, Path to) {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.filter(path -> !path.endsWith("mysql.sock")).toList()) {
                 Files.copy(file, to.resolve(from.relativize(file)));

@@ -34,7 +34,7 @@ public final class Jars {
      * The Java arguments that run the production jar of the ledger (this project's own payment provider) with the fault injection jar on
      * its class path. Both jars are first copied into the folder.
      */
-    static List<String> ledgerArgumentsWithFaults(Path folder) {
+    static List<String> ledgerArgsWithFaultInjection(Path folder) {
         Path ledger = unpack(ledger(), folder);
         Path faults = copy(Folders.home().resolve("dev/ledger-faults/target/ledger-faults.jar"), folder);
         try (JarFile jar = new JarFile(ledger.toFile())) {

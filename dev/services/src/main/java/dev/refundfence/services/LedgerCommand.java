@@ -17,7 +17,7 @@ public final class LedgerCommand {
      * @throws ServiceMissingException if the ledger's jar or a database is missing, or another run uses the folder
      */
     public static int run(Progress progress, Path folder, List<String> arguments) throws InterruptedException {
-        List<String> program = Jars.ledgerArgumentsWithFaults(folder.resolve("ledger-command"));
+        List<String> program = Jars.ledgerArgsWithFaultInjection(folder.resolve("ledger-command"));
         if (System.getenv().containsKey("LEDGER_DB_URL")) {
             return run(program, arguments, Map.of());
         }

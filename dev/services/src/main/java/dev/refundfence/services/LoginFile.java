@@ -33,7 +33,7 @@ public final class LoginFile {
         logins.setProperty("database.user", settings.applicationSchema.user());
         logins.setProperty("database.password", settings.applicationSchema.password());
         logins.putAll(LedgerCommand.databaseVariables(settings.ledgerSchema));
-        try (Writer out = Files.newBufferedWriter(createPrivate(path(folder)))) {
+        try (Writer out = Files.newBufferedWriter(recreateOwnerOnly(path(folder)))) {
             logins.store(out, null);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + path(folder), e);
@@ -72,7 +72,7 @@ public final class LoginFile {
                 "SHOP_DB_PASSWORD",
                 shop.migrationPassword()));
         Folders.write(
-                createPrivate(callerScript(folder)),
+                recreateOwnerOnly(callerScript(folder)),
                 variables.entrySet().stream()
                         .map(variable -> "export " + variable.getKey() + "='" + variable.getValue() + "'\n")
                         .collect(Collectors.joining()));
@@ -87,7 +87,7 @@ public final class LoginFile {
     }
 
     /** Replaces the file with an empty one that only its owner can read. */
-    static Path createPrivate(Path file) {
+    static Path recreateOwnerOnly(Path file) {
         try {
             Files.deleteIfExists(file);
             return Files.createFile(

@@ -35,10 +35,10 @@ public final class MysqlNode implements AutoCloseable {
 
     /** Creates a server with a new data folder, but does not start it. Empty if neither the PATH nor conda-forge has a {@code mysqld}. */
     public static Optional<MysqlNode> initialise(Progress progress) {
-        return CondaForge.MYSQL.findOrInstall(progress).map(mysqld -> {
+        return CondaForge.MYSQL.findOnPathOrInstall(progress).map(mysqld -> {
             MysqlNode node = new MysqlNode(mysqld, Randoms.alphanumeric(24));
             Path users = node.folder.resolve("users.sql");
-            Folders.write(LoginFile.createPrivate(users), """
+            Folders.write(LoginFile.recreateOwnerOnly(users), """
                     CREATE USER %1$s IDENTIFIED BY '%2$s';
                     GRANT ALL PRIVILEGES ON *.* TO %1$s WITH GRANT OPTION;
                     DROP USER 'root'@'localhost';
@@ -52,7 +52,7 @@ public final class MysqlNode implements AutoCloseable {
     /** Creates another server with a copy of this one's data and password, but does not start it. This one must not be running. */
     public MysqlNode copy() {
         MysqlNode copy = new MysqlNode(mysqld, password);
-        Folders.copy(data(), copy.data());
+        Folders.copyDataFolder(data(), copy.data());
         copy.resetServerUuid();
         return copy;
     }
@@ -95,11 +95,11 @@ public final class MysqlNode implements AutoCloseable {
     public Runnable killAndBackUp() {
         close();
         Path backup = Folders.temporary("refunds-backup").resolve("data");
-        Folders.copy(data(), backup);
+        Folders.copyDataFolder(data(), backup);
         return () -> {
             close();
             Folders.delete(data());
-            Folders.copy(backup, data());
+            Folders.copyDataFolder(backup, data());
         };
     }
 

@@ -58,7 +58,7 @@ final class MysqlProcess implements ServerControl {
     }
 
     /** The options of the template: an empty database in the cache folder. New servers start from a copy of it. */
-    static DatabaseOptions template(String name) {
+    static DatabaseOptions templateOptions(String name) {
         return DatabaseOptions.nonDurable(Folders.createPrivate(Folders.cache().resolve("empty-databases/" + name)));
     }
 
@@ -66,13 +66,13 @@ final class MysqlProcess implements ServerControl {
      * Creates the server's data folder, unless it exists. An installation takes seconds and a build starts many
      * servers, so {@code install} runs only once, on the template, and each server gets a copy.
      */
-    static void initialise(DatabaseOptions options, DatabaseOptions template, Runnable install) {
+    static void ensureDataFolder(DatabaseOptions options, DatabaseOptions template, Runnable install) {
         FolderLock templateLock = FolderLock.acquireWhenFree(template.folder());
         try (templateLock) {
             fillDataFolderOnce(template, install);
         }
         fillDataFolderOnce(options, () -> {
-            Folders.copy(dataFolder(template), dataFolder(options));
+            Folders.copyDataFolder(dataFolder(template), dataFolder(options));
             // Without auto.cnf, MySQL gives the copy a server_uuid of its own.
             Folders.delete(dataFolder(options).resolve("auto.cnf"));
         });
@@ -176,7 +176,7 @@ final class MysqlProcess implements ServerControl {
     private Path writeInitSql(String password) {
         Path file = options.folder().resolve("admin.sql");
         String user = "'" + ADMIN_USER + "'@'127.0.0.1'";
-        Folders.write(LoginFile.createPrivate(file), """
+        Folders.write(LoginFile.recreateOwnerOnly(file), """
                 CREATE USER IF NOT EXISTS %1$s IDENTIFIED BY '%2$s';
                 ALTER USER %1$s IDENTIFIED BY '%2$s';
                 GRANT ALL PRIVILEGES ON *.* TO %1$s WITH GRANT OPTION;

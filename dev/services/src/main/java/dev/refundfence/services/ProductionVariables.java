@@ -75,7 +75,7 @@ public final class ProductionVariables {
     }
 
     /** The variables that begin with {@code TEST_}, without that prefix: {@code TEST_REFUNDS_LEASE} gives {@code REFUNDS_LEASE}. */
-    static Map<String, String> withoutTestPrefix(Map<String, String> environment) {
+    static Map<String, String> testSettingsIn(Map<String, String> environment) {
         return environment.entrySet().stream()
                 .filter(variable -> variable.getKey().startsWith(TEST_PREFIX))
                 .map(variable -> Map.entry(variable.getKey().substring(TEST_PREFIX.length()), variable.getValue()))

@@ -15,7 +15,7 @@ public interface Progress {
     }
 
     /** Prints and flushes each line, so that a slow step is visible while it runs. */
-    static Progress to(PrintStream out) {
+    static Progress printingTo(PrintStream out) {
         return line -> {
             out.println(line);
             out.flush();

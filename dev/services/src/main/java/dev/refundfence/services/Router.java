@@ -33,12 +33,12 @@ public final class Router implements AutoCloseable {
     }
 
     /** Simulates a network partition: no byte passes and no connection is closed. What was sent meanwhile arrives when it ends. */
-    public void partition(boolean isPartitioned) {
+    public void setPartitioned(boolean isPartitioned) {
         partitioned = isPartitioned;
     }
 
     /** Closes every connection, as a load balancer does with those of a node that fails its health check. */
-    public void disconnect() throws IOException {
+    public void disconnectClients() throws IOException {
         for (Socket client : clients) {
             client.close();
         }

@@ -58,7 +58,7 @@ public record StackPlan(
                         // database was restored. 0s turns that off: this stack moves no real money and may be down for
                         // days.
                         Map.of("REFUNDS_DB_MAX_HEARTBEAT_GAP", "0s"))
-                .with(ProductionVariables.withoutTestPrefix(System.getenv()));
+                .with(ProductionVariables.testSettingsIn(System.getenv()));
     }
 
     /**

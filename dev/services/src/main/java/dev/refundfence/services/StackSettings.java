@@ -98,7 +98,7 @@ final class StackSettings {
                 StackPlan.JAVA_OPTIONS_VARIABLE, plan.settings().getOrDefault(StackPlan.JAVA_OPTIONS_VARIABLE, ""));
         return new Instance.LaunchSpec(
                 "ledger",
-                Jars.ledgerArgumentsWithFaults(plan.folder()),
+                Jars.ledgerArgsWithFaultInjection(plan.folder()),
                 environment,
                 plan.port(StackPort.LEDGER),
                 plan.port(StackPort.LEDGER_MANAGEMENT),

@@ -48,7 +48,7 @@ public final class TemporalCluster implements AutoCloseable {
         SCHEMA_PATHS.forEach(cluster::createSchema);
         for (int node = 0; node < size; node++) {
             cluster.writeConfig(node);
-            cluster.restart(node);
+            cluster.startNode(node);
         }
         new TemporalAdminClient("127.0.0.1:" + cluster.port(0)).registerSearchAttributes();
         return cluster;
@@ -99,7 +99,7 @@ public final class TemporalCluster implements AutoCloseable {
                         .formatted(
                                 name, name.equals("frontend") ? port(node) : Ports.reserveFree(), Ports.reserveFree()))
                 .collect(Collectors.joining("\n"));
-        Folders.write(LoginFile.createPrivate(folder.resolve(node + ".yaml")), """
+        Folders.write(LoginFile.recreateOwnerOnly(folder.resolve(node + ".yaml")), """
             log: {stdout: true, level: error}
             persistence:
               defaultStore: temporal
@@ -122,7 +122,7 @@ public final class TemporalCluster implements AutoCloseable {
     }
 
     /** Starts a node that is not running, and waits until it serves the namespace. Nodes count from 0. */
-    public void restart(int node) {
+    public void startNode(int node) {
         List<String> command = List.of(
                 "" + binFolder.resolve("server"),
                 "--config-file",

@@ -118,7 +118,7 @@ public final class TemporalServer implements AutoCloseable {
 
     private static final class Shared {
         static final TemporalServer SERVER = start(
-                Progress.to(System.out),
+                Progress.printingTo(System.out),
                 new TemporalOptions(Folders.temporary("refunds-temporal"), 0, 0, TemporalOptions.Storage.MEMORY));
     }
 }

@@ -72,7 +72,7 @@ class ProductionVariablesTest {
 
     @Test
     void a_setting_for_tests_says_so_in_its_name() {
-        assertThat(ProductionVariables.withoutTestPrefix(
+        assertThat(ProductionVariables.testSettingsIn(
                         Map.of("TEST_REFUNDS_LEASE", "9s", "REFUNDS_DB_URL", "real", "TEST_SERVERS", "docker")))
                 .isEqualTo(Map.of("REFUNDS_LEASE", "9s"));
     }

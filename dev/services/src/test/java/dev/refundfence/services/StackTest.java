@@ -28,7 +28,7 @@ class StackTest {
     static final class Owner {
         public static void main(String[] arguments) {
             Stack stack =
-                    Stack.start(Progress.to(System.out), StackPlan.temporary(Path.of(arguments[0])), NO_MIGRATION);
+                    Stack.start(Progress.printingTo(System.out), StackPlan.temporary(Path.of(arguments[0])), NO_MIGRATION);
             long first = stack.application().process().orElseThrow().pid();
             stack.application().kill();
             stack.application().start();

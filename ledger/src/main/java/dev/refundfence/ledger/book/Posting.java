@@ -102,7 +102,7 @@ final class Posting {
         EntryRows entries = new EntryRows(sql);
         EntryKey debitKey = request.key().withTxId(request.refTx());
         if (!entries.exists(debitKey)) {
-            return new BookingResult.Refused(Rules.unknownDebit(debitKey));
+            return new BookingResult.Refused(Rules.refuseUnknownDebit(debitKey));
         }
         StoredEntry debit = entries.lock(debitKey);
         Optional<Refusal> refusal = Rules.refuseUnlessDebit(debit);

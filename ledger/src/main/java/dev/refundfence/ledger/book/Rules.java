@@ -129,7 +129,7 @@ final class Rules {
      * Refuses a settlement whose debit is unknown. The refusal is not stored under the settlement's idempotency key, because the debit may
      * still arrive and the settlement can then be repeated.
      */
-    static Refusal unknownDebit(EntryKey debit) {
+    static Refusal refuseUnknownDebit(EntryKey debit) {
         return new Refusal(
                 Reason.REF_TX_UNKNOWN,
                 describeReference(debit)

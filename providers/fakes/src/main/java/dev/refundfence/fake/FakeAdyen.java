@@ -187,7 +187,7 @@ public final class FakeAdyen extends FakeProvider {
     }
 
     private @Nullable String refusalReason(RefundRequest send) {
-        long left = refundable(send.payment());
+        long left = refundableAmount(send.payment());
         if (!send.currency().equals(payment(send.payment()).currency())) {
             return "Modification in different currency than authorisation";
         }

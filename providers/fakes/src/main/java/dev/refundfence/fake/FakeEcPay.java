@@ -114,7 +114,7 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
         if (lacksFunds(send)) {
             return refundReply(payment, "10100027", "可退刷額度不足");
         }
-        return isCaptured(payment) && send.amount() > 0 && send.amount() <= refundable(payment)
+        return isCaptured(payment) && send.amount() > 0 && send.amount() <= refundableAmount(payment)
                 ? createRefund(send)
                 : refundReply(payment, "10000002", "更新失敗.(error_amount_R)");
     }

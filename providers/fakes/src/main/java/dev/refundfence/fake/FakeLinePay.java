@@ -75,7 +75,7 @@ public final class FakeLinePay extends FakeProviderWithoutKeys {
         if (!isCaptured(send.payment())) {
             return error("1179", "The payment is not captured.");
         }
-        long left = refundable(send.payment());
+        long left = refundableAmount(send.payment());
         if (left <= 0) {
             return error("1165", "The payment is already refunded.");
         }

@@ -99,7 +99,7 @@ public final class FakeMollie extends FakeProvider {
         if (send.amount() < 1 || !send.currency().equals(payment.currency())) {
             return error(422, "Unprocessable Entity", "The amount has a wrong currency or number of decimals");
         }
-        if (send.amount() > refundable(payment.id())) {
+        if (send.amount() > refundableAmount(payment.id())) {
             return error(422, "Unprocessable Entity", "The amount is more than remains of the payment");
         }
         boolean isDuplicate = refundsOf(payment.id()).stream()
@@ -203,7 +203,7 @@ public final class FakeMollie extends FakeProvider {
                         authorisedAmounts.containsKey(payment.id())
                                 ? "\"amountCaptured\":" + amountJson(payment.captured(), payment) + ","
                                 : "",
-                        amountJson(refunded(payment.id()), payment),
+                        amountJson(paidOrPendingTotal(payment.id()), payment),
                         "received".equals(dispute)
                                 ? "\"amountChargedBack\":" + amountJson(payment.captured(), payment) + ","
                                 : "",

@@ -101,7 +101,7 @@ public final class FakeNewebPay extends FakeProviderWithoutKeys {
         if (!isCaptured(send.payment())) {
             return errorReply("TRA10035");
         }
-        return send.amount() > 0 && send.amount() <= refundable(send.payment())
+        return send.amount() > 0 && send.amount() <= refundableAmount(send.payment())
                 ? createRefund(send)
                 : errorReply("TRA10036");
     }

@@ -202,8 +202,8 @@ public final class FakePayPal extends FakeProvider {
             issue = "REFUND_CAPTURE_CURRENCY_MISMATCH";
         } else if (send.amount() == 0) {
             issue = "DECIMAL_PRECISION";
-        } else if (send.amount() > refundable(payment.id())) {
-            issue = refundable(payment.id()) == 0 ? "CAPTURE_FULLY_REFUNDED" : "REFUND_AMOUNT_EXCEEDED";
+        } else if (send.amount() > refundableAmount(payment.id())) {
+            issue = refundableAmount(payment.id()) == 0 ? "CAPTURE_FULLY_REFUNDED" : "REFUND_AMOUNT_EXCEEDED";
         } else if (lacksFunds(send)) {
             issue = "REFUND_FAILED_INSUFFICIENT_FUNDS";
         }
@@ -295,7 +295,7 @@ public final class FakePayPal extends FakeProvider {
 
     /** A capture's JSON. {@code namesOrder} is false for a capture that is listed inside its order, and for a sale. */
     private String captureJson(Payment payment, boolean namesOrder) {
-        long left = refundable(payment.id());
+        long left = refundableAmount(payment.id());
         String order = ",\"supplementary_data\":{\"related_ids\":{\"order_id\":\"" + orderOf(payment.id()) + "\"}}";
         return """
             {"id":"%s","status":"%s","amount":%s%s}\

@@ -193,13 +193,13 @@ public final class FakeStripe extends FakeProvider {
         if (lacksFunds(send)) {
             return error(400, "invalid_request_error", "\"code\":\"balance_insufficient\"");
         }
-        long left = refundable(send.payment());
+        long left = refundableAmount(send.payment());
         if (left == 0) {
             return error(400, "invalid_request_error", "\"code\":\"charge_already_refunded\"");
         }
         if (send.amount() > left) {
             // This refusal has no code. Only its message says whether an earlier refund is the cause.
-            String limit = refunded(send.payment()) > 0 ? "unrefunded amount on charge" : "charge amount";
+            String limit = paidOrPendingTotal(send.payment()) > 0 ? "unrefunded amount on charge" : "charge amount";
             return error(
                     400,
                     "invalid_request_error",
@@ -338,7 +338,7 @@ public final class FakeStripe extends FakeProvider {
                         currency(id),
                         authorisedAmounts.getOrDefault(id, payment.captured() + rest),
                         payment.captured(),
-                        paymentsHidingAmountRefunded.contains(id) ? 0 : rest + refunded(id),
+                        paymentsHidingAmountRefunded.contains(id) ? 0 : rest + paidOrPendingTotal(id),
                         disputeStatusByPayment.containsKey(id),
                         applicationFees.containsKey(id) ? "\"transfer\":\"tr_1\"," : "",
                         applicationFees.get(id));
@@ -375,7 +375,7 @@ public final class FakeStripe extends FakeProvider {
                 .map(name -> "\"" + name + "\":\"" + refund.references().get("metadata[" + name + "]") + "\"")
                 .collect(Collectors.joining(",", "{", "}"));
         // To keep the fake simple, only refunds added by refundByOtherSystem have "created" and "balance_transaction".
-        String dated = refund.references().equals(OTHER_SYSTEMS_REFERENCES)
+        String dated = refund.references().equals(OTHER_SYSTEM_REFERENCES)
                 ? "\"created\":%s,\"balance_transaction\":\"txn_%s\","
                         .formatted(refund.createdAt().getEpochSecond(), refund.id())
                 : "";

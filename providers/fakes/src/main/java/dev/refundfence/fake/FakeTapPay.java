@@ -82,7 +82,7 @@ public final class FakeTapPay extends FakeProviderWithoutKeys {
             usedKeys.add(key);
             return new Reply(200, "{\"status\":10024,\"msg\":\"Not captured yet\",\"refund_id\":\"DRrefused\"}");
         }
-        long left = refundable(send.payment());
+        long left = refundableAmount(send.payment());
         long amount = send.amount() == ALL_THAT_IS_LEFT ? left : send.amount();
         if (amount <= 0 || left <= 0) {
             return error(10050, "The amount is out of range");

@@ -40,7 +40,7 @@ public abstract class ProviderRecords {
     record StatusNames(String paid, List<String> unpaid) {}
 
     /** The merchant references and metadata of a refund added by {@link #refundByOtherSystem}. None of them is our idempotency key. */
-    static final Map<String, String> OTHER_SYSTEMS_REFERENCES =
+    static final Map<String, String> OTHER_SYSTEM_REFERENCES =
             Map.of("reference", "old-system/return-1", "invoice_id", "return-1", "metadata", "{\"return\":\"1\"}");
 
     final Map<String, Payment> payments = new HashMap<>();
@@ -99,7 +99,7 @@ public abstract class ProviderRecords {
         // Set the clock to createdAt for the moment, so that both the refund and its webhook show that time.
         clock = InstantSource.fixed(createdAt.minus(clockOffset));
         try {
-            Refund made = storeRefund(payment, amount, OTHER_SYSTEMS_REFERENCES, statusNames.paid());
+            Refund made = storeRefund(payment, amount, OTHER_SYSTEM_REFERENCES, statusNames.paid());
             if (withWebhook) {
                 onRefundChanged(made);
             }
@@ -198,12 +198,12 @@ public abstract class ProviderRecords {
         return Objects.requireNonNull(payments.get(id), id);
     }
 
-    long refunded(String payment) {
+    long paidOrPendingTotal(String payment) {
         return paidOrPendingAmounts(payment).stream().mapToLong(Long::longValue).sum();
     }
 
-    long refundable(String payment) {
-        return payment(payment).captured() - refunded(payment);
+    long refundableAmount(String payment) {
+        return payment(payment).captured() - paidOrPendingTotal(payment);
     }
 
     synchronized Instant now() {

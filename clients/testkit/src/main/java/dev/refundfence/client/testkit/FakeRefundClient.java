@@ -200,7 +200,7 @@ public final class FakeRefundClient implements RefundClient {
                 payment.captured() == null ? capturedAtProvider.get(payment.providerPaymentId()) : payment.captured();
         if (given == null) {
             return new Registration.Refused(
-                    "payment_unknown", "provider_payment_id: the test has not called capture for it");
+                    "payment_unknown", "provider_payment_id: the test has not called setCapturedTotal for it");
         }
         Money captured = stored == null ? given : larger(stored.captured(), given);
         List<Refund> keyed = payment.earlierRefunds().stream()

@@ -18,8 +18,8 @@ final class Fault {
     private final long seed;
 
     // How many random numbers were drawn so far for each request (key and debit). The next one depends only on the
-    // seed, the request and
-    // this count, so that the order of concurrent requests does not change which of them get the fault.
+    // seed, the request and this count, so that the order of concurrent requests does not change which of them get the
+    // fault.
     private final Map<String, Integer> drawsByRequest = new HashMap<>();
 
     private long newRequestCount;
@@ -63,7 +63,7 @@ final class Fault {
 
     private boolean selects(CandidateRequest target) {
         if (spec.every() != null) {
-            return !target.replay() && ++newRequestCount % spec.every() == 0;
+            return !target.executesNothing() && ++newRequestCount % spec.every() == 0;
         }
         if (spec.probability() != null) {
             return drawRandomFor(target.key() + "/" + target.refTx()) < spec.probability();
@@ -83,7 +83,7 @@ final class Fault {
      *
      * @param key the idempotency key that is sent or looked up; null when a debit's refunds are listed
      * @param refTx the debit that is refunded, or whose refunds are listed; null in the look-up of a debit
-     * @param replay whether the request executes nothing, because it is a look-up or repeats an earlier request
+     * @param executesNothing whether the request executes nothing, because it is a look-up or repeats an earlier request
      */
-    record CandidateRequest(@Nullable String key, @Nullable String refTx, boolean replay) {}
+    record CandidateRequest(@Nullable String key, @Nullable String refTx, boolean executesNothing) {}
 }

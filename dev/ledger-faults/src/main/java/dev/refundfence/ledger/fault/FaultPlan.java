@@ -87,7 +87,7 @@ class FaultPlan {
     }
 
     /** Waits for the fault's duration, or until its plan is replaced. No lock or database connection is held meanwhile. */
-    void pause(Fault fault) {
+    void delayRequest(Fault fault) {
         Plan plan = active;
         // Skip the delay if the fault's plan was replaced a moment ago: the latch that would end the delay early
         // belongs to that old plan.

@@ -130,7 +130,7 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
         plan.selectFaults(point, target).forEach(fault -> {
             switch (fault.kind) {
                 case CUT_REPLY -> ((Runnable) request.getAttribute(CuttableConnections.CUT_CONNECTION_ATTRIBUTE)).run();
-                case DELAY_AFTER -> plan.pause(fault);
+                case DELAY_AFTER -> plan.delayRequest(fault);
                 case ANSWER_429 -> throw InjectedResponse.tooManyRequests();
                 case ANSWER_500 -> throw InjectedResponse.internalError();
                 case ANSWER_502 -> throw InjectedResponse.badGateway();

@@ -42,14 +42,14 @@ class PreExecutionFaults implements Function<EntryRequest, RefundTiming> {
         CandidateRequest target =
                 new CandidateRequest(key.txId(), refund.refTx(), bookkeeper.find(key).isPresent());
         plan.selectFaults(InjectionPoint.REQUEST_RECEIVED, target).forEach(this::inject);
-        Optional<Fault> pending = target.replay() ? Optional.empty() : injectIntoFirstRequest(key.txId(), target);
+        Optional<Fault> pending = target.executesNothing() ? Optional.empty() : injectIntoFirstRequest(key.txId(), target);
         new CurrentRefund(key, pending).storeInRequest();
         return pending.isPresent() ? RefundTiming.PENDING : RefundTiming.AT_ONCE;
     }
 
     private void inject(Fault fault) {
         switch (fault.kind) {
-            case DELAY_BEFORE -> plan.pause(fault);
+            case DELAY_BEFORE -> plan.delayRequest(fault);
             case ANSWER_429 -> throw InjectedResponse.tooManyRequests();
             default -> throw new IllegalStateException("not a request fault: " + fault.kind);
         }

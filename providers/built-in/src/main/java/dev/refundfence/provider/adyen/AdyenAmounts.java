@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class AdyenAmounts {
 
     /** The number of decimals that Adyen takes, for the currencies where that is fewer than in ISO 4217. */
-    static final Map<String, Integer> COARSER_THAN_ISO = Map.of("CVE", 0, "IDR", 0);
+    static final Map<String, Integer> REDUCED_DECIMALS = Map.of("CVE", 0, "IDR", 0);
 
     private static final Map<String, Integer> WIRE_DECIMALS = Map.of("CLP", 2, "ISK", 2, "CVE", 0, "IDR", 0);
 

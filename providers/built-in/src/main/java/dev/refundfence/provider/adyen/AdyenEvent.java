@@ -178,7 +178,7 @@ record AdyenEvent(Json item) {
             // If somebody else's refund is refused, our own earlier refund is the likely cause.
             PaymentHint earlierRefundHint = status == Status.FAILED
                             && providerKey() != null
-                            && refusal().saysRefundedOrDisputed()
+                            && refusal().saysAlreadyRefundedOrDisputed()
                     ? new PaymentHint(List.of(refund.providerPaymentId()), null)
                     : null;
             // The refund existed at the event's date, so that is the latest time at which it can have been created.

@@ -49,7 +49,7 @@ enum AdyenRefusal {
         return reviewReason;
     }
 
-    boolean saysRefundedOrDisputed() {
+    boolean saysAlreadyRefundedOrDisputed() {
         return this == CHARGE_DISPUTED || this == CHARGE_ALREADY_REFUNDED || this == AMOUNT_TOO_LARGE;
     }
 }

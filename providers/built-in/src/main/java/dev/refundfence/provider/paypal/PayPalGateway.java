@@ -70,7 +70,7 @@ final class PayPalGateway extends HttpGateway {
         requirePaymentId(send.providerPaymentId());
         String currency = send.amount().currency();
         BigDecimal major = BigDecimal.valueOf(send.amount().minor(), Money.decimals(currency));
-        int decimals = PayPalProvider.COARSER_THAN_ISO.getOrDefault(currency, major.scale());
+        int decimals = PayPalProvider.REDUCED_DECIMALS.getOrDefault(currency, major.scale());
         if (major.stripTrailingZeros().scale() > decimals) {
             throw new IllegalArgumentException("PayPal cannot express " + send.amount());
         }

@@ -25,7 +25,7 @@ import java.util.Map;
 public final class PayPalProvider extends BuiltInProvider {
 
     /** The number of decimals that PayPal takes, for the currencies where that is fewer than in ISO 4217. */
-    static final Map<String, Integer> COARSER_THAN_ISO = Map.of("HUF", 0, "TWD", 0);
+    static final Map<String, Integer> REDUCED_DECIMALS = Map.of("HUF", 0, "TWD", 0);
 
     private static final URI LIVE_BASE_URL = URI.create("https://api-m.paypal.com");
 
@@ -38,7 +38,7 @@ public final class PayPalProvider extends BuiltInProvider {
             .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(6), 2))
             // The payment is fetched before each send, because only PayPal's API can confirm a dispute: a webhook's
             // body can be forged.
-            .with(new Capabilities(false, true, COARSER_THAN_ISO, true));
+            .with(new Capabilities(false, true, REDUCED_DECIMALS, true));
 
     public PayPalProvider() {
         super("paypal", CONTRACT, LIVE_BASE_URL);

@@ -14,7 +14,7 @@ final class ConnectSettings {
     private static final String REVERSE_TRANSFER = "reverse-transfer";
     private static final String REFUND_APPLICATION_FEE = "refund-application-fee";
 
-    static final String NOT_CONFIGURED = "it is a Connect destination charge: set the provider's " + REVERSE_TRANSFER
+    static final String NOT_CONFIGURED_MESSAGE = "it is a Connect destination charge: set the provider's " + REVERSE_TRANSFER
             + " and " + REFUND_APPLICATION_FEE
             + " to true or false, to say whether the seller's transfer and our fee are taken back";
 
@@ -37,7 +37,7 @@ final class ConnectSettings {
     }
 
     /** Which of the payment's seller transfer and platform fee a refund reverses. Stripe refuses to reverse one that does not exist. */
-    static Split takenBack(ProviderSettings settings, Split payment) {
+    static Split partsToReverse(ProviderSettings settings, Split payment) {
         if (payment == Split.NONE || !settings.get(REVERSE_TRANSFER).equals("true")) {
             return Split.NONE;
         }

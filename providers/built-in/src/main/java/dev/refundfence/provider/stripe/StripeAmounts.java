@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class StripeAmounts {
 
     /** The number of decimals that Stripe accepts, for the currencies where that is fewer than in ISO 4217. Further digits must be zero. */
-    static final Map<String, Integer> COARSER_THAN_ISO =
+    static final Map<String, Integer> REDUCED_DECIMALS =
             Map.of("BHD", 2, "JOD", 2, "KWD", 2, "OMR", 2, "TND", 2, "MGA", 0);
 
     // Currencies that Stripe writes with other decimals than ISO 4217. ISK and UGX have none, but are written with two.

@@ -41,7 +41,7 @@ record StripeBody(Json json, String text) {
             "failure_reason",
             "metadata");
     private static final List<String> EVIDENCE_METADATA_FIELDS =
-            List.of(StripeRequest.PROVIDER_KEY, StripeRequest.OPERATION_KEY);
+            List.of(StripeRequest.PROVIDER_KEY_FIELD, StripeRequest.OPERATION_KEY_FIELD);
     private static final List<String> EVIDENCE_ERROR_FIELDS =
             List.of("type", "code", "message_code", "decline_code", "param", "request_log_url");
 
@@ -128,7 +128,7 @@ record StripeBody(Json json, String text) {
                 || amount == null) {
             return null;
         }
-        String ourKey = string("metadata", StripeRequest.PROVIDER_KEY);
+        String ourKey = string("metadata", StripeRequest.PROVIDER_KEY_FIELD);
         return new StripeRefund(
                 string("id"),
                 string("status"),

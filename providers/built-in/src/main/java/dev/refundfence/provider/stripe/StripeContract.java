@@ -51,7 +51,7 @@ public final class StripeContract {
     // Webhooks arrive late, twice and in any order, so a look-up must confirm them (false). Partial refunds are
     // possible (true). A refund request has no currency, so the payment is read before each send to check it (true).
     private static final Capabilities CAPABILITIES =
-            new Capabilities(false, true, StripeAmounts.COARSER_THAN_ISO, true);
+            new Capabilities(false, true, StripeAmounts.REDUCED_DECIMALS, true);
 
     private StripeContract() {}
 

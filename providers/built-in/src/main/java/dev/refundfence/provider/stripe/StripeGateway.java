@@ -59,7 +59,7 @@ final class StripeGateway extends HttpGateway {
     @Override
     public String render(SendRequest send, PaymentRead read) {
         Split split = read instanceof PaymentRead.Described shown ? shown.split() : Split.NONE;
-        return StripeRequest.of(send, RefundLabels.of(send, settings), ConnectSettings.takenBack(settings, split))
+        return StripeRequest.of(send, RefundLabels.of(send, settings), ConnectSettings.partsToReverse(settings, split))
                 .toString();
     }
 
@@ -108,7 +108,7 @@ final class StripeGateway extends HttpGateway {
                 && !ConnectSettings.isConfigured(settings)) {
             var undecided = new PaymentRead.Described(
                     shown.captured(),
-                    ConnectSettings.NOT_CONFIGURED,
+                    ConnectSettings.NOT_CONFIGURED_MESSAGE,
                     shown.disputeOpen(),
                     shown.coverage(),
                     shown.hint(),

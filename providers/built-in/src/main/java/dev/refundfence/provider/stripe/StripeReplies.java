@@ -155,7 +155,7 @@ final class StripeReplies {
         return ProviderResult.fromHttp(http, reply -> {
             StripeBody body = StripeBody.parse(reply.body());
             ProviderOutcome outcome = outcome(reply, body);
-            PaymentHint hint = outcome instanceof Declined && StripeRefusals.saysRefundedOrDisputed(body)
+            PaymentHint hint = outcome instanceof Declined && StripeRefusals.saysAlreadyRefundedOrDisputed(body)
                     ? new PaymentHint(List.of(send.providerPaymentId()), null)
                     : body.paymentHint();
             return new ProviderResult(outcome, body.toReply("http_" + reply.status(), hint))
@@ -252,7 +252,7 @@ final class StripeReplies {
 
         private StripeRefusals() {}
 
-        static boolean saysRefundedOrDisputed(StripeBody body) {
+        static boolean saysAlreadyRefundedOrDisputed(StripeBody body) {
             return REFUNDED_OR_DISPUTED_CODES.contains(errorCode(body))
                     || REFUNDED_OR_DISPUTED_WORDS.matcher(message(body)).find();
         }
@@ -287,7 +287,7 @@ final class StripeReplies {
             if (FIXABLE_REFUSAL_CODES.matcher(code).matches()) {
                 return ReviewReason.REFUSED_FOR_NOW;
             }
-            return FINAL_REFUSAL_CODES.contains(code) || saysRefundedOrDisputed(body) ? null : ReviewReason.REFUSAL_UNCLEAR;
+            return FINAL_REFUSAL_CODES.contains(code) || saysAlreadyRefundedOrDisputed(body) ? null : ReviewReason.REFUSAL_UNCLEAR;
         }
 
         private static String codeFromMessage(StripeBody body) {

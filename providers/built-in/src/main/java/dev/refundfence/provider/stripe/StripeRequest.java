@@ -22,9 +22,9 @@ record StripeRequest(String version, String form) {
     static final String API_VERSION = "2026-07-29.dahlia";
 
     /** The metadata field that holds the refund's idempotency key, by which we recognise our own refunds at Stripe. */
-    static final String PROVIDER_KEY = "provider_key";
+    static final String PROVIDER_KEY_FIELD = "provider_key";
 
-    static final String OPERATION_KEY = "operation_key";
+    static final String OPERATION_KEY_FIELD = "operation_key";
 
     private static final int MAX_METADATA_LENGTH = 500;
 
@@ -46,10 +46,10 @@ record StripeRequest(String version, String form) {
         String form = Stream.of(
                         parameter("amount", Long.toString(StripeAmounts.toWire(send.amount()))),
                         parameter(
-                                "metadata[" + OPERATION_KEY + "]",
+                                "metadata[" + OPERATION_KEY_FIELD + "]",
                                 send.key().operationKey().value()),
                         parameter(
-                                "metadata[" + PROVIDER_KEY + "]",
+                                "metadata[" + PROVIDER_KEY_FIELD + "]",
                                 send.providerKey().value()),
                         parameter(paymentParameterName(send.providerPaymentId()), send.providerPaymentId()),
                         parameter("metadata[order_number]", labels.orderNumber(MAX_METADATA_LENGTH)),
