@@ -212,7 +212,9 @@ record CaseRules(PaymentBooks books) {
                 .sum();
         Refund own = outflow.paysRefundId() == null ? null : books.find(outflow.paysRefundId());
         if (own == null
-                || !(outflow.kind() == Kind.TRANSFER ? own.isReportedToCallerAsPaid() : books.isBookedPayout(outflow))) {
+                || !(outflow.kind() == Kind.TRANSFER
+                        ? own.isReportedToCallerAsPaid()
+                        : books.isBookedPayout(outflow))) {
             return declaredPaidMinor;
         }
         // The outflow has also paid the refund that it belongs to ("own"), so add that amount. Do not if operators have
@@ -230,7 +232,8 @@ record CaseRules(PaymentBooks books) {
     /** The refund's own confirmed outflows, and those that two operators have named as having already paid the customer for it. */
     private List<Outflow> confirmedOutflowsOf(Refund refund) {
         Stream<Outflow> others = books.sameDebtAnswers().stream()
-                .filter(answer -> refund.isReportedToCallerAsPaid() && answer.isSameDebt() && answer.refundId() == refund.id())
+                .filter(answer ->
+                        refund.isReportedToCallerAsPaid() && answer.isSameDebt() && answer.refundId() == refund.id())
                 .flatMap(answer ->
                         books.outflows().stream().filter(outflow -> Objects.equals(answer.outflowId(), outflow.id())));
         return Stream.concat(books.outflowsOf(refund).stream(), others)

@@ -127,7 +127,8 @@ record Payouts(PaymentBooks books) {
         return send.outflow().status().proven() == ReportedRefund.Status.SUCCEEDED
                 && !outflow.wasPaidOrKnownBefore(
                         Objects.requireNonNull(refundOf(send).booking()).at())
-                && !outflow.wasPaidOrKnownBefore(Objects.requireNonNull(send.outflow().confirmedAt()));
+                && !outflow.wasPaidOrKnownBefore(
+                        Objects.requireNonNull(send.outflow().confirmedAt()));
     }
 
     /**

@@ -149,7 +149,8 @@ public record Suspects(PaymentBooks books, Refund refund) {
     }
 
     private boolean mayReplaceThisRefund(Refund other) {
-        boolean isPaid = other.isReportedToCallerAsPaid() || !books.outflowsOf(other).isEmpty();
+        boolean isPaid =
+                other.isReportedToCallerAsPaid() || !books.outflowsOf(other).isEmpty();
         boolean goesFirst = !other.state().isClosed() && (other.sent() || other.id() > refund.id());
         return other.amountMinor() == refund.amountMinor() ? isPaid || goesFirst : isPaid && !other.sent();
     }

@@ -32,7 +32,8 @@ final class Verify extends PrintingCommand {
     public Integer call() {
         Findings findings = DatabaseStartup.runConsistencyCheck(
                 findDatabaseLogin(System.getenv()),
-                audit -> new Findings(audit.findInconsistencies(), audit.countOpenCases(), audit.providersWithWebhookGaps()));
+                audit -> new Findings(
+                        audit.findInconsistencies(), audit.countOpenCases(), audit.providersWithWebhookGaps()));
         return report(findings, out());
     }
 

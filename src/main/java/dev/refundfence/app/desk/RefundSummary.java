@@ -61,8 +61,8 @@ record RefundSummary(RefundStatus status, String where, String when, String next
                         "summary.deadline",
                         Objects.requireNonNull(view.bankDetailsWait()).until(),
                         user);
-            // Another system made this refund, and our timestamps may only say when the caller told us of it. So the day
-            // is taken from the payout's own record.
+            // Another system made this refund, and our timestamps may only say when the caller told us of it. So the
+            // day is taken from the payout's own record.
             case REFUNDED_EARLIER ->
                 view.standing().outflows().stream()
                         .flatMap(own -> Stream.ofNullable(own.outflow().createdNoLaterThan()))

@@ -194,7 +194,8 @@ final class Timeline {
 
     private void addOtherPayout(Outflow outflow) {
         Instant since = outflow.countedAt();
-        // Earlier refunds by another system are left out: their time is when the caller told us, not when they were paid.
+        // Earlier refunds by another system are left out: their time is when the caller told us, not when they were
+        // paid.
         if (!outflow.isHistory()
                 && since != null
                 && since.isAfter(details.refund().createdAt())) {

@@ -41,7 +41,11 @@ class RefundStatusTest {
         String warning = "never end it as failed";
 
         assertThat(inReview(ReviewReason.CAPTURED_LESS).summary().nextStep()).doesNotContain(warning);
-        assertThat(inReview(ReviewReason.CAPTURED_LESS).sent("unknown").summary().nextStep()).contains(warning);
+        assertThat(inReview(ReviewReason.CAPTURED_LESS)
+                        .sent("unknown")
+                        .summary()
+                        .nextStep())
+                .contains(warning);
     }
 
     @Test

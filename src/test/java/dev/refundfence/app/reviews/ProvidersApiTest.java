@@ -182,7 +182,8 @@ class ProvidersApiTest {
         assertThat(fixture.command(home, "ann", "resume", "ledger", "--not-restored-since", since, "--reason", "r"))
                 .endsWith("exit 0");
 
-        assertThat(fixture.bean(FailoverMonitor.class).isDatabaseAwaitingOperator()).isFalse();
+        assertThat(fixture.bean(FailoverMonitor.class).isDatabaseAwaitingOperator())
+                .isFalse();
     }
 
     @Test

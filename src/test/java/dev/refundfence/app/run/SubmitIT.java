@@ -43,7 +43,9 @@ class SubmitIT {
     @BeforeEach
     void start() {
         stack = Stack.start(
-                Progress.printingTo(System.out), StackPlan.temporary(home.resolve(".cache/stack")), DatabaseStartup::migrate);
+                Progress.printingTo(System.out),
+                StackPlan.temporary(home.resolve(".cache/stack")),
+                DatabaseStartup::migrate);
         shop = Shop.at(stack, stack.caller().caller());
         house = new CommandFixture(home, stack.addresses());
     }

@@ -45,7 +45,9 @@ class ChartTest {
 
     /** The output, with the status as its last line. */
     private static String helm(String command, String... more) throws IOException, InterruptedException {
-        Path helm = CondaForge.HELM.findOnPathOrInstall(Progress.printingTo(System.out)).orElseGet(() -> abort("there is no helm"));
+        Path helm = CondaForge.HELM
+                .findOnPathOrInstall(Progress.printingTo(System.out))
+                .orElseGet(() -> abort("there is no helm"));
         List<String> line = new ArrayList<>(
                 List.of("" + helm, command, "deploy/helm/refund-fence", "--values", "examples/helm-values.yaml"));
         line.addAll(List.of(more));

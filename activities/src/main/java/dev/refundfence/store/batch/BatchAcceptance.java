@@ -64,8 +64,9 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                     || row.getCancelledLines() > 0) {
                 return TransactionResult.rollBack(false);
             }
-            List<AcceptAnswer> answers =
-                    requests.isEmpty() ? List.of() : intake.acceptBatchLines(sql, batchTerms(row, mayHaveRun), requests);
+            List<AcceptAnswer> answers = requests.isEmpty()
+                    ? List.of()
+                    : intake.acceptBatchLines(sql, batchTerms(row, mayHaveRun), requests);
             AcceptAnswer.Refused overLimit = !answers.isEmpty()
                             && answers.getLast() instanceof AcceptAnswer.Refused refused
                             && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Witnesses {
 
-    // Several sends are remembered, because the last one that a thread hands to this class need not be the last one committed.
+    // Several sends are remembered, because the last one that a thread hands to this class need not be the last one
+    // committed.
     private static final int REMEMBERED_SENDS = 4;
 
     /** The name of the server in SQL. MariaDB has no UUID and skips the versioned comment. */
@@ -117,7 +118,8 @@ public final class Witnesses {
         }
     }
 
-    // A new epoch means that an operator has accepted a loss, which may include the remembered commits. So they are forgotten.
+    // A new epoch means that an operator has accepted a loss, which may include the remembered commits. So they are
+    // forgotten.
     private void advanceEpoch(long seen) {
         if (seen > epoch) {
             epoch = seen;
@@ -214,7 +216,8 @@ public final class Witnesses {
 
     /** Whether the server has restarted since {@link #markRestartChecked}, so that another instance may yet find one of its commits missing. */
     public synchronized boolean hasUncheckedRestart(long serverStart) {
-        // One second of tolerance, because SERVER_START_SQL rises by one after every sixteen million calls of UUID_SHORT.
+        // One second of tolerance, because SERVER_START_SQL rises by one after every sixteen million calls of
+        // UUID_SHORT.
         return serverStart - 1 > checkedServerStart;
     }
 

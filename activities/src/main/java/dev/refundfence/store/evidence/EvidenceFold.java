@@ -122,7 +122,8 @@ public final class EvidenceFold {
         return proofs.stream()
                 .filter(proof -> proof instanceof Pending && !pendingIsOutdated)
                 .filter(pending -> open.isEmpty() || hasRefundIdIn(open, pending))
-                // Of several pending statuses, prefer the current call's, because the reason that it gives is the newest.
+                // Of several pending statuses, prefer the current call's, because the reason that it gives is the
+                // newest.
                 .min(preferringCurrent());
     }
 

@@ -113,7 +113,8 @@ public final class EvidenceInbox {
     }
 
     /** Stores the refunds of a provider's list that our records lack, to be checked by look-ups. Idempotent. */
-    public void storeListedRefunds(String provider, String account, ProviderContract contract, List<ProviderEvent> listed) {
+    public void storeListedRefunds(
+            String provider, String account, ProviderContract contract, List<ProviderEvent> listed) {
         if (listed.isEmpty()) {
             return;
         }
@@ -144,7 +145,8 @@ public final class EvidenceInbox {
                 ? outside
                 : transactions.read(sql -> ListedRefunds.newOrChanged(sql, origin, outside));
         for (int from = 0; from < toConfirm.size(); from += CONFIRMATIONS_PER_TRANSACTION) {
-            List<ProviderEvent> part = toConfirm.subList(from, Math.min(from + CONFIRMATIONS_PER_TRANSACTION, toConfirm.size()));
+            List<ProviderEvent> part =
+                    toConfirm.subList(from, Math.min(from + CONFIRMATIONS_PER_TRANSACTION, toConfirm.size()));
             transactions.write(sql -> {
                 LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()));
                 part.forEach(event -> ListedRefunds.confirm(sql, origin, event));

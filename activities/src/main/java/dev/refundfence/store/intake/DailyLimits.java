@@ -56,8 +56,8 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
         AcceptAnswer.@Nullable Refused tryAdd(ValidRefundRequest request) {
             String caller = request.key().caller().value();
             String currency = request.amount().currency();
-            long addedWithThisRefund =
-                    addedByCurrency.getOrDefault(currency, 0L) + request.amount().minor();
+            long addedWithThisRefund = addedByCurrency.getOrDefault(currency, 0L)
+                    + request.amount().minor();
             AcceptAnswer.Refused refusal = refuseIfOverLimit(
                     request,
                     () -> totalBeforeByCurrency.computeIfAbsent(
@@ -82,7 +82,8 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
         return refuseIfOverLimit(request, () -> request.amount().minor());
     }
 
-    private AcceptAnswer.@Nullable Refused refuseIfOverLimit(ValidRefundRequest request, LongSupplier totalWithThisRefund) {
+    private AcceptAnswer.@Nullable Refused refuseIfOverLimit(
+            ValidRefundRequest request, LongSupplier totalWithThisRefund) {
         String caller = request.key().caller().value();
         Map<String, Long> limits = byCaller.getOrDefault(caller, Map.of());
         if (limits.isEmpty()) {

@@ -223,7 +223,8 @@ final class EarlierRefundImporter {
         if (!outflow.outflow().isConfirmed() || outflow.row().getCaller() == null) {
             throw invalid(field + ": the provider or operators say that this refund has paid nothing; leave it out");
         }
-        boolean isNewlyDeclared = key != null || (isHistory && !outflow.outflow().isHistory());
+        boolean isNewlyDeclared =
+                key != null || (isHistory && !outflow.outflow().isHistory());
         if (isHistory) {
             outflow.markAsDeclaredEarlierRefund();
         }

@@ -111,7 +111,8 @@ public final class RefundIntake {
     public AcceptAnswer refuse(ValidRefundRequest request, @Nullable String operator, Refused refusal) {
         AcceptAnswer stored = transactions.read(sql -> replayIfStored(sql, request));
         // A key conflict is not reported: the stored refund may be the same request, with the payment under another id.
-        return logAnswerAndNoteRefusal(request, operator, stored == null || stored instanceof Conflict ? refusal : stored);
+        return logAnswerAndNoteRefusal(
+                request, operator, stored == null || stored instanceof Conflict ? refusal : stored);
     }
 
     public boolean exists(RefundKey key) {
@@ -291,7 +292,8 @@ public final class RefundIntake {
         RefusalCode refusal = balanceOrDisputeRefusal(
                 payment,
                 earlierMinor + request.amount().minor(),
-                () -> transactions.read(sql -> provisionallyDeductedMinor(sql, payment, PaymentTables.readBooks(sql, payment))));
+                () -> transactions.read(
+                        sql -> provisionallyDeductedMinor(sql, payment, PaymentTables.readBooks(sql, payment))));
         return refusal == null
                 ? limits.refuseIfAloneOverLimit(request)
                 : batchLineRefusal(refusal, payment, earlierMinor);
@@ -425,7 +427,9 @@ public final class RefundIntake {
             return refuseWithoutStoring(sql, request, new Refused(RefusalCode.PAYMENT_CONFLICT, message));
         }
         RefusalCode refusal = balanceOrDisputeRefusal(
-                payment.row, request.amount().minor(), () -> provisionallyDeductedMinor(sql, payment.row, payment.books()));
+                payment.row,
+                request.amount().minor(),
+                () -> provisionallyDeductedMinor(sql, payment.row, payment.books()));
         boolean mayBeLost =
                 refusal != null && mayBeLostRequest(payment, request.amount().minor(), operator, batch);
         if (mayBeLost) {

@@ -136,7 +136,8 @@ public final class Admissions {
         final Account account;
         final WorkQueue.RoundRobin roundRobin = new WorkQueue.RoundRobin();
         final Set<String> subjectsInFlight = ConcurrentHashMap.newKeySet();
-        // How many new refunds may be admitted at once, without queueing, until the next round; zero or less while others wait.
+        // How many new refunds may be admitted at once, without queueing, until the next round; zero or less while
+        // others wait.
         final AtomicInteger slotsToSkipQueue = new AtomicInteger();
         boolean newestLookUpsFirst;
         volatile long lookUpsPausedUntilNanos = System.nanoTime();
@@ -378,7 +379,8 @@ public final class Admissions {
                 if (queue.lane() == Lane.NO_CALL) {
                     return unclaimed.count() < MAX_UNCLAIMED;
                 }
-                // Look-ups of payments and outflows run without a workflow, so the limit on refunds that wait for Temporal does not apply.
+                // Look-ups of payments and outflows run without a workflow, so the limit on refunds that wait for
+                // Temporal does not apply.
                 return bucket.allowsAnotherCall()
                         && (queue.isOutflowQueue()
                                 ? outflowLookUps < MAX_LOOK_UPS_IN_FLIGHT

@@ -194,8 +194,9 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 refund.sql, new MetricEvent.EvidenceStored(origin.source().word(), true));
         if (late) {
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateReply());
-            // A late reply (its worker no longer holds the refund) is flagged for the next worker to evaluate. FencedWrites evaluates a
-            // timely one before its worker lets go of the refund, and so before any other send.
+            // A late reply (its worker no longer holds the refund) is flagged for the next worker to evaluate.
+            // FencedWrites evaluates a timely one before its worker lets go of the refund, and so before any other
+            // send.
             EvidenceApplier.onNewObservation(refund, refund.history().observation(id));
         }
         PaymentHint hint = reply.hint();

@@ -150,7 +150,8 @@ public final class Claims {
                         && refund.now().isBefore(due.plus(MAX_WAIT_FOR_ACCOUNT)));
     }
 
-    // Unless the refund is ready, first ask the provider what happened: the worker whose claim has expired may have sent it.
+    // Unless the refund is ready, first ask the provider what happened: the worker whose claim has expired may have
+    // sent it.
     private static NextAction nextAction(LockedRefund refund) {
         return refund.state() == RefundState.READY ? NextAction.of(refund.row.getNextAction()) : NextAction.RECONCILE;
     }

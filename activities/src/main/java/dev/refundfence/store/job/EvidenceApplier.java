@@ -166,14 +166,15 @@ public final class EvidenceApplier {
                 applyReport(refund.sql, null, possibleRefund, origin.with(Origin.Grade.HINT), outcome);
             }
         } else if (id != null && (outcome instanceof ProviderOutcome.Mismatch || outcome instanceof Unknown)) {
-            // Neither Mismatch nor Unknown says whether the money moved, so record an unconfirmed outflow, which causes a look-up.
+            // Neither Mismatch nor Unknown says whether the money moved, so record an unconfirmed outflow, which causes
+            // a look-up.
             var unclear = new ReportedRefund(
                     id,
                     List.of(),
                     reply.amount(),
                     outcome instanceof Unknown ? ReportedRefund.Status.UNKNOWN : ReportedRefund.Status.PENDING);
-            // failureIsFinal is true, so that this unclear reply cannot make a refund that is proven failed lower the payment's refundable
-            // amount again.
+            // failureIsFinal is true, so that this unclear reply cannot make a refund that is proven failed lower the
+            // payment's refundable amount again.
             Origin hint = refund.payment.origin(origin.source(), Origin.Grade.HINT, true);
             applyReport(refund.sql, refund, unclear, hint, outcome);
         }

@@ -211,8 +211,8 @@ public final class FencedCalls {
         try {
             return transactions.write(sql -> {
                 StoreOutcome stored = new CallResults(contracts).store(sql, result);
-                // This commit need not be tracked for loss in a failover: nobody learns of the provider's answer before FencedWrites
-                // commits, and the loss of that later commit is detected.
+                // This commit need not be tracked for loss in a failover: nobody learns of the provider's answer before
+                // FencedWrites commits, and the loss of that later commit is detected.
                 if (stored == StoreOutcome.IN_TIME) {
                     Transactions.skipLostCommitCounter(sql);
                 }

@@ -290,8 +290,8 @@ public final class FencedWrites {
             if (reply.attempt() != null
                     && reply.outcome() instanceof ProviderOutcome.Succeeded(String id)
                     && !decision.equals(new Decision.Complete(id))) {
-                // A success from an earlier claim was applied before. Pass failureIsFinal for it, so that applying it again does not put in
-                // question a failure that the provider has proven since.
+                // A success from an earlier claim was applied before. Pass failureIsFinal for it, so that applying it
+                // again does not put in question a failure that the provider has proven since.
                 boolean earlier = reply.attempt() < refund.row.getAttempt();
                 applyToOutflow(
                         refund,

@@ -47,7 +47,8 @@ public final class LowBalances {
                     .and(REVIEW_RESOLUTIONS.ATTEMPT.eq(REFUND_JOBS.ATTEMPT))
                     .and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING)));
 
-    // A refund that the provider has queued is polled early after a top-up, or operators would see it as waiting for hours more.
+    // A refund that the provider has queued is polled early after a top-up, or operators would see it as waiting for
+    // hours more.
     private static final Condition IS_QUEUED_AND_UNPOLLED_SINCE_TOP_UP = REFUND_JOBS
             .STATE
             .eq(RefundState.READY.word())

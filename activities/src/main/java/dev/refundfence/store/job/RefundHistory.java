@@ -391,7 +391,8 @@ public record RefundHistory(
                 claim.detail(), call.isUnsent() ? "no call was begun" : "no answer is stored");
         if (call.isUnsent()) {
             StopReason reason = Objects.requireNonNullElse(call.stopReason(), StopReason.STALLED);
-            // After this stop reason the provider must be asked what happened, so return Unknown, as for a call that got no answer.
+            // After this stop reason the provider must be asked what happened, so return Unknown, as for a call that
+            // got no answer.
             return SendRules.consequence(reason).effect() == SendRules.Effect.LOOK_UP
                     ? new ProviderOutcome.Unknown(why)
                     : new ProviderOutcome.NotSent(reason, why, claim.retryAfter());

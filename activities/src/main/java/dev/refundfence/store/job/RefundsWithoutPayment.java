@@ -36,8 +36,8 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
      */
     static SendFacts.RefundWithoutPayment checkBeforeSend(
             LockedRefund refund, ProviderContract contract, Instant askedAt) {
-        boolean mayBePaidByHand =
-                refund.books().hasUnpaidRequestOrOutsideOutflow() || refund.history().wasInReview();
+        boolean mayBePaidByHand = refund.books().hasUnpaidRequestOrOutsideOutflow()
+                || refund.history().wasInReview();
         if (!mayBePaidByHand && !refund.history().hasSimilarRefundWithoutPayment()) {
             return SendFacts.RefundWithoutPayment.NONE;
         }

@@ -83,8 +83,9 @@ public final class Transitions {
             refund.row.setEndedUnpaid(true);
             refund.row.setRefused(false);
         }
-        // The provider's replies and webhooks count as evaluated once a worker has written its decision or the refund closes. Any that the
-        // provider has yet to confirm are still checked, by the queries that are scheduled in the table outflows.
+        // The provider's replies and webhooks count as evaluated once a worker has written its decision or the refund
+        // closes. Any that the provider has yet to confirm are still checked, by the queries that are scheduled in the
+        // table outflows.
         if (to.isClosed() || (transition.from() == RefundState.RUNNING && to != RefundState.RUNNING)) {
             EvidenceApplier.clearUnreadEvidence(refund);
         }

@@ -44,8 +44,8 @@ public final class FailoverMonitor {
 
     private static final Logger LOG = LoggerFactory.getLogger(FailoverMonitor.class);
 
-    // This many answers from instances on the original database prove that it is still in use. One is not enough, because it may come from
-    // an instance that is just moving to this server.
+    // This many answers from instances on the original database prove that it is still in use. One is not enough,
+    // because it may come from an instance that is just moving to this server.
     private static final int ANSWERS_PROVING_ORIGINAL_IN_USE = 2;
     private static final int BINDING_WRITE_TRIES = 5;
     private static final String TRANSFER_NOT_COUNTED_MESSAGE =
@@ -156,15 +156,16 @@ public final class FailoverMonitor {
             askIfOwnerIsInUse(entry, owner);
             witnesses.renewLease(started, settings.lease());
         } else if (owner == null || owner.challenged() || owner.epoch() != ours.epoch()) {
-            // If Temporal has lost its record of the database, this may be an old primary. So sends are allowed only after the next check,
-            // which gives the instances on the server that replaced it time to write their record again.
+            // If Temporal has lost its record of the database, this may be an old primary. So sends are allowed only
+            // after the next check, which gives the instances on the server that replaced it time to write their record
+            // again.
             if (replaceBinding(entry, ours) && !hasLostRecord) {
                 witnesses.renewLease(started, settings.lease());
             }
         } else {
-            // Each check copies its heartbeat to Temporal, even on an idle instance, before it renews the lease. Otherwise a restore to any
-            // moment after the last copy would lose, unnoticed, cancels that callers were told of. Losing the race to another instance is
-            // fine, because that instance's heartbeat is as recent.
+            // Each check copies its heartbeat to Temporal, even on an idle instance, before it renews the lease.
+            // Otherwise a restore to any moment after the last copy would lose, unnoticed, cancels that callers were
+            // told of. Losing the race to another instance is fine, because that instance's heartbeat is as recent.
             replaceBinding(entry, ours);
             witnesses.renewLease(started, settings.lease());
         }
@@ -182,8 +183,9 @@ public final class FailoverMonitor {
         return written;
     }
 
-    // Asks, by a flag in Temporal's record, whether the database named there is still in use. While the flag stands, none of that
-    // database's instances renews its lease. So they can cancel refunds for at most one more lease, and the end of that time is stored.
+    // Asks, by a flag in Temporal's record, whether the database named there is still in use. While the flag stands,
+    // none of that database's instances renews its lease. So they can cancel refunds for at most one more lease, and
+    // the end of that time is stored.
     private void askIfOwnerIsInUse(NamespaceBinding.VersionedBinding entry, NamespaceBinding owner) {
         NamespaceBinding challenge = owner.withChallenge(bankTransfersSeen);
         if (!challenge.equals(owner) && replaceBinding(entry, challenge) && !owner.challenged()) {
@@ -224,9 +226,8 @@ public final class FailoverMonitor {
             witnesses.markRestartChecked(others.serverStart());
         }
         bankTransfersSeen = found.ours().transfers();
-        answersFromOriginal = found.state() == State.UNADOPTED
-                ? answersFromOriginal + (compared.answeredElsewhere() ? 1 : 0)
-                : 0;
+        answersFromOriginal =
+                found.state() == State.UNADOPTED ? answersFromOriginal + (compared.answeredElsewhere() ? 1 : 0) : 0;
         return answersFromOriginal < ANSWERS_PROVING_ORIGINAL_IN_USE
                 ? found
                 : new CheckResult(State.ORIGINAL_IN_USE, found.ours(), found.owner());
@@ -448,8 +449,8 @@ public final class FailoverMonitor {
             long epoch = Math.max(witnesses.epoch(), owner.epoch()) + 1;
             NamespaceBinding next = new NamespaceBinding(
                     ours.tables(), ours.server(), epoch, ours.instance(), ours.beat(), transfers, false);
-            // Write Temporal's record first. Then instances on another server stop sending before the time that this database records as
-            // the end of the lost period.
+            // Write Temporal's record first. Then instances on another server stop sending before the time that this
+            // database records as the end of the lost period.
             if (replaceBinding(entry, next) && transactions.run(sql -> adopt(sql, next, by))) {
                 whyDatabaseBlocksSends = null;
                 return found.state();

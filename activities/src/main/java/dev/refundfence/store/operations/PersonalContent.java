@@ -105,7 +105,8 @@ public final class PersonalContent {
                     OPERATOR_ACTIONS,
                     DSL.falseCondition(),
                     List.of(
-                            // Skip the audit entries of erasures, so that a repeated erasure keeps the operator's reason for the first.
+                            // Skip the audit entries of erasures, so that a repeated erasure keeps the operator's
+                            // reason for the first.
                             link(
                                     List.of(),
                                     paymentMatches(OPERATOR_ACTIONS.CALLER, OPERATOR_ACTIONS.PAYMENT_ID),
@@ -129,8 +130,8 @@ public final class PersonalContent {
                                     BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID),
                                     BATCH_VERDICTS.BATCH_ID.eq(BATCH_LINES.BATCH_ID),
                                     BATCH_VERDICTS.LINE.eq(BATCH_LINES.LINE)),
-                            // The check of a batch stores no payment id for a duplicate or malformed line, so such a line is linked by its
-                            // operation key.
+                            // The check of a batch stores no payment id for a duplicate or malformed line, so such a
+                            // line is linked by its operation key.
                             link(
                                     List.of(REFUND_JOBS, BATCHES),
                                     JOIN_REFUND_TO_PAYMENT,

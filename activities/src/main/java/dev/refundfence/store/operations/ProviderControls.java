@@ -102,7 +102,8 @@ public record ProviderControls(Transactions transactions) {
             audit(sql, Kind.PAUSE, provider, by);
             setPaused(sql, row, true, by);
         } else if (resumes && row.getSendsPaused()) {
-            // Say who paused and why, because a pause that the application has set has no entry of its own in the audit log.
+            // Say who paused and why, because a pause that the application has set has no entry of its own in the audit
+            // log.
             audit(sql, Kind.RESUME, provider + ", paused by " + row.getChangedBy() + ": " + row.getPauseReason(), by);
             setPaused(sql, row, false, by);
         }

@@ -71,7 +71,8 @@ public record Standstills(
      */
     public static final Duration THRESHOLD = Duration.ofMinutes(2);
 
-    // Both ends of a queue are sampled: its front has the refunds that have waited longest, and its back those that were just tried.
+    // Both ends of a queue are sampled: its front has the refunds that have waited longest, and its back those that
+    // were just tried.
     private static final int ROWS_AT_EACH_END = 10;
 
     private static final List<String> UNANSWERED_OUTCOMES = List.of("unknown", "not_sent");

@@ -314,7 +314,8 @@ public final class Disputes {
      * @param isFreshReport whether the win or loss has just been reported. A loss then overrides any decision of operators about the
      *     outflow, and a win overrides a decision that is older than the win
      */
-    private static boolean updateOutflow(LockedPayment locked, List<DisputeReportsRecord> reports, boolean isFreshReport) {
+    private static boolean updateOutflow(
+            LockedPayment locked, List<DisputeReportsRecord> reports, boolean isFreshReport) {
         DSLContext sql = locked.sql;
         PaymentsRecord payment = locked.row;
         DisputeReportsRecord deciding = decidingReport(reports);

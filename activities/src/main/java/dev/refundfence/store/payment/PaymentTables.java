@@ -316,7 +316,8 @@ public final class PaymentTables {
                         ? new PaymentBooks.Booking(
                                 row.get(REFUND_JOBS.PROVIDER_REFUND_ID),
                                 Objects.requireNonNullElse(
-                                        paidAmountToldToCaller(row), new Money(amountMinor, row.get(REFUND_JOBS.CURRENCY))),
+                                        paidAmountToldToCaller(row),
+                                        new Money(amountMinor, row.get(REFUND_JOBS.CURRENCY))),
                                 row.get(REFUND_JOBS.CLOSED_AT))
                         : null,
                 batchId == null ? null : new PaymentBooks.InBatch(batchId, row.get(REFUND_JOBS.UPLOADED_AT)));

@@ -179,7 +179,10 @@ public record RefundSearch(Transactions transactions) {
                     .orderBy(Candidates.AT.desc(), Candidates.ID.desc())
                     .fetch();
             return new Page(
-                    found.stream().limit(limit).map(RefundQueries::toRefundWithExtras).toList(),
+                    found.stream()
+                            .limit(limit)
+                            .map(RefundQueries::toRefundWithExtras)
+                            .toList(),
                     found.size() > limit
                             ? new PageCursor(
                                     found.getValue(limit - 1, Candidates.AT), found.getValue(limit - 1, REFUND_JOBS.ID))

@@ -45,7 +45,8 @@ final class StatementBuilder {
     private @Nullable Instant firstBooking;
 
     void add(Column column, Money amount) {
-        sumsByCurrency.computeIfAbsent(amount.currency(), first -> new EnumMap<>(Column.class))
+        sumsByCurrency
+                .computeIfAbsent(amount.currency(), first -> new EnumMap<>(Column.class))
                 .merge(column, new Sum(1, amount.minor()), Sum::plus);
     }
 

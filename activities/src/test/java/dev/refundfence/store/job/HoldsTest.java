@@ -68,7 +68,8 @@ class HoldsTest {
 
         assertThat(store.rows.job(job).getDueAt()).isNull();
         assertThat(holds.liftAfterFailover(10)).isEmpty();
-        assertThat(new BacklogCounts(store.transactions).read().oldestAgeSeconds()).containsEntry("ledger", 0L);
+        assertThat(new BacklogCounts(store.transactions).read().oldestAgeSeconds())
+                .containsEntry("ledger", 0L);
     }
 
     @Test

@@ -50,7 +50,8 @@ class WebhookGapTest {
         long second = heldRefund();
 
         assertThat(holds.liftAfterFailover(10)).isEmpty();
-        assertThat(new ConsistencyCheck(transactions).providersWithWebhookGaps()).containsExactly(LEDGER);
+        assertThat(new ConsistencyCheck(transactions).providersWithWebhookGaps())
+                .containsExactly(LEDGER);
         assertThat(new Standstills(transactions, StoreFixture::account, () -> null)
                         .check()
                         .standstills())

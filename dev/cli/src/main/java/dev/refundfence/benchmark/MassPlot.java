@@ -46,7 +46,10 @@ final class MassPlot {
     }
 
     private void drawCalls(Design design, MeasuredPeriod period) {
-        drawChartLabels(LEFT_CHART_X, design.title + ": requests a second at the provider (limit " + limitPerSecond + ")", period);
+        drawChartLabels(
+                LEFT_CHART_X,
+                design.title + ": requests a second at the provider (limit " + limitPerSecond + ")",
+                period);
         int[] counts = new int[period.seconds()];
         period.calls().forEach(time -> counts[time.intValue()]++);
         double width = (double) CHART_WIDTH / counts.length;

@@ -95,7 +95,10 @@ final class MassReport {
         periods.put(design, period);
         put(design, Row.SECONDS, period.seconds());
         put(design, Row.SHARE_OF_LIMIT, 100.0 * callsWithinTheLimit(period) / limitPerSecond / period.seconds());
-        put(design, Row.BUSIEST_INTERVAL, (double) mostCallsInAnInterval(period.calls()) / limitPerSecond / INTERVAL_SECONDS);
+        put(
+                design,
+                Row.BUSIEST_INTERVAL,
+                (double) mostCallsInAnInterval(period.calls()) / limitPerSecond / INTERVAL_SECONDS);
         for (ProbeKind kind : ProbeKind.values()) {
             List<Probe> probes = period.probes().stream()
                     .filter(probe -> probe.kind() == kind)

@@ -115,8 +115,7 @@ final class ApplicationTables implements AutoCloseable {
 
     private <T> Map<String, T> byFirstColumn(String query, RowMapper<T> value) {
         Map<String, T> values = new LinkedHashMap<>();
-        jdbc.query(query, (RowCallbackHandler)
-                row -> values.put(row.getString(1), value.mapRow(row, values.size())));
+        jdbc.query(query, (RowCallbackHandler) row -> values.put(row.getString(1), value.mapRow(row, values.size())));
         return values;
     }
 

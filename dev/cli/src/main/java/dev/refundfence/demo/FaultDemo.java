@@ -69,8 +69,9 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
 
         RefundSubmitter.Result submitted = submit(requests, kill ? this::killAndRestart : () -> {});
         try (ApplicationTables tables = new ApplicationTables(stack.applicationSchema())) {
-            long returns =
-                    scenarios.stream().filter(FaultScenario::simulatesBankReturn).count();
+            long returns = scenarios.stream()
+                    .filter(FaultScenario::simulatesBankReturn)
+                    .count();
             decideReviewsUntilAllEnded(tables, submitted.accepted(), returns);
             List<Long> injectionCounts = provider.injectionCounts();
             // Clears the faults, because one of them hides refunds from the provider's answers, and the report must

@@ -42,7 +42,10 @@ record Report(
     }
 
     boolean passed() {
-        return countDisagreeingPayments() == 0 && countDuplicatePayouts() == 0 && countInProgress(countsByState) == 0 && countInReview() == 0;
+        return countDisagreeingPayments() == 0
+                && countDuplicatePayouts() == 0
+                && countInProgress(countsByState) == 0
+                && countInReview() == 0;
     }
 
     /** Counts the refunds that are still waiting, running or in manual review. */

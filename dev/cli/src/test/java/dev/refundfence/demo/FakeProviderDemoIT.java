@@ -100,8 +100,8 @@ class FakeProviderDemoIT {
     void with_a_fifth_of_the_replies_lost_none_is_paid_twice_or_lost_or_needs_a_person(
             String provider, @TempDir Path folder) throws Exception {
         try (var shop = new DemoFakeProvider(provider);
-                Stack stack =
-                        Stack.start(Progress.printingTo(System.out), shop.addTo(Demo.plan(folder)), DatabaseStartup::migrate);
+                Stack stack = Stack.start(
+                        Progress.printingTo(System.out), shop.addTo(Demo.plan(folder)), DatabaseStartup::migrate);
                 var records = new ApplicationTables(stack.applicationSchema())) {
             if (!shop.hasLookUp()) {
                 shop.sendWebhooksTo(stack);

@@ -118,8 +118,8 @@ public final class DatabaseServer implements AutoCloseable {
     }
 
     private static final class Shared {
-        static final DatabaseServer SERVER =
-                start(Progress.printingTo(System.out), DatabaseOptions.nonDurable(Folders.temporary("refunds-database")));
+        static final DatabaseServer SERVER = start(
+                Progress.printingTo(System.out), DatabaseOptions.nonDurable(Folders.temporary("refunds-database")));
     }
 
     /** A connection as the administrator, for tests that lock the server or change its accounts. */

@@ -27,8 +27,8 @@ class StackTest {
     /** A stack in a JVM of its own that can be stopped and killed. */
     static final class Owner {
         public static void main(String[] arguments) {
-            Stack stack =
-                    Stack.start(Progress.printingTo(System.out), StackPlan.temporary(Path.of(arguments[0])), NO_MIGRATION);
+            Stack stack = Stack.start(
+                    Progress.printingTo(System.out), StackPlan.temporary(Path.of(arguments[0])), NO_MIGRATION);
             long first = stack.application().process().orElseThrow().pid();
             stack.application().kill();
             stack.application().start();

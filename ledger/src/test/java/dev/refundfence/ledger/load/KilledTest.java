@@ -44,7 +44,8 @@ class KilledTest {
 
     @BeforeAll
     static void start() {
-        database = DatabaseServer.start(Progress.printingTo(System.out), DatabaseOptions.durable(folder.resolve("database")));
+        database = DatabaseServer.start(
+                Progress.printingTo(System.out), DatabaseOptions.durable(folder.resolve("database")));
         program = new LedgerProgram(database.createSchema("ledger"), folder);
         ledger = program.serve(CALLER_NAMES);
     }

@@ -168,7 +168,8 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
 
     private Reply orderQueryReply(Map<String, String> asked) {
         String stamp = asked.getOrDefault("TimeStamp", "");
-        // Compare with the real clock: the adapter writes its time stamp by that, and not by the fake's clock, which tests move.
+        // Compare with the real clock: the adapter writes its time stamp by that, and not by the fake's clock, which
+        // tests move.
         if (!stamp.matches("[0-9]{1,10}")
                 || Math.abs(Instant.now().getEpochSecond() - Long.parseLong(stamp)) > MAX_CLOCK_SKEW_SECONDS) {
             return error(CommonError.INTERNAL);

@@ -141,9 +141,10 @@ public final class FakeNewebPay extends FakeProviderWithoutKeys {
         List<Refund> paidOrPending = visibleRefunds(payment.id()).stream()
                 .filter(this::isPaidOrPending)
                 .toList();
-        boolean pending = paidOrPending.stream().anyMatch(refund -> refund.status().equals(PENDING));
-        long left =
-                payment.captured() - paidOrPending.stream().mapToLong(Refund::amount).sum();
+        boolean pending =
+                paidOrPending.stream().anyMatch(refund -> refund.status().equals(PENDING));
+        long left = payment.captured()
+                - paidOrPending.stream().mapToLong(Refund::amount).sum();
         long dollars = payment.captured() / CENTS_PER_DOLLAR;
         boolean captured = isCaptured(payment.id());
         String[] numbers = payment.id().split("/", -1);

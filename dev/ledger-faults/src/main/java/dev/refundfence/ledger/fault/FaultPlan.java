@@ -102,7 +102,8 @@ class FaultPlan {
 
     /** Hides the refund from look-ups for {@code ms} milliseconds; if null, until the plan is replaced. */
     void hide(String key, @Nullable Long ms) {
-        hiddenUntilByRefundKey.put(key, ms == null ? Instant.MAX : clock.instant().plusMillis(ms));
+        hiddenUntilByRefundKey.put(
+                key, ms == null ? Instant.MAX : clock.instant().plusMillis(ms));
     }
 
     boolean isHidden(String key) {

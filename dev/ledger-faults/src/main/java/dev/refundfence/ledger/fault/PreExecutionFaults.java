@@ -39,10 +39,11 @@ class PreExecutionFaults implements Function<EntryRequest, RefundTiming> {
     private RefundTiming injectIntoRefund(EntryRequest.Refund refund) {
         EntryKey key = refund.key();
         expiringKeys.expireIfDue(key);
-        CandidateRequest target =
-                new CandidateRequest(key.txId(), refund.refTx(), bookkeeper.find(key).isPresent());
+        CandidateRequest target = new CandidateRequest(
+                key.txId(), refund.refTx(), bookkeeper.find(key).isPresent());
         plan.selectFaults(InjectionPoint.REQUEST_RECEIVED, target).forEach(this::inject);
-        Optional<Fault> pending = target.executesNothing() ? Optional.empty() : injectIntoFirstRequest(key.txId(), target);
+        Optional<Fault> pending =
+                target.executesNothing() ? Optional.empty() : injectIntoFirstRequest(key.txId(), target);
         new CurrentRefund(key, pending).storeInRequest();
         return pending.isPresent() ? RefundTiming.PENDING : RefundTiming.AT_ONCE;
     }

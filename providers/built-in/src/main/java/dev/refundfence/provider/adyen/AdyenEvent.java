@@ -59,8 +59,8 @@ record AdyenEvent(Json item) {
             case "OFFER_CLOSED" -> uncollectedMessage(code, null, false);
             // The customer has the money, and only Adyen's own settlement of the refund is open.
             case "REFUND_NOT_CLEARED" -> new Ignored();
-            // Adyen does not document which refund VOID_PENDING_REFUND names. So the event is stored for operators to read, and the refund
-            // stays recorded as paid, which cannot make us pay the customer twice.
+            // Adyen does not document which refund VOID_PENDING_REFUND names. So the event is stored for operators to
+            // read, and the refund stays recorded as paid, which cannot make us pay the customer twice.
             case "VOID_PENDING_REFUND", "" -> unreadable();
             default -> {
                 Dispute.Status status = disputeStatus(code);
@@ -171,10 +171,11 @@ record AdyenEvent(Json item) {
     }
 
     private WebhookMessage refundMessage(Status status) {
-        ParsedRefund refund =
-                parseRefund(item.string("pspReference") + (isPaidAfterFailure() ? PAID_AFTER_FAILURE_SUFFIX : ""), status);
+        ParsedRefund refund = parseRefund(
+                item.string("pspReference") + (isPaidAfterFailure() ? PAID_AFTER_FAILURE_SUFFIX : ""), status);
         if (refund != null) {
-            // If our refund is refused as "already refunded", the payment may have a refund that we do not know, so tell the application.
+            // If our refund is refused as "already refunded", the payment may have a refund that we do not know, so
+            // tell the application.
             // If somebody else's refund is refused, our own earlier refund is the likely cause.
             PaymentHint earlierRefundHint = status == Status.FAILED
                             && providerKey() != null
@@ -186,7 +187,8 @@ record AdyenEvent(Json item) {
                     refund.toEvent(id(), excerptToStore(), status == Status.FAILED ? null : item.time("eventDate"));
             return new Authentic(status == Status.SUCCEEDED ? event : withReason(event, earlierRefundHint));
         }
-        // The event has no valid amount, but the customer may have been paid. So pass it on as a refund of unknown amount.
+        // The event has no valid amount, but the customer may have been paid. So pass it on as a refund of unknown
+        // amount.
         return isPspReference(item.string("pspReference")) && isPspReference(item.string("originalReference"))
                 ? new Authentic(new ProviderEvent(
                         id(),

@@ -159,7 +159,10 @@ final class AdyenGateway extends HttpGateway {
             return new NotSent(StopReason.CREDENTIALS_REFUSED);
         }
         return (status == 400 || status == 422) && type.equals("validation")
-                ? new Declined("error_" + code, FINAL_REFUSAL_CODES.contains(code) ? null : ReviewReason.REFUSAL_UNCLEAR, false)
+                ? new Declined(
+                        "error_" + code,
+                        FINAL_REFUSAL_CODES.contains(code) ? null : ReviewReason.REFUSAL_UNCLEAR,
+                        false)
                 : unknown;
     }
 }

@@ -32,8 +32,8 @@ public final class AdyenReport extends Report {
                     "gross credit (gc)"),
             List.of("timezone", "modification merchant reference", "batch number"));
 
-    // Hours from UTC by abbreviation, because the JDK takes BST for Bangladesh. Any other zone is read as UTC, which only shifts the file's
-    // times by some hours.
+    // Hours from UTC by abbreviation, because the JDK takes BST for Bangladesh. Any other zone is read as UTC, which
+    // only shifts the file's times by some hours.
     private static final Map<String, Integer> UTC_OFFSET_HOURS = Map.ofEntries(
             entry("BST", 1),
             entry("CET", 1),
@@ -107,8 +107,8 @@ public final class AdyenReport extends Report {
                 ReportCells.decimalAmount(row, amount, "gross currency"),
                 status,
                 ReportCells.ids(row, "psp reference"),
-                // The row's id, which tells two rows of one dispute apart: a settlement batch can have both its first and its second
-                // chargeback.
+                // The row's id, which tells two rows of one dispute apart: a settlement batch can have both its first
+                // and its second chargeback.
                 row.text("type").equalsIgnoreCase("secondchargeback") ? "second " + batch : batch,
                 false,
                 at);

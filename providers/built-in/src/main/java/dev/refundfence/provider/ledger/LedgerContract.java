@@ -32,8 +32,9 @@ public final class LedgerContract {
     private static final KeyPromise KEY_PROMISE = new KeyPromise(
             Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, KEPT_FOR_EVER, Resend.REPLAYS_EVERY_ANSWER);
 
-    // Our idempotency key is also the refund's id at the ledger, so a look-up is one request. The ledger reads its primary database, so one
-    // "not found" is enough. Refunds that we did not send are found by their id, or by listing the refunds of the payment.
+    // Our idempotency key is also the refund's id at the ledger, so a look-up is one request. The ledger reads its
+    // primary database, so one "not found" is enough. Refunds that we did not send are found by their id, or by listing
+    // the refunds of the payment.
     private static final LookupPromise LOOKUP_PROMISE = new LookupPromise(
             List.of(LookupWay.MERCHANT_REFERENCE, LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT),
             Duration.ZERO,
@@ -65,8 +66,8 @@ public final class LedgerContract {
     // A rate that a ledger on one small database handles without queueing, with capacity left for its other callers.
     private static final double REQUESTS_PER_SECOND = 100;
 
-    // A look-up must confirm each webhook although it is signed, because that is cheap (false). Partial refunds are allowed (true), and
-    // every currency has ISO 4217's decimals (the empty map).
+    // A look-up must confirm each webhook although it is signed, because that is cheap (false). Partial refunds are
+    // allowed (true), and every currency has ISO 4217's decimals (the empty map).
     private static final Capabilities CAPABILITIES = new Capabilities(false, true, Map.of());
 
     private LedgerContract() {}

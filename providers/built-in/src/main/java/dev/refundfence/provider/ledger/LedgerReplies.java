@@ -180,8 +180,8 @@ final class LedgerReplies {
             if (entry == null || !Money.isCurrency(entry.currency())) {
                 return RefundListSearch.Page.unreadable(body.toReply(200));
             }
-            // Store the list item as the ledger's reply about our refund only if it has our idempotency key. A match with the refund id
-            // that we have recorded is not enough.
+            // Store the list item as the ledger's reply about our refund only if it has our idempotency key. A match
+            // with the refund id that we have recorded is not enough.
             Reply evidence = entry.txId().equals(send.providerKey().value()) ? item.toReply(200) : null;
             refunds.add(new ListedRefund(
                     entry.txId(),

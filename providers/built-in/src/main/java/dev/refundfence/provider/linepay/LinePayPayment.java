@@ -108,7 +108,8 @@ final class LinePayPayment {
         };
     }
 
-    // The excerpt that we store of the reply. It lists only the newest refunds: an id begins with its date, so theirs are the highest.
+    // The excerpt that we store of the reply. It lists only the newest refunds: an id begins with its date, so theirs
+    // are the highest.
     private static String evidenceJson(Json payment, long paid, long refunded, Map<String, Long> refunds) {
         String newest = refunds.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByKey().reversed())

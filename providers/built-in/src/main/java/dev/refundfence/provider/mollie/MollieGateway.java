@@ -173,8 +173,8 @@ final class MollieGateway extends HttpGateway {
                 total = new PaymentHint(List.of(query.providerPaymentId()), refunded);
             }
             RefundCoverage listCoverage = RefundCoverage.assess(query, refunds, refunded.minor());
-            // A query without an idempotency key may precede a bank transfer to the customer. Mollie itself refuses a refund that exceeds
-            // amountRemaining, but only this check stops such a transfer.
+            // A query without an idempotency key may precede a bank transfer to the customer. Mollie itself refuses a
+            // refund that exceeds amountRemaining, but only this check stops such a transfer.
             boolean stopsTransfer = query.key() == null
                     && isRemainingUnexpectedlyLow(
                             payment, query.amount(), captured.minor() - refunded.minor() - chargedBack);

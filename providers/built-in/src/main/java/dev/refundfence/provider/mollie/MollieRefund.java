@@ -43,7 +43,8 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
                 || !PAYMENT_ID.matcher(json.string("paymentId")).matches()) {
             return null;
         }
-        // Mollie's own samples show metadata both as a JSON object and as a string of JSON. So read both; one of them is empty.
+        // Mollie's own samples show metadata both as a JSON object and as a string of JSON. So read both; one of them
+        // is empty.
         String key = json.string("metadata", PROVIDER_KEY_FIELD)
                 + Json.parse(json.string("metadata")).string(PROVIDER_KEY_FIELD);
         String statusText = json.string("status");

@@ -76,8 +76,8 @@ final class PayPalApi {
         if (!(result instanceof Replied reply)) {
             return result;
         }
-        // Return the token request's reply only if PayPal has rejected our credentials or rate. The caller would mistake any other error
-        // for the reply to its own request.
+        // Return the token request's reply only if PayPal has rejected our credentials or rate. The caller would
+        // mistake any other error for the reply to its own request.
         if (reply.status() != 200) {
             return PayPalReplies.rejectionBeforeProcessing(reply) == null
                     ? new HttpResult.NeverSent("token_http_" + reply.status())

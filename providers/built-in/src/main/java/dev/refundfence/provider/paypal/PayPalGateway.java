@@ -74,8 +74,8 @@ final class PayPalGateway extends HttpGateway {
         if (major.stripTrailingZeros().scale() > decimals) {
             throw new IllegalArgumentException("PayPal cannot express " + send.amount());
         }
-        // PayPal refuses a repeated invoice id, which guards against a double refund. The order number alone would also block that order's
-        // second partial refund, so the start of our idempotency key is appended.
+        // PayPal refuses a repeated invoice id, which guards against a double refund. The order number alone would also
+        // block that order's second partial refund, so the start of our idempotency key is appended.
         String key = send.providerKey().value();
         String invoiceId = labels.orderNumber().isEmpty()
                 ? key

@@ -130,8 +130,9 @@ final class PayPalPayment {
             default -> 0;
         };
         List<String> ids = List.of(query.providerPaymentId());
-        // The refunded total to give the application if the read fails or we cannot match all refunded money to refunds. For a partly
-        // refunded capture it is unknown, so give zero, which leaves the refundable balance alone and only causes another read.
+        // The refunded total to give the application if the read fails or we cannot match all refunded money to
+        // refunds. For a partly refunded capture it is unknown, so give zero, which leaves the refundable balance alone
+        // and only causes another read.
         refundedTotalHint = minRefunded == 0
                 ? null
                 : new PaymentHint(ids, status.equals("REFUNDED") ? amount : new Money(0, amount.currency()));
@@ -139,8 +140,8 @@ final class PayPalPayment {
         List<PayPalRefund> all = new ArrayList<>(Objects.requireNonNullElse(listed, List.of()));
         all.forEach(refund -> refunds.add(refund.toListEvent()));
         boolean foundAllKnown = addKnownRefunds(all);
-        // If there is a PayPal order, its list alone must add up to the refunded total, so refunds that were fetched by id are not added to
-        // "refunds". The exception is a failed refund, which our records must learn of.
+        // If there is a PayPal order, its list alone must add up to the refunded total, so refunds that were fetched by
+        // id are not added to "refunds". The exception is a failed refund, which our records must learn of.
         all.stream()
                 .skip(listed == null ? 0 : listed.size())
                 .filter(refund -> listed == null || refund.parsed().status() == Status.FAILED)

@@ -37,8 +37,8 @@ final class PayPalReplies {
             + "|REFUND_AMOUNT_TOO_LOW|PAYER_ACCOUNT_LOCKED_OR_CLOSED|(REFUND_CAPTURE_)?CURRENCY_MISMATCH"
             + "|INVALID_CURRENCY_CODE|DECIMAL\\w+|CANNOT_BE_\\w+");
 
-    // Refusals about our account, our request or a temporary state. The refund goes to review instead of failing, or one wrong setting
-    // would fail every refund.
+    // Refusals about our account, our request or a temporary state. The refund goes to review instead of failing, or
+    // one wrong setting would fail every refund.
     private static final Pattern FIXABLE_ISSUES =
             Pattern.compile("PAYEE_ACCOUNT_\\w+|REFUND_IS_RESTRICTED|PLATFORM_FEE_\\w+"
                     + "|MISSING_REQUIRED_PARAMETER|INVALID_PARAMETER_SYNTAX|INVALID_STRING_LENGTH|PERMISSION_DENIED"
@@ -53,8 +53,8 @@ final class PayPalReplies {
     static ProviderResult sendResult(SendRequest send, HttpResult http) {
         if (http instanceof Replied reply && Set.of(400, 403, 404, 422).contains(reply.status())) {
             List<String> issues = issues(reply);
-            // The reply is a refusal only if we know every error code ("issue") in it. An unknown one, such as DUPLICATE_INVOICE_ID, may
-            // mean that our refund exists.
+            // The reply is a refusal only if we know every error code ("issue") in it. An unknown one, such as
+            // DUPLICATE_INVOICE_ID, may mean that our refund exists.
             List<Declined> refusals = issues.stream()
                     .map(PayPalReplies::refusalFor)
                     .filter(Objects::nonNull)
@@ -95,8 +95,8 @@ final class PayPalReplies {
 
     static ProviderResult lookUpResult(SendRequest send, HttpResult http) {
         return ProviderResult.fromHttp(http, reply -> {
-            // A refund without a link to its capture is assumed to be of our payment only if it has our idempotency key. Its id does not
-            // prove that, because an operator may have typed it.
+            // A refund without a link to its capture is assumed to be of our payment only if it has our idempotency
+            // key. Its id does not prove that, because an operator may have typed it.
             boolean hasOurKey = Json.parse(reply.body())
                     .string("custom_id")
                     .equals(send.providerKey().value());
@@ -160,7 +160,8 @@ final class PayPalReplies {
         if (body.string("error").equals("invalid_client") || issues(reply).contains("INVALID_ACCOUNT_STATUS")) {
             return new NotSent(StopReason.CREDENTIALS_REFUSED);
         }
-        // Only the access token was refused, and the next request fetches a new one. So refunds to PayPal need not be paused.
+        // Only the access token was refused, and the next request fetches a new one. So refunds to PayPal need not be
+        // paused.
         return body.string("error").equals("invalid_token")
                         || body.string("name").equals("AUTHENTICATION_FAILURE")
                 ? new NotSent("access_token_refused")

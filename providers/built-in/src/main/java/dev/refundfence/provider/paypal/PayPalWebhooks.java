@@ -126,17 +126,18 @@ final class PayPalWebhooks implements WebhookReader {
         Json resource = event.object("resource");
         String type = event.string("event_type");
         List<String> captures = List.of();
-        // Version 1 of the API calls a capture a sale. PayPal still uses that version for the webhooks of subscription payments.
+        // Version 1 of the API calls a capture a sale. PayPal still uses that version for the webhooks of subscription
+        // payments.
         if (type.matches("PAYMENT\\.((CAPTURE|SALE)\\.REFUNDED|REFUND\\..+)")) {
-            // A refund that names no capture is stored as unreadable. Passed on as a refund of an unknown payment, it would hold up the
-            // refunds of every payment.
+            // A refund that names no capture is stored as unreadable. Passed on as a refund of an unknown payment, it
+            // would hold up the refunds of every payment.
             PayPalRefund refund = PayPalRefund.parse(resource, "");
             if (refund != null) {
                 return new Authentic(refund.toWebhookEvent(id));
             }
         } else if (type.matches("PAYMENT\\.(CAPTURE|SALE)\\.REVERSED")) {
-            // A reversal looks like a refund, but a dispute or a bank has taken the money. So only name the payment; the application then
-            // fetches it from PayPal to learn which.
+            // A reversal looks like a refund, but a dispute or a bank has taken the money. So only name the payment;
+            // the application then fetches it from PayPal to learn which.
             String named = PayPalRefund.captureIdOf(resource);
             boolean isThePayment =
                     named.isEmpty() && !event.string("resource_type").equals("refund");

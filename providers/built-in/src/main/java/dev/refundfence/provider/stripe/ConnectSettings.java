@@ -14,9 +14,10 @@ final class ConnectSettings {
     private static final String REVERSE_TRANSFER = "reverse-transfer";
     private static final String REFUND_APPLICATION_FEE = "refund-application-fee";
 
-    static final String NOT_CONFIGURED_MESSAGE = "it is a Connect destination charge: set the provider's " + REVERSE_TRANSFER
-            + " and " + REFUND_APPLICATION_FEE
-            + " to true or false, to say whether the seller's transfer and our fee are taken back";
+    static final String NOT_CONFIGURED_MESSAGE =
+            "it is a Connect destination charge: set the provider's " + REVERSE_TRANSFER
+                    + " and " + REFUND_APPLICATION_FEE
+                    + " to true or false, to say whether the seller's transfer and our fee are taken back";
 
     private ConnectSettings() {}
 

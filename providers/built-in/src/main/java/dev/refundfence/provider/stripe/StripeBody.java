@@ -107,8 +107,9 @@ record StripeBody(Json json, String text) {
         if (!isCharge() || refunded == null || refunded == 0 || paymentIds().isEmpty()) {
             return null;
         }
-        // After a partial capture, amount_refunded may include the uncaptured amount, which was released and not refunded. So give zero as
-        // the total, which leaves the refundable balance alone and only makes the application fetch the payment from Stripe.
+        // After a partial capture, amount_refunded may include the uncaptured amount, which was released and not
+        // refunded. So give zero as the total, which leaves the refundable balance alone and only makes the application
+        // fetch the payment from Stripe.
         long total = uncapturedAmount() == 0 ? refunded : 0;
         return new PaymentHint(paymentIds(), StripeAmounts.fromWire(total, string("currency")));
     }
@@ -267,8 +268,9 @@ record StripeBody(Json json, String text) {
         return string("status").startsWith("warning_");
     }
 
-    // A prevented dispute was either blocked, or resolved by giving the cardholder the money. Old API versions say charge_refunded when a
-    // refund has ended an inquiry. An unknown status is taken as open, which stops the payment's refunds.
+    // A prevented dispute was either blocked, or resolved by giving the cardholder the money. Old API versions say
+    // charge_refunded when a refund has ended an inquiry. An unknown status is taken as open, which stops the payment's
+    // refunds.
     private Dispute.Status disputeStatus() {
         return switch (string("status")) {
             case "won", "charge_refunded" -> Dispute.Status.WON;
@@ -301,7 +303,13 @@ record StripeBody(Json json, String text) {
         return refund == null
                 ? new Reply(status, null, excerptToStore(), null, null, hint, null)
                 : new Reply(
-                        Truncate.code(status), refund.amount(), excerptToStore(), refund.id(), bankReference(), hint, null);
+                        Truncate.code(status),
+                        refund.amount(),
+                        excerptToStore(),
+                        refund.id(),
+                        bankReference(),
+                        hint,
+                        null);
     }
 
     private @Nullable String bankReference() {

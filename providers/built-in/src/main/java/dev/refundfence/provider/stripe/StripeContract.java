@@ -39,7 +39,8 @@ public final class StripeContract {
     private static final List<Duration> POLLING_DELAYS =
             List.of(Duration.ofMinutes(1), Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(6));
 
-    // Some payment methods refund to a bank account, whose details Stripe gives the customer 45 days to enter. The bank then needs time.
+    // Some payment methods refund to a bank account, whose details Stripe gives the customer 45 days to enter. The bank
+    // then needs time.
     private static final Duration MAX_PENDING_TIME = Duration.ofDays(60);
 
     private static final Duration MAX_UNKNOWN_TIME = Duration.ofDays(1);

@@ -91,7 +91,8 @@ final class StripeGateway extends HttpGateway {
                         ? StripeReplies.lookUpResult(send, get(REFUNDS + "/" + id))
                         : new ProviderResult(new ProviderOutcome.Unknown("provider_refund_id_malformed"), null);
             }
-            // Our idempotency key is only metadata, by which Stripe cannot filter refunds, so list the payment's refunds.
+            // Our idempotency key is only metadata, by which Stripe cannot filter refunds, so list the payment's
+            // refunds.
             case MERCHANT_REFERENCE, LIST_BY_PAYMENT -> {
                 requirePaymentId(send.providerPaymentId());
                 yield StripePayments.lookUp(send, contract().lookup().maxRequests(), this::get);

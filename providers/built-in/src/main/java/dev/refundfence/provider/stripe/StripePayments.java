@@ -85,7 +85,8 @@ final class StripePayments {
         } catch (PaymentReadException missing) {
             read = new PaymentRead.NoAnswer(missing.notSent(), payment.refundedTotalHint);
         }
-        // The null leaves a PaymentHint out of each listed refund, because that would make the application read this payment again.
+        // The null leaves a PaymentHint out of each listed refund, because that would make the application read this
+        // payment again.
         List<ProviderEvent> refunds = payment.listed.stream()
                 .map(item -> Objects.requireNonNull(StripeReplies.toEvent(item.string("id"), item, null)))
                 .toList();
@@ -133,8 +134,9 @@ final class StripePayments {
             case RELEASED -> new ProviderResult(new Failed(id, RELEASED_REST_CATEGORY), null);
             case PRESUMABLY_RELEASED ->
                 new ProviderResult(new Declined(RELEASED_REST_CATEGORY), null, result.reports());
-            // The refund may be just the release of an uncaptured amount. Unknown lowers the payment's refundable balance only until a
-            // later look-up tells. Returned as a real refund, it would lower that balance for good.
+            // The refund may be just the release of an uncaptured amount. Unknown lowers the payment's refundable
+            // balance only until a later look-up tells. Returned as a real refund, it would lower that balance for
+            // good.
             case UNANSWERED -> new ProviderResult(new Unknown("the refund's payment could not be read"), null);
         };
     }
@@ -229,8 +231,8 @@ final class StripePayments {
         long refunded = requireField(charge.number("amount_refunded"));
         requireReadable(charge.number("amount") != null && charge.number("amount_captured") != null);
         Money total = StripeAmounts.fromWire(refunded, currency);
-        // The refunded total of a disputed or partly captured charge is not trusted. Give the application zero instead, which leaves the
-        // refundable balance alone and only makes it read the payment again.
+        // The refunded total of a disputed or partly captured charge is not trusted. Give the application zero instead,
+        // which leaves the refundable balance alone and only makes it read the payment again.
         boolean isTotalTrusted =
                 !requireField(charge.booleanField("disputed")) && total != null && charge.uncapturedAmount() == 0;
         refundedTotalHint = new PaymentHint(List.of(paymentId), isTotalTrusted ? total : new Money(0, currency));
@@ -278,8 +280,8 @@ final class StripePayments {
                 .filter(entry -> !hasFailed(entry))
                 .mapToLong(StripeRefund::wireAmount)
                 .sum();
-        // If the list is too long to read, it is enough that Stripe's refunded total equals the sum of the refunds in our records. That
-        // does not hold after a partial capture, whose total may include the uncaptured amount.
+        // If the list is too long to read, it is enough that Stripe's refunded total equals the sum of the refunds in
+        // our records. That does not hold after a partial capture, whose total may include the uncaptured amount.
         if (!complete && matchesOurRecords && charge.uncapturedAmount() == 0) {
             return RefundCoverage.EXPLAINED;
         }
@@ -301,7 +303,8 @@ final class StripePayments {
             if (requireField(later.booleanField("disputed")) && !requireField(charge.booleanField("disputed"))) {
                 listDisputes();
             }
-            // The refunded total is also unchanged if a listed refund has since failed and a new one has its amount. So list again.
+            // The refunded total is also unchanged if a listed refund has since failed and a new one has its amount. So
+            // list again.
             return isListBelowTotal || hasListChanged(entries) ? RefundCoverage.UNEXPLAINED : RefundCoverage.EXPLAINED;
         }
         return RefundCoverage.EXPLAINED;
@@ -335,8 +338,9 @@ final class StripePayments {
         return listed < Objects.requireNonNullElse(query.knownRefundedMinor(), 0L);
     }
 
-    // Whether a listed refund of this amount may already have paid the customer what we are about to pay. Before a manual bank transfer (a
-    // query without an idempotency key), so may a larger one: Stripe refuses an excessive refund, but nothing stops a transfer.
+    // Whether a listed refund of this amount may already have paid the customer what we are about to pay. Before a
+    // manual bank transfer (a query without an idempotency key), so may a larger one: Stripe refuses an excessive
+    // refund, but nothing stops a transfer.
     private static boolean mayHavePaidSameRequest(@Nullable Money entry, PaymentQuery query) {
         return query.amount().equals(entry)
                 || (query.key() == null
@@ -370,8 +374,8 @@ final class StripePayments {
             StripeBody payment = fetchPayment();
             Long refunded = chargeOf(payment).number("amount_refunded");
             Money total = refunded == null ? null : StripeAmounts.fromWire(refunded, payment.string("currency"));
-            // The refunded total leaves out disputed money. So give the application zero for a disputed charge, which only makes it read
-            // the whole payment with its disputes.
+            // The refunded total leaves out disputed money. So give the application zero for a disputed charge, which
+            // only makes it read the whole payment with its disputes.
             boolean disputed = Boolean.TRUE.equals(chargeOf(payment).booleanField("disputed"));
             refundedTotalHint = total == null
                     ? null
@@ -398,8 +402,8 @@ final class StripePayments {
         if (refund.balanceTransaction().isEmpty()) {
             return refund.state() == ReportedRefund.Status.PENDING ? EntryKind.REFUND : EntryKind.PRESUMABLY_RELEASED;
         }
-        // Unless the balance transaction shows the release of an uncaptured amount, assume a refund. A wrong guess then only lowers the
-        // refundable balance, whereas overlooking a refund could pay the customer twice.
+        // Unless the balance transaction shows the release of an uncaptured amount, assume a refund. A wrong guess then
+        // only lowers the refundable balance, whereas overlooking a refund could pay the customer twice.
         return reportingCategory(refund.balanceTransaction()).equals(RELEASED_REST_CATEGORY)
                 ? EntryKind.RELEASED
                 : EntryKind.REFUND;

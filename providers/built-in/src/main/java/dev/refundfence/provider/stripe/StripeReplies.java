@@ -214,8 +214,8 @@ final class StripeReplies {
         private static final Pattern LOW_BALANCE_CODES =
                 Pattern.compile("insufficient_(balance|funds).*|balance_insufficient");
 
-        // Errors about our account or request format. The refund goes to review instead of failing, or one wrong setting would fail them
-        // all.
+        // Errors about our account or request format. The refund goes to review instead of failing, or one wrong
+        // setting would fail them all.
         private static final Pattern FIXABLE_REFUSAL_CODES = Pattern.compile(
                 "resource_missing|livemode_mismatch|testmode_charges_only|secret_key_required|tls_version_unsupported"
                         + "|.*api_key_expired|account_.*|platform_.*|parameters?_.*|payment_method_not_available");
@@ -287,7 +287,9 @@ final class StripeReplies {
             if (FIXABLE_REFUSAL_CODES.matcher(code).matches()) {
                 return ReviewReason.REFUSED_FOR_NOW;
             }
-            return FINAL_REFUSAL_CODES.contains(code) || saysAlreadyRefundedOrDisputed(body) ? null : ReviewReason.REFUSAL_UNCLEAR;
+            return FINAL_REFUSAL_CODES.contains(code) || saysAlreadyRefundedOrDisputed(body)
+                    ? null
+                    : ReviewReason.REFUSAL_UNCLEAR;
         }
 
         private static String codeFromMessage(StripeBody body) {

@@ -80,7 +80,8 @@ public final class StripeReport extends Report {
     @Override
     protected void checkTotals(CsvRow row) {
         String total = row.cell(csv.header().indexOf("gross"));
-        BigDecimal sum = grossByCurrency.get(row.cell(csv.header().indexOf("currency")).toLowerCase(Locale.ROOT));
+        BigDecimal sum =
+                grossByCurrency.get(row.cell(csv.header().indexOf("currency")).toLowerCase(Locale.ROOT));
         if (sum != null
                 && !total.isEmpty()
                 && (!ReportCells.isDecimal(total) || sum.compareTo(new BigDecimal(total)) != 0)) {

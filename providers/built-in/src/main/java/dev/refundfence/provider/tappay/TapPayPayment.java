@@ -83,8 +83,8 @@ final class TapPayPayment {
                     case "false" -> Capture.AWAITED;
                     default -> requireField(null);
                 };
-            // Status 3 is "wholly refunded". It is taken as captured even if is_captured is false: that flag stays false after a refund
-            // before the capture, and no capture will come.
+            // Status 3 is "wholly refunded". It is taken as captured even if is_captured is false: that flag stays
+            // false after a refund before the capture, and no capture will come.
             case "3" -> requireField(refunded > 0 && left == 0 ? Capture.DONE : null);
             case "-1", "4", "5" -> Capture.ENDED;
             default -> requireField(null);
