@@ -173,6 +173,26 @@ class ProductionIT {
         assertThat(spans(trace)).asString().contains("/v1/payments/{paymentId}").doesNotContain("shop.example");
     }
 
+    @Test
+    void span_of_a_failed_request_names_the_exception_and_does_not_quote_the_request() {
+        String trace = "2cf7651916cd43dd8448eb211c80319c";
+
+        RestClient.create()
+                .post()
+                .uri(url + "/desk/login")
+                .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01")
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .header("Sec-Fetch-Site", "same-origin")
+                .body("name=ann&password=my-secret%zz")
+                .exchange((request, response) -> response.getStatusCode());
+
+        SHOP.await("the request's span", "traced", () -> !spans(trace).isEmpty());
+        assertThat(spans(trace))
+                .asString()
+                .contains("InvalidParameterException")
+                .doesNotContain("my-secret");
+    }
+
     private static List<Span> spans(String trace) {
         return SPANS.stream()
                 .filter(span -> HexFormat.of()
