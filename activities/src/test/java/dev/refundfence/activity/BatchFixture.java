@@ -142,9 +142,13 @@ final class BatchFixture implements AutoCloseable {
 
     long checked(Actor by, List<BatchLine.Request> requests) {
         long id = upload(by, requests);
-        repeat(() -> runner().checkUploadedBatches());
+        checkUploads();
         assertThat(batch(id).state()).isEqualTo(Batch.State.CHECKED);
         return id;
+    }
+
+    void checkUploads() {
+        repeat(() -> runner().checkUploadedBatches());
     }
 
     /** Uploaded by Ann, and approved by Bob. */

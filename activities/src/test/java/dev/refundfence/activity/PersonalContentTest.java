@@ -22,6 +22,7 @@ import dev.refundfence.schema.DefaultSchema;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.batch.BatchLine;
+import dev.refundfence.store.batch.BatchUploads;
 import dev.refundfence.store.database.RollingScan;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.operations.ConsistencyCheck;
@@ -38,11 +39,13 @@ import dev.refundfence.store.review.Subject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -201,6 +204,23 @@ class PersonalContentTest {
         assertThat(erase(payment)).isInstanceOf(Answer.Erased.class);
 
         assertThat(columnsWithTheName()).isEmpty();
+    }
+
+    @Test
+    void erasure_reaches_a_malformed_line_that_names_the_payment_and_no_other() {
+        String payment = store.payment();
+        Iterator<BatchLine> lines = Stream.of(payment, payment + "0")
+                .<BatchLine>map(id ->
+                        new BatchLine.Invalid(2, List.of(id, NAME), null, "key_invalid", "operation_key is missing"))
+                .iterator();
+        var file = new BatchUploads.FileInfo(SHOP, null, "typos.csv", List.of("payment_id", "reason"), ",");
+        new BatchUploads(store.transactions).upload(file, lines, "a".repeat(64));
+        batches.checkUploads();
+        store.rows.execute("UPDATE batches SET state = 'cancelled', ended_at = UTC_TIMESTAMP(6)");
+
+        assertThat(erase(payment)).isEqualTo(new Answer.Erased(1));
+
+        assertThat(columns().get("batch_lines.cells")).containsExactly("[]", "[\"" + payment + "0\",\"" + NAME + "\"]");
     }
 
     @Test

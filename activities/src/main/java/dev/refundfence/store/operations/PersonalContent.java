@@ -137,7 +137,18 @@ public final class PersonalContent {
                                     JOIN_REFUND_TO_PAYMENT,
                                     BATCHES.CALLER.eq(REFUND_JOBS.CALLER),
                                     BATCHES.ID.eq(BATCH_LINES.BATCH_ID),
-                                    REFUND_JOBS.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY)))),
+                                    REFUND_JOBS.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY)),
+                            // If its key never became a refund, only the line's cells name the payment.
+                            new Link(
+                                    List.of(PAYMENTS, BATCHES, BATCH_VERDICTS),
+                                    DSL.and(
+                                            BATCHES.CALLER.eq(PAYMENTS.CALLER),
+                                            BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID),
+                                            BATCH_VERDICTS.PAYMENT_ID.isNull(),
+                                            BATCH_VERDICTS.BATCH_ID.eq(BATCH_LINES.BATCH_ID),
+                                            BATCH_VERDICTS.LINE.eq(BATCH_LINES.LINE),
+                                            hasCell(PAYMENTS.PAYMENT_ID).or(hasCell(PAYMENTS.PROVIDER_PAYMENT_ID))),
+                                    false))),
             new ErasableTable(BATCHES, BATCHES.ENDED_AT.isNull(), List.of()),
             new ErasableTable(SETTLEMENT_EXPLANATIONS, DSL.falseCondition(), List.of()));
 
@@ -206,7 +217,7 @@ public final class PersonalContent {
     }
 
     /** A join from a row to {@code payments}, through the tables {@code via}. */
-    private record Link(List<Table<?>> via, Condition on) {}
+    private record Link(List<Table<?>> via, Condition on, boolean isIndexedFromRow) {}
 
     /**
      * A table that has the column {@code content_since}, an index on it, and a procedure {@code erase_TABLE}.
@@ -235,7 +246,9 @@ public final class PersonalContent {
         }
 
         Condition isUnused() {
+            // The other links would scan all of the caller's payments for each expired row.
             return links.stream()
+                    .filter(Link::isIndexedFromRow)
                     .map(link -> exists(link.via(), link.on(), PAYMENT_IS_IN_USE))
                     .reduce(isInUse, Condition::or)
                     .not();
@@ -265,7 +278,11 @@ public final class PersonalContent {
     }
 
     private static Link link(List<Table<?>> via, Condition... on) {
-        return new Link(Stream.concat(Stream.of(PAYMENTS), via.stream()).toList(), DSL.and(on));
+        return new Link(Stream.concat(Stream.of(PAYMENTS), via.stream()).toList(), DSL.and(on), true);
+    }
+
+    private static Condition hasCell(Field<String> text) {
+        return DSL.condition("LOCATE(JSON_QUOTE({0}), {1}) > 0", text, BATCH_LINES.CELLS);
     }
 
     private static Condition paymentMatches(Field<String> caller, Field<String> paymentId) {
