@@ -93,10 +93,12 @@ public record RefundServiceImpl(
     /** Refuses a request that has no signature, or is malformed and so arrives as null. The operation itself verifies the signature. */
     private static <T> T requireSignature(@Nullable T request, Function<T, @Nullable String> signature) {
         if (request == null || signature.apply(request) == null) {
-            throw new HandlerException(
+            var refusal = new HandlerException(
                     HandlerException.ErrorType.BAD_REQUEST,
-                    new IllegalArgumentException(
-                            "the request must be a JSON object with the fields and types of RefundService, and a signature"));
+                    "the request must be a JSON object with the fields and types of RefundService, and a signature");
+            // Temporal would send the stack trace to the unknown sender.
+            refusal.setStackTrace(new StackTraceElement[0]);
+            throw refusal;
         }
         return request;
     }

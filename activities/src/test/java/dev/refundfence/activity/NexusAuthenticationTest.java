@@ -166,7 +166,8 @@ public class NexusAuthenticationTest {
     private static <T> void assertRefused(OperationHandler<T, ?> operation, T request) {
         assertThatThrownBy(() -> operation.start(null, null, request))
                 .isInstanceOf(HandlerException.class)
-                .hasMessageContaining("and a signature");
+                .hasMessageContaining("and a signature")
+                .satisfies(refusal -> assertThat(refusal.getStackTrace()).isEmpty());
     }
 
     private WorkflowStub start(String type, String input) {
