@@ -32,7 +32,10 @@ final class RestartWorkflow implements Callable<Integer> {
             description = "The refund's caller. Default: REFUNDS_CALLER, else the running stack's caller.")
     private @Nullable String caller;
 
-    @Option(names = "--reason", defaultValue = "it made no progress", description = "The reason, for the record.")
+    @Option(
+            names = "--reason",
+            defaultValue = "it made no progress",
+            description = "The reason, for the audit log. Default: ${DEFAULT-VALUE}.")
     private String reason;
 
     @Override
@@ -45,7 +48,7 @@ final class RestartWorkflow implements Callable<Integer> {
         out.println(
                 answer.path("ended").asBoolean()
                         ? "  its run was ended, and another one started"
-                        : "  it had no run, and one was started; a queued refund still waits for its turn");
+                        : "  it had no run, and one was started; that changes nothing for a refund that is queued or has ended");
         out.flush();
         return ExitStatus.SUCCESS;
     }

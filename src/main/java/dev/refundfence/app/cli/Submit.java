@@ -284,7 +284,7 @@ final class Submit implements Callable<Integer> {
         // A line is skipped if an earlier refund has its idempotency key. Only the result file shows whether that
         // refund has succeeded, so paid lines are counted there and not in the batch's outcome counts.
         long unpaid = batch.path("lines").asLong() - countSucceededLines(saved);
-        print(unpaid == 0 ? "every line is paid" : unpaid + " lines are not paid; the result says why");
+        print(unpaid == 0 ? "every line is paid" : "lines not paid: " + unpaid + "; the result says why");
         return unpaid == 0 ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
     }
 

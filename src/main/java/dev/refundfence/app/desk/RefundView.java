@@ -100,7 +100,7 @@ record RefundView(
         return inboxItem != null && inboxItem.reason().equals(WorkList.LOW_BALANCE);
     }
 
-    /** The provider's newest reply that refuses or fails the refund or explains an error; null if none, or if it is now paid or pending. */
+    /** The provider's newest reply or webhook about a refusal, failure or error; null if none, or if the refund is paid or pending. */
     public @Nullable Observation refusal() {
         return state() == RefundState.SUCCEEDED || (isPending() && !state().isClosed())
                 ? null

@@ -395,7 +395,7 @@ public final class LockedOutflow {
         Outflows.setStatus(row, status);
     }
 
-    /** Ends a look-up. The next one is due after {@code wait} if one is needed; null for none. */
+    /** Ends the current look-up, and schedules the next after {@code wait}. If {@code wait} is null, it schedules none. */
     public void lookUpAgainAfter(@Nullable Duration wait) {
         needsNewLookUp = false;
 

@@ -35,7 +35,8 @@ record BookingRules(DecisionFacts facts) {
                 || !Outflows.toOutflow(row).isConfirmed()
                 // The provider has not confirmed the outflow, and only a settlement file or an operator reported it.
                 || (row.getProven() == null && Outflows.toOutflow(row).source().isRefutable())
-                // An earlier operators' decision was about this outflow or relied on it, and no longer stands.
+                // We keep polling this outflow (watched), as we do once operators have decided on it or relied on it,
+                // and no decision of theirs overrules the provider now.
                 || (row.getWatched() && !row.getOverruled())
                 || !moved.equals(Outflows.toOutflow(row).amount())
                 || facts.books().outflowsOf(facts.refund()).stream().anyMatch(other -> other.id() != row.getId())

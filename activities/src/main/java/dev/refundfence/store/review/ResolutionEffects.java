@@ -134,19 +134,19 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 if (row.getCancelRequested() && refund.state() == RefundState.MANUAL_REVIEW) {
                     cause = TransitionCause.CANCELLED;
                 } else {
-                    endUnpaid(refund, cause);
+                    recordFailure(refund, cause);
                 }
             }
             case PAID_ANOTHER_WAY -> {
                 setStateByOperators(lockOrAddTransfer(), Outflow.State.CONFIRMED);
-                endUnpaid(refund, cause);
+                recordFailure(refund, cause);
             }
             case ALREADY_PAID -> {
                 LockedOutflow other = LockedOutflow.lock(sql(), proposed.row().getOutflowId());
                 other.setStatus(other.outflow().status().afterOperatorBooking(other.now()));
                 other.save();
                 storeDuplicateVerdict(proposed.row().getOutflowId(), duplicateRefundId(other.outflow()), true);
-                endUnpaid(refund, TransitionCause.PAID_ANOTHER_WAY);
+                recordFailure(refund, TransitionCause.PAID_ANOTHER_WAY);
             }
             default -> {
                 if (cause == TransitionCause.BOTH_OWED) {
@@ -195,7 +195,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         row.setFailureCode(null);
     }
 
-    private void endUnpaid(LockedRefund refund, TransitionCause code) {
+    private void recordFailure(LockedRefund refund, TransitionCause code) {
         RefundJobsRecord row = refund.row;
         row.setFailureCode(code.word());
         // The refund had succeeded, but with a provider refund id that has turned out to be another refund's.

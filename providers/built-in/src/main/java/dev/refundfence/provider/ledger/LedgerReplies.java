@@ -153,7 +153,7 @@ final class LedgerReplies {
 
     /** Why a debit could not be read. {@code reply} is null if there was none. */
     static NotSent debitReadFailure(@Nullable Replied reply, LedgerBody body) {
-        return reply != null && rejectionOutcome(reply, body) instanceof NotSent rejected
+        return reply != null && authOrRateLimitOutcome(reply, body) instanceof NotSent rejected
                 ? rejected
                 : new NotSent("the debit could not be read");
     }
@@ -212,7 +212,7 @@ final class LedgerReplies {
     private ProviderOutcome outcome(Replied reply, LedgerBody body) {
         return switch (reply.status()) {
             case 200, 201, 202 -> entryOutcome(body);
-            case 401, 403, 429 -> rejectionOutcome(reply, body);
+            case 401, 403, 429 -> authOrRateLimitOutcome(reply, body);
             case 404 -> notFoundOutcome(body);
             case 422 -> invalidRequestOutcome(body);
             default -> unknownOutcome(reply.status(), body);
@@ -223,7 +223,7 @@ final class LedgerReplies {
      * A 401, 403 or 429 proves that no refund was made only if it has one of the ledger's codes for an unprocessed request. Otherwise a
      * proxy may have sent it after forwarding the request, or ({@code replayed_request}) a copy of the request was accepted.
      */
-    private static ProviderOutcome rejectionOutcome(Replied reply, LedgerBody body) {
+    private static ProviderOutcome authOrRateLimitOutcome(Replied reply, LedgerBody body) {
         if (!UNPROCESSED_REQUEST_CODES.contains(body.errorCode())) {
             return unknownOutcome(reply.status(), body);
         }
