@@ -47,7 +47,8 @@ record ProcessLogs(Path folder) {
 
     /** How often this step of the refund has ended, with any result. */
     long ended(String operationKey, String step) {
-        return count(Pattern.compile("\"" + step + " (answered|met) .*/" + operationKey + "\""));
+        String end = step + " answered|step " + step + " failed with";
+        return count(Pattern.compile("\"(" + end + ") .*/" + operationKey + "\""));
     }
 
     private long count(Pattern line) {
