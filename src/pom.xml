@@ -36,7 +36,11 @@
     <dependency><groupId>org.hibernate.validator</groupId><artifactId>hibernate-validator</artifactId></dependency>
     <!-- Metrics and their Prometheus endpoint. -->
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>
-    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-tracing</artifactId></dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId><artifactId>micrometer-tracing</artifactId>
+      <!-- spring-aop has the same interfaces, with their nullness. -->
+      <exclusions><exclusion><groupId>aopalliance</groupId><artifactId>aopalliance</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><scope>runtime</scope></dependency>
     <!-- Limits each caller's request rate. -->
     <dependency><groupId>com.bucket4j</groupId><artifactId>bucket4j_jdk17-core</artifactId></dependency>

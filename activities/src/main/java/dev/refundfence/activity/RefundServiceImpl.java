@@ -95,7 +95,8 @@ public record RefundServiceImpl(
         if (request == null || signature.apply(request) == null) {
             var refusal = new HandlerException(
                     HandlerException.ErrorType.BAD_REQUEST,
-                    "the request must be a JSON object with the fields and types of RefundService, and a signature");
+                    "the request must be a JSON object with the fields and types of RefundService, and a signature",
+                    (Throwable) null);
             // Temporal would send the stack trace to the unknown sender.
             refusal.setStackTrace(new StackTraceElement[0]);
             throw refusal;

@@ -167,6 +167,7 @@ public class NexusAuthenticationTest {
         assertThatThrownBy(() -> operation.start(null, null, request))
                 .isInstanceOf(HandlerException.class)
                 .hasMessageContaining("and a signature")
+                .hasNoCause()
                 .satisfies(refusal -> assertThat(refusal.getStackTrace()).isEmpty());
     }
 
