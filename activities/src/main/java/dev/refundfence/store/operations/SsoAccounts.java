@@ -56,14 +56,11 @@ public final class SsoAccounts {
         if (newest == null && claims.roles().isEmpty()) {
             return List.of();
         }
+        if (newest == null) {
+            insertWithoutRoles(claims);
+        }
         if (newest == null || mergeNewerClaims(newest, claims)) {
             newest = writes.write(sql -> {
-                sql.execute(
-                        "INSERT INTO sso_accounts (issuer, subject, person, roles, issued_at)"
-                                + " VALUES (?, ?, ?, '', '1970-01-01') ON DUPLICATE KEY UPDATE roles = roles",
-                        issuer,
-                        Sha256.hex(claims.subject()),
-                        claims.person());
                 SsoAccountsRecord row =
                         sql.selectFrom(SSO_ACCOUNTS).where(account).forUpdate().fetchSingle();
                 if (mergeNewerClaims(row, claims)) {
@@ -73,6 +70,16 @@ public final class SsoAccounts {
             });
         }
         return newest.getPerson().equals(claims.person()) ? rolesInBoth(newest, claims) : null;
+    }
+
+    // A transaction of its own: a duplicate leaves a shared lock, and two logins that went on to update would deadlock.
+    // ON DUPLICATE KEY UPDATE is no way out, because MariaDB then demands the right to update every inserted column.
+    private void insertWithoutRoles(Claims claims) {
+        writes.write(sql -> sql.execute(
+                "INSERT IGNORE INTO sso_accounts (issuer, subject, person, roles, issued_at) VALUES (?, ?, ?, '', '1970-01-01')",
+                issuer,
+                Sha256.hex(claims.subject()),
+                claims.person()));
     }
 
     /**
