@@ -216,7 +216,12 @@ public final class PersonalContent {
         return rows;
     }
 
-    /** A join from a row to {@code payments}, through the tables {@code via}. */
+    /**
+     * A join from a row to {@code payments}, through the tables {@code via}.
+     *
+     * @param isIndexedFromRow whether an index leads from the row to its payment. If not, only an erasure uses the join, because an erasure
+     *     starts from one payment. The expiry starts from the rows, and would scan all of the caller's payments for each
+     */
     private record Link(List<Table<?>> via, Condition on, boolean isIndexedFromRow) {}
 
     /**
@@ -246,7 +251,6 @@ public final class PersonalContent {
         }
 
         Condition isUnused() {
-            // The other links would scan all of the caller's payments for each expired row.
             return links.stream()
                     .filter(Link::isIndexedFromRow)
                     .map(link -> exists(link.via(), link.on(), PAYMENT_IS_IN_USE))
