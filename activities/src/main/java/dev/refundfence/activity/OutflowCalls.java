@@ -33,7 +33,7 @@ import java.util.Optional;
  */
 public final class OutflowCalls {
 
-    /** How long all look-ups at a provider pause after it has refused one, unless the refusal's Retry-After is longer. */
+    /** The shortest pause of all outflow look-ups at a provider after it has refused our credentials or asked us to wait. */
     public static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(5);
 
     private final OutflowLookUps lookUps;
@@ -56,7 +56,7 @@ public final class OutflowCalls {
         if (claim == null) {
             return Duration.ZERO;
         }
-        PaymentRead read = readAndStore(claim.payment()).read();
+        PaymentRead read = fetchAndStorePayment(claim.payment()).read();
         reads.finish(claim, read, contract);
         return read instanceof PaymentRead.NoAnswer missing ? pauseAfter(missing.notSent()) : Duration.ZERO;
     }
@@ -79,7 +79,7 @@ public final class OutflowCalls {
         if (outflow.kind() != Outflow.Kind.REFUND || (contract.looksUpByDifference() && payment != null)) {
             return payment != null && canCheckByReadingPayment(contract, outflow)
                     ? lookUpByReadingPayment(claim, payment)
-                    : endWithoutFinding(claim, LOOKUP_UNSUPPORTED);
+                    : storeUnsuccessfulAndGetPause(claim, LOOKUP_UNSUPPORTED);
         }
         ProviderResult result = findRefundAtProvider(gateway, claim);
         if (payment != null) {
@@ -105,7 +105,7 @@ public final class OutflowCalls {
             return Duration.ZERO;
         }
         if (shown.isEmpty()) {
-            return endWithoutFinding(claim, result.outcome());
+            return storeUnsuccessfulAndGetPause(claim, result.outcome());
         }
         lookUps.storeFoundRefund(claim, shown.get());
         return Duration.ZERO;
@@ -120,26 +120,26 @@ public final class OutflowCalls {
             case REFUND -> contract.looksUpByDifference();
             case UNEXPLAINED ->
                 outflow.amount() != null
-                        ? contract.showsOutflows()
+                        ? contract.canReadRefundsOfPayment()
                         : contract.capabilities().readsPayment();
             case DISPUTE, TRANSFER -> contract.capabilities().readsPayment();
         };
     }
 
     private Duration lookUpByReadingPayment(Claim claim, Payment payment) {
-        PaymentResult result = readAndStore(payment);
+        PaymentResult result = fetchAndStorePayment(payment);
         if (result.read() instanceof PaymentRead.NoAnswer missing) {
-            return endWithoutFinding(claim, missing.notSent());
+            return storeUnsuccessfulAndGetPause(claim, missing.notSent());
         }
-        lookUps.storePaymentRead(claim, (PaymentRead.Described) result.read(), result.refunds(), result.disputes());
+        lookUps.endWithPaymentRead(claim, (PaymentRead.Described) result.read(), result.refunds(), result.disputes());
         return Duration.ZERO;
     }
 
-    private PaymentResult readAndStore(Payment payment) {
-        return reader.read(payment.query(0, null, null));
+    private PaymentResult fetchAndStorePayment(Payment payment) {
+        return reader.fetchAndStore(payment.query(0, null, null));
     }
 
-    private Duration endWithoutFinding(Claim claim, ProviderOutcome outcome) {
+    private Duration storeUnsuccessfulAndGetPause(Claim claim, ProviderOutcome outcome) {
         lookUps.storeUnsuccessfulLookUp(claim, outcome);
         return pauseAfter(outcome);
     }
@@ -149,8 +149,8 @@ public final class OutflowCalls {
                 || (notSent.retryAfter() == null && notSent.reason() != StopReason.CREDENTIALS_REFUSED)) {
             return Duration.ZERO;
         }
-        // If the provider has locked our account out, the dispatcher already waits until that lock-out ends, so
-        // Retry-After is not applied here too.
+        // If the provider has locked our account out for calling too often, the loop that schedules look-ups (the dispatcher) already waits
+        // until that lock-out ends, so Retry-After is not applied here too.
         boolean isLockedOut = notSent.reason() == StopReason.LOCKED_OUT || notSent.lockOut() != null;
         return isLockedOut ? PAUSE_AFTER_REFUSAL : Backoff.atLeastRetryAfter(PAUSE_AFTER_REFUSAL, notSent);
     }
@@ -171,17 +171,17 @@ public final class OutflowCalls {
         if (!ways.contains(LookupWay.MERCHANT_REFERENCE) || send == null) {
             return new ProviderResult(LOOKUP_UNSUPPORTED, null);
         }
-        ProviderResult ours = gateway.lookUp(send, LookupWay.MERCHANT_REFERENCE);
-        ReportedRefund reported = ReportedRefund.of(ours.outcome(), send.amount());
-        if (reported == null || ours.reply() == null) {
-            return ours;
+        ProviderResult lookedUp = gateway.lookUp(send, LookupWay.MERCHANT_REFERENCE);
+        ReportedRefund reported = ReportedRefund.of(lookedUp.outcome(), send.amount());
+        if (reported == null || lookedUp.reply() == null) {
+            return lookedUp;
         }
         var about = new ProviderEvent.RefundRef(send.providerKey().value(), reported.providerRefundId());
         return new ProviderResult(
-                ours.outcome(),
-                ours.reply(),
+                lookedUp.outcome(),
+                lookedUp.reply(),
                 List.of(new ProviderEvent(
-                        reported.providerRefundId(), about, any -> ours.outcome(), ours.reply(), reported)));
+                        reported.providerRefundId(), about, any -> lookedUp.outcome(), lookedUp.reply(), reported)));
     }
 
     private static boolean isAbout(ProviderEvent event, Outflow outflow) {

@@ -24,8 +24,9 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
     private static final Logger LOG = LoggerFactory.getLogger(PaymentReader.class);
 
     /**
-     * Fetches the payment just before a refund or a bank transfer is paid. It may never be fetched again, so two discrepancies are stored
-     * for a later check: the provider's refunded total exceeds the refunds that it lists, or its list lacks a refund in our records.
+     * Fetches the payment just before a refund or a bank transfer is paid, and stores what it shows. Nothing else may ever fetch this
+     * payment, so two discrepancies are stored too, for a later check: the provider's refunded total exceeds the refunds that it lists, or
+     * its list lacks a refund in our records.
      */
     public PaymentRead readBeforePaying(PaymentQuery query) {
         return storeWithDiscrepancies(fetch(query, List.of()));
@@ -53,7 +54,7 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
      * Asks the provider, and stores the refunds and disputes that it shows, so that later decisions about the payment see them. Call it
      * outside any transaction. Throws only if the database fails.
      */
-    PaymentResult read(PaymentQuery query) {
+    PaymentResult fetchAndStore(PaymentQuery query) {
         return store(fetch(query, List.of()));
     }
 
@@ -95,8 +96,8 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
     }
 
     /**
-     * Stores the refunds and disputes of the answer. Some providers show only a refunded total: what it has beyond our records is then
-     * stored as refunded elsewhere, and the result says EXPLAINED once total and records agree.
+     * Stores the refunds and disputes of the answer. Some providers show only a refunded total: the part of it that our records lack is
+     * then stored as a refund made elsewhere, and the result says EXPLAINED once total and records agree.
      */
     PaymentResult store(Fetched fetched) {
         PaymentQuery query = fetched.query();

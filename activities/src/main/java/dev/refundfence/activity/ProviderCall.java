@@ -65,7 +65,7 @@ public final class ProviderCall {
         this.nanoClock = nanoClock;
     }
 
-    /** Makes the call and returns its outcome; null if a newer claim has replaced this one. If begin-call throws, no call is made. */
+    /** Sends or looks up the refund. Returns null if a newer claim has replaced this one. If recording the call throws, none is made. */
     @Nullable
     ProviderOutcome make(Fence fence, NextAction kind) {
         long started = nanoClock.getAsLong();
@@ -85,7 +85,7 @@ public final class ProviderCall {
             case Begun(SendRequest send, SendContext sending) -> {
                 ProviderResult result = callProvider(fence, send, kind == NextAction.SEND ? sending : null, started);
                 LOG.info("{} of attempt {} returned {}", kind.word(), fence.attempt(), result.outcome());
-                unstoredResults.put(fence, () -> store(send, fence, kind, result));
+                unstoredResults.put(fence, () -> storeReceived(send, fence, kind, result));
                 if (!tryToStore(fence)) {
                     Thread.ofVirtual().name("store-call-result").start(() -> retryUntilStored(fence));
                 }
@@ -129,11 +129,11 @@ public final class ProviderCall {
         return null;
     }
 
-    /** Sends the refund, or looks it up if {@code sending} is null. {@code started}: {@code nanoClock} before begin-call. */
+    /** Sends the refund, or looks it up if {@code sending} is null. {@code started}: the time just before the call was recorded. */
     private ProviderResult callProvider(Fence fence, SendRequest send, @Nullable SendContext sending, long started) {
         ProviderGateway gateway = providers.get(send.provider());
         PausePoint.CALL_BEGUN.reach();
-        // If this worker has stalled since begin-call, another may have taken the refund over, so do not call. A stall
+        // If this worker has stalled since it recorded the call, another may have taken the refund over, so do not call. A stall
         // just after this check cannot be detected.
         if (nanoClock.getAsLong() - started > ProviderContract.MAX_START_DELAY.toNanos()) {
             return new ProviderResult(
@@ -168,8 +168,9 @@ public final class ProviderCall {
                 calls.evaluateRefundedTotal(fence, shown.captured().minor(), Objects.requireNonNull(shown.total()))
                         .map(judged -> new ProviderResult(judged.outcome(), judged.reply()))
                         .orElse(superseded);
-            // A failure that would put a send into manual review only makes this look-up's outcome unknown. The result
-            // omits any lock-out of our account, because PaymentReader has already stored it.
+            // The payment could not be fetched. Some causes of that put a refund into manual review when they stop a send; for a look-up
+            // they only make the outcome unknown. The result omits any lock-out of our account, because PaymentReader has already stored
+            // it.
             case PaymentRead.NoAnswer(NotSent notSent, var hint) ->
                 new ProviderResult(
                         SendRules.consequence(notSent.reason()).effect() == SendRules.Effect.REVIEW
@@ -181,10 +182,10 @@ public final class ProviderCall {
         };
     }
 
-    private void store(SendRequest send, Fence fence, NextAction kind, ProviderResult received) {
+    private void storeReceived(SendRequest send, Fence fence, NextAction kind, ProviderResult received) {
         var result = new CallResult(send.key(), fence, kind, received.outcome(), received.reply());
         String provider = send.provider();
-        // Store the payment's other refunds that the reply lists first. Once the outcome "not found" is stored, our
+        // First store any other refunds of the payment that the reply lists. Once the outcome "not found" is stored, our
         // refund may be sent again, and that decision must know whether one of them has paid the customer.
         inbox.storeListedRefunds(
                 provider,

@@ -42,7 +42,7 @@ public final class Providers {
      */
     public Duration claimDuration(String name, Duration shortest) {
         return Collections.max(
-                List.of(shortest, get(name).contract().longestCall().plus(CallLimits.MAX_DELAY_AFTER_CLAIM)));
+                List.of(shortest, get(name).contract().longestCallTimeout().plus(CallLimits.MAX_DELAY_AFTER_CLAIM)));
     }
 
     /** The provider of that name. Throws {@link IllegalStateException} if it is not configured. */

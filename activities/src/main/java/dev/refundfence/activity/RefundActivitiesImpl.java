@@ -71,22 +71,22 @@ public record RefundActivitiesImpl(
 
     @Override
     public WriteAnswer complete(Fence fence) {
-        return StepRunner.run("complete", () -> write(fence));
+        return StepRunner.run("complete", () -> writeDecision(fence));
     }
 
     @Override
     public WriteAnswer reschedule(Fence fence) {
-        return StepRunner.run("reschedule", () -> write(fence));
+        return StepRunner.run("reschedule", () -> writeDecision(fence));
     }
 
     @Override
     public WriteAnswer fail(Fence fence) {
-        return StepRunner.run("fail", () -> write(fence));
+        return StepRunner.run("fail", () -> writeDecision(fence));
     }
 
     @Override
     public WriteAnswer manualReview(Fence fence) {
-        return StepRunner.run("manualReview", () -> write(fence));
+        return StepRunner.run("manualReview", () -> writeDecision(fence));
     }
 
     @SuppressWarnings("try") // The resource only restores the log's context.
@@ -104,7 +104,7 @@ public record RefundActivitiesImpl(
         }
     }
 
-    WriteAnswer write(Fence fence) {
+    WriteAnswer writeDecision(Fence fence) {
         // Store the provider's reply first, in a transaction of its own. The change of the refund's state is rolled
         // back if another worker has taken the refund over, and the reply must be kept even then.
         call.storeResult(fence);

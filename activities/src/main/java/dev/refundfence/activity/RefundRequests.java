@@ -49,8 +49,8 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         if (accepted != null) {
             return accepted;
         }
-        // The request may exceed the stored amount only because the caller has captured more since it registered the
-        // payment. A refusal would be final for this operation key, so first ask the provider for the captured amount.
+        // If the request exceeds what is refundable, the cause may be that more was captured after the payment was registered. A refusal
+        // would be final for this operation key, so first ask the provider for the captured amount.
         StoredPayment stored =
                 payments.find(request.key().caller(), request.paymentId()).orElse(null);
         if (stored != null

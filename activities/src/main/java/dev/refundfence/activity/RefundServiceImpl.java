@@ -35,23 +35,23 @@ public record RefundServiceImpl(
 
     @OperationImpl
     public OperationHandler<PaymentRequest, RegisterResult> register() {
-        return sync(PaymentRequest::signature, payments::verifyAndRegister);
+        return syncRequiringSignature(PaymentRequest::signature, payments::verifyAndRegister);
     }
 
     @OperationImpl
     public OperationHandler<RefundRequest, AcceptResult> request() {
-        return sync(
+        return syncRequiringSignature(
                 RefundRequest::signature, request -> ClientResults.toClient(signedRequests.acceptIfSigned(request)));
     }
 
     @OperationImpl
     public OperationHandler<StatusRequest, String> status() {
-        return sync(StatusRequest::signature, statuses::readSignedJson);
+        return syncRequiringSignature(StatusRequest::signature, statuses::readSignedJson);
     }
 
     @OperationImpl
     public OperationHandler<RefundRequest, CancelResult> cancel() {
-        return sync(RefundRequest::signature, request -> ClientResults.toClient(signedRequests.cancel(request)));
+        return syncRequiringSignature(RefundRequest::signature, request -> ClientResults.toClient(signedRequests.cancel(request)));
     }
 
     @OperationImpl
@@ -71,20 +71,21 @@ public record RefundServiceImpl(
             public OperationStartResult<String> start(
                     OperationContext context, OperationStartDetails details, @Nullable StatusRequest request)
                     throws OperationException {
-                return statuses.isSigned(requireSignature(request, StatusRequest::signature))
+                return statuses.hasValidSignature(requireSignature(request, StatusRequest::signature))
                         ? workflow.start(context, details, request)
                         : OperationStartResult.sync(null);
             }
 
             @Override
             public void cancel(OperationContext context, OperationCancelDetails details) {
-                // Ignored, and the wait ends by itself within a day. A cancellation has no signature, and Temporal's
-                // handler would cancel whichever workflow its token names: another caller's wait, or a refund's run.
+                // Cancelling is ignored, and the workflow that awaits the refund ends by itself within a day. A cancellation has no
+                // signature, and Temporal's handler would cancel whichever workflow its token names: another caller's wait, or a refund's
+                // run.
             }
         };
     }
 
-    private static <T, R> OperationHandler<T, R> sync(
+    private static <T, R> OperationHandler<T, R> syncRequiringSignature(
             Function<T, @Nullable String> signature, Function<T, @Nullable R> operation) {
         return OperationHandler.sync(
                 (context, details, request) -> operation.apply(requireSignature(request, signature)));
@@ -97,7 +98,7 @@ public record RefundServiceImpl(
                     HandlerException.ErrorType.BAD_REQUEST,
                     "the request must be a JSON object with the fields and types of RefundService, and a signature",
                     (Throwable) null);
-            // Temporal would send the stack trace to the unknown sender.
+            // Clear the stack trace, because Temporal would send it to the unauthenticated caller.
             refusal.setStackTrace(new StackTraceElement[0]);
             throw refusal;
         }

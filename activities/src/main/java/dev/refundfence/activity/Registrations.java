@@ -74,16 +74,16 @@ public final class Registrations {
         this.auditLog = new OperatorActions(transactions);
     }
 
-    /** Registers the payment under the request's id, or brings the stored one up to date. */
+    /** Registers the payment under the request's id. If it is already registered, raises its amount and adds earlier refunds. */
     public RegisterAnswer register(ValidPaymentRequest request) {
         return RegisterAnswer.catchingRefusal(() -> register(request, false));
     }
 
     /**
-     * Like {@link #register}, but returns the same provider payment if the caller has it under another payment id, provided that one of the
-     * two ids is simply the provider's. Example: support staff, who know no order number, register Stripe's pi_1 under the id pi_1. When
-     * the caller later calls that payment order-7, it gets the stored one. Two ids of the caller's own, such as order-7 and order-8,
-     * conflict.
+     * Like {@link #register}, but if the caller already has this payment under another payment id, returns that registration, provided that
+     * one of the two ids is simply the provider's own id of the payment. Example: support staff, who know no order number, register
+     * Stripe's pi_1 under the id pi_1. When the caller later calls that payment order-7, it gets the stored one. Two ids of the caller's
+     * own, such as order-7 and order-8, conflict.
      */
     public RegisterAnswer findOrRegister(ValidPaymentRequest request) {
         return RegisterAnswer.catchingRefusal(() -> register(request, true));
@@ -92,14 +92,14 @@ public final class Registrations {
     private RegisterAnswer register(ValidPaymentRequest request, boolean matchByProviderId) {
         StoredPayment stored =
                 findStored(payments, request, request.providerRef().providerPaymentId(), matchByProviderId);
-        // Answer a repeat from the database, unless register() was called without an amount: that asks the provider
-        // again, which may have captured more by now.
+        // Answer a repeated request from the database. The exception is the public register() without an amount, which asks the provider
+        // again, because more may have been captured by now.
         if (stored != null
                 && (matchByProviderId || request.captured() != null)
                 && isAlreadyStored(request, stored.payment())) {
             return new RegisterAnswer.AlreadyRegistered(stored);
         }
-        Payment payment = paymentToStore(payments, request, stored, matchByProviderId);
+        Payment payment = resolvePaymentToStore(payments, request, stored, matchByProviderId);
         if (request.earlierRefunds().isEmpty() && payment.captured().equals(request.captured())) {
             return intake.register(payment);
         }
@@ -112,13 +112,13 @@ public final class Registrations {
     }
 
     /** The payment with the ids under which it is or will be stored. {@code stored}: its row, or null if none was found yet. */
-    private Payment paymentToStore(
+    private Payment resolvePaymentToStore(
             KnownPayments known,
             ValidPaymentRequest request,
             @Nullable StoredPayment stored,
             boolean matchByProviderId) {
-        Payment named = resolvePayment(request);
-        String providersId = named.providerRef().providerPaymentId();
+        Payment resolved = resolvePayment(request);
+        String providersId = resolved.providerRef().providerPaymentId();
         if (stored == null && !providersId.equals(request.providerRef().providerPaymentId())) {
             stored = findStored(known, request, providersId, matchByProviderId);
         }
@@ -126,8 +126,8 @@ public final class Registrations {
         return new Payment(
                 request.caller(),
                 stored == null ? newId : stored.payment().paymentId(),
-                named.providerRef(),
-                named.captured());
+                resolved.providerRef(),
+                resolved.captured());
     }
 
     /** A dry run of {@link #findOrRegister} against the {@code known} payments. The request must have no {@code earlierRefunds}. */
@@ -138,7 +138,7 @@ public final class Registrations {
             if (stored != null && isAlreadyStored(request, stored.payment())) {
                 return new RegisterAnswer.AlreadyRegistered(stored);
             }
-            Payment payment = paymentToStore(known, request, stored, true);
+            Payment payment = resolvePaymentToStore(known, request, stored, true);
             PaymentIntake.requireNoConflict(known, payment);
             requireAmountCaptured(request, payment);
             return new RegisterAnswer.Registered(new StoredPayment(payment, 0, 0, 0, 0, false));
@@ -149,7 +149,7 @@ public final class Registrations {
     RegisterAnswer previewBalance(Payment payment) {
         return RegisterAnswer.catchingRefusal(() -> {
             boolean canBeRead =
-                    providers.get(payment.providerRef().provider()).contract().showsOutflows();
+                    providers.get(payment.providerRef().provider()).contract().canReadRefundsOfPayment();
             long captured = payment.captured().minor();
             long left = canBeRead ? Math.clamp(refundableAtProvider(payment), 0, captured) : captured;
             return new RegisterAnswer.Registered(new StoredPayment(payment, 0, 0, captured - left, 0, false));
@@ -157,12 +157,12 @@ public final class Registrations {
     }
 
     private long refundableAtProvider(Payment payment) {
-        String name = payment.providerRef().provider();
+        String providerName = payment.providerRef().provider();
         ProviderGateway.PaymentResult result = withinReadQuota(
-                        name, 1, () -> reader.fetch(payment.query(0, null, 0L), List.of()))
+                        providerName, 1, () -> reader.fetch(payment.query(0, null, 0L), List.of()))
                 .result();
         PaymentRead.Described shown = switch (result.read()) {
-            case PaymentRead.NoAnswer missing -> throw refusalForFailedRead(name, missing.notSent());
+            case PaymentRead.NoAnswer missing -> throw refusalForFailedRead(providerName, missing.notSent());
             case PaymentRead.Described answer -> answer;
         };
         long captured = Math.min(shown.captured().minor(), payment.captured().minor());
@@ -175,7 +175,7 @@ public final class Registrations {
         }
         if (shown.coverage() != PaymentRead.RefundCoverage.EXPLAINED) {
             throw new RefusedException(
-                    RefusalCode.AMOUNT_INVALID, "amount: " + name + " does not show how much is left; give the amount");
+                    RefusalCode.AMOUNT_INVALID, "amount: " + providerName + " does not show how much is left; give the amount");
         }
         return captured
                 - result.refunds().stream()
@@ -207,10 +207,10 @@ public final class Registrations {
 
     // If the request names no merchant account, it matches the stored one, even if another account is configured now.
     private boolean isAlreadyStored(ValidPaymentRequest request, Payment stored) {
-        ValidPaymentRequest.ProviderRef at = request.providerRef();
+        ValidPaymentRequest.ProviderRef ref = request.providerRef();
         String account =
-                Objects.requireNonNullElse(at.account(), stored.providerRef().account());
-        return new Payment.ProviderRef(at.provider(), account, at.providerPaymentId()).equals(stored.providerRef())
+                Objects.requireNonNullElse(ref.account(), stored.providerRef().account());
+        return new Payment.ProviderRef(ref.provider(), account, ref.providerPaymentId()).equals(stored.providerRef())
                 && (request.captured() == null || isAtLeast(stored.captured(), request.captured()))
                 && intake.areEarlierRefundsStored(stored, request.earlierRefunds());
     }
@@ -222,10 +222,10 @@ public final class Registrations {
     private static void requireAmountCaptured(ValidPaymentRequest request, Payment shown) {
         Money given = request.captured();
         if (given != null && !isAtLeast(shown.captured(), given)) {
-            boolean isCurrency = !given.currency().equals(shown.captured().currency());
+            boolean currencyDiffers = !given.currency().equals(shown.captured().currency());
             throw new RefusedException(
-                    isCurrency ? RefusalCode.CURRENCY_MISMATCH : RefusalCode.AMOUNT_INVALID,
-                    (isCurrency ? "currency" : "captured_minor") + ": the provider has captured " + shown.captured()
+                    currencyDiffers ? RefusalCode.CURRENCY_MISMATCH : RefusalCode.AMOUNT_INVALID,
+                    (currencyDiffers ? "currency" : "captured_minor") + ": the provider has captured " + shown.captured()
                             + ", not " + given);
         }
     }
@@ -233,7 +233,7 @@ public final class Registrations {
     private RegisterAnswer registerWithEarlierRefunds(Payment payment, List<EarlierRefund> refunds) {
         ProviderContract contract =
                 providers.get(payment.providerRef().provider()).contract();
-        if (!contract.showsOutflows()) {
+        if (!contract.canReadRefundsOfPayment()) {
             return intake.register(payment, new DeclaredHistory(refunds, contract));
         }
         List<String> ids = refunds.stream()
@@ -271,12 +271,11 @@ public final class Registrations {
      */
     public RegisterAnswer lookUpAndRegister(ValidPaymentRequest request, String operator) {
         return RegisterAnswer.catchingRefusal(() -> {
-            ValidPaymentRequest.ProviderRef at = request.providerRef();
-            // If the provider captures only once, keep the registered amount. A higher amount at the provider then
-            // means a wrong registration (such as dollars for cents), which must block refunds until the caller
-            // corrects it.
+            ValidPaymentRequest.ProviderRef ref = request.providerRef();
+            // For a registered payment whose provider allows only one capture, keep the registered amount. A higher amount at the provider
+            // then means a wrong registration (such as dollars for cents), which must block refunds until the caller corrects it.
             Payment shown = findVisiblePayment(new Payment.ProviderRef(
-                            at.provider(), requireGateway(at).account(), at.providerPaymentId()))
+                            ref.provider(), requireGateway(ref).account(), ref.providerPaymentId()))
                     .filter(registered -> !mayHaveFurtherCapture(registered))
                     .orElseGet(() -> resolvePayment(request));
             Payment known = findVisiblePayment(shown.providerRef()).orElse(null);
@@ -293,7 +292,7 @@ public final class Registrations {
                     known == null ? OperatorActions.Kind.REGISTER_PAYMENT : OperatorActions.Kind.READ_PAYMENT,
                     new OperatorActions.ActionTarget(
                             payment.caller().value(), null, payment.paymentId(), payment.captured()),
-                    payment.caller() + ", " + at.provider() + " " + at.providerPaymentId(),
+                    payment.caller() + ", " + ref.provider() + " " + ref.providerPaymentId(),
                     null));
             RegisterAnswer answer = intake.register(payment);
             if (answer instanceof RegisterAnswer.Refused) {
@@ -304,8 +303,8 @@ public final class Registrations {
         });
     }
 
-    private Optional<Payment> findVisiblePayment(Payment.ProviderRef at) {
-        return payments.find(at)
+    private Optional<Payment> findVisiblePayment(Payment.ProviderRef ref) {
+        return payments.find(ref)
                 .map(StoredPayment::payment)
                 .filter(payment -> VisibleCallers.isVisible(payment.caller().value()));
     }
@@ -319,14 +318,14 @@ public final class Registrations {
 
     /** The provider's answer, which is not stored yet. Throws a {@link RefusedException} if it does not show the payment. */
     private PaymentReader.Fetched fetchOrRefuse(Payment payment, List<String> furtherRefundIds) {
-        String name = payment.providerRef().provider();
-        ProviderContract contract = providers.get(name).contract();
+        String providerName = payment.providerRef().provider();
+        ProviderContract contract = providers.get(providerName).contract();
         PaymentReader.Fetched fetched = withinReadQuota(
-                name,
+                providerName,
                 contract.looksUpByDifference() ? contract.requestsPerSend() : REQUESTS_PER_PAYMENT_READ,
                 () -> reader.fetch(payment.query(0, null, null), furtherRefundIds));
         if (fetched.result().read() instanceof PaymentRead.NoAnswer missing) {
-            throw refusalForFailedRead(name, missing.notSent());
+            throw refusalForFailedRead(providerName, missing.notSent());
         }
         return fetched;
     }
@@ -363,23 +362,23 @@ public final class Registrations {
 
     /** Raises the payment's amount to what its provider has captured by now. */
     RegisterAnswer refreshCapture(Payment stored) {
-        Payment.ProviderRef at = stored.providerRef();
+        Payment.ProviderRef ref = stored.providerRef();
         return register(new ValidPaymentRequest(
                 stored.caller(),
                 stored.paymentId(),
-                new ValidPaymentRequest.ProviderRef(at.provider(), at.account(), at.providerPaymentId()),
+                new ValidPaymentRequest.ProviderRef(ref.provider(), ref.account(), ref.providerPaymentId()),
                 null));
     }
 
-    /** Validates the payment. Asks the provider for id and amount if the request has no amount, or an alternative form of the id. */
+    /** Validates the payment. Asks the provider for its id and amount if the request has no amount, or an alias such as a charge id. */
     private Payment resolvePayment(ValidPaymentRequest request) {
-        String name = request.providerRef().provider();
+        String providerName = request.providerRef().provider();
         ProviderGateway gateway = requireGateway(request.providerRef());
         String id = request.providerRef().providerPaymentId();
         Money captured = request.captured();
         try {
             if (captured == null || gateway.isOtherFormOfId(id)) {
-                FoundPayment found = fetchCapturedPayment(name, gateway, id);
+                FoundPayment found = fetchCapturedPayment(providerName, gateway, id);
                 id = found.providerPaymentId();
                 captured = found.captured();
             }
@@ -387,30 +386,30 @@ public final class Registrations {
         } catch (IllegalArgumentException malformed) {
             throw new RefusedException(RefusalCode.BODY_INVALID, String.valueOf(malformed.getMessage()));
         }
-        requireSupportedAmount(name, gateway, captured);
+        requireSupportedAmount(providerName, gateway, captured);
         return new Payment(
-                request.caller(), request.paymentId(), new Payment.ProviderRef(name, gateway.account(), id), captured);
+                request.caller(), request.paymentId(), new Payment.ProviderRef(providerName, gateway.account(), id), captured);
     }
 
-    private ProviderGateway requireGateway(ValidPaymentRequest.ProviderRef at) {
-        ProviderGateway gateway = providers.find(at.provider());
+    private ProviderGateway requireGateway(ValidPaymentRequest.ProviderRef ref) {
+        ProviderGateway gateway = providers.find(ref.provider());
         if (gateway == null) {
             throw new RefusedException(
-                    RefusalCode.PROVIDER_UNKNOWN, "provider: " + at.provider() + " is not configured");
+                    RefusalCode.PROVIDER_UNKNOWN, "provider: " + ref.provider() + " is not configured");
         }
-        if (at.account() != null && !at.account().equals(gateway.account())) {
+        if (ref.account() != null && !ref.account().equals(gateway.account())) {
             // Refunds of a payment of another account would wait for ever, because no worker could send them.
             throw new RefusedException(
                     RefusalCode.PROVIDER_UNKNOWN,
-                    "provider_account: the only account at " + at.provider() + " that is configured here is "
+                    "provider_account: the only account at " + ref.provider() + " that is configured here is "
                             + gateway.account() + "; name that one, or leave the field out");
         }
         return gateway;
     }
 
-    private static void requireSupportedAmount(String name, ProviderGateway gateway, Money captured) {
+    private static void requireSupportedAmount(String providerName, ProviderGateway gateway, Money captured) {
         String currency = captured.currency();
-        if (!Money.isInUse(currency)) {
+        if (!Money.isCurrencyInUse(currency)) {
             throw new RefusedException(
                     RefusalCode.CURRENCY_INVALID,
                     "currency must be one that is in use today, such as EUR; " + currency + " is not");
@@ -418,7 +417,7 @@ public final class Registrations {
         if (!gateway.supportsCurrency(currency)) {
             throw new RefusedException(
                     RefusalCode.BODY_INVALID,
-                    "currency: " + name + " is not supported in " + currency + "; see its page in docs/providers");
+                    "currency: " + providerName + " is not supported in " + currency + "; see its page in docs/providers");
         }
         String amountError = gateway.contract().capabilities().amountError(captured);
         if (amountError != null) {
@@ -426,15 +425,15 @@ public final class Registrations {
         }
     }
 
-    private FoundPayment fetchCapturedPayment(String name, ProviderGateway gateway, String id) {
+    private FoundPayment fetchCapturedPayment(String providerName, ProviderGateway gateway, String id) {
         FoundPayment found = gateway.contract().capabilities().readsPayment()
-                ? withinReadQuota(name, 1, () -> Optional.ofNullable(findAtProvider(name, gateway, id)))
+                ? withinReadQuota(providerName, 1, () -> Optional.ofNullable(findPaymentAtProvider(providerName, gateway, id)))
                         .orElse(null)
                 : null;
         if (found == null) {
             throw new RefusedException(
                     RefusalCode.BODY_INVALID,
-                    "captured_minor and currency must be given, because " + name + " cannot be asked for them");
+                    "captured_minor and currency must be given, because " + providerName + " cannot be asked for them");
         }
         if (found.captured().minor() == 0) {
             throw new RefusedException(
@@ -444,53 +443,53 @@ public final class Registrations {
         return found;
     }
 
-    private @Nullable FoundPayment findAtProvider(String name, ProviderGateway gateway, String id) {
+    private @Nullable FoundPayment findPaymentAtProvider(String providerName, ProviderGateway gateway, String id) {
         try {
             return gateway.findPayment(id);
         } catch (PaymentReadException missing) {
             if (missing.notSent().lockOut() != null) {
-                controls.recordLockOut(name, missing.notSent().lockOut());
+                controls.recordLockOut(providerName, missing.notSent().lockOut());
             }
-            throw refusalForFailedRead(name, missing.notSent());
+            throw refusalForFailedRead(providerName, missing.notSent());
         }
     }
 
-    /** Runs {@code call} within the part of the provider's rate limit that registrations may use. Refuses rather than wait long. */
-    private <T> T withinReadQuota(String name, int requests, Supplier<T> call) {
-        Semaphore slots = callSlotsByProvider.computeIfAbsent(name, any -> new Semaphore(MAX_CONCURRENT_CALLS, true));
-        double requestsPerSecond = Objects.requireNonNull(providers.requestsPerSecond(controls.get(name)));
+    /** Runs {@code call} within registrations' share of the provider's rate limit. Throws a refusal if the wait would be too long. */
+    private <T> T withinReadQuota(String providerName, int requests, Supplier<T> call) {
+        Semaphore slots = callSlotsByProvider.computeIfAbsent(providerName, any -> new Semaphore(MAX_CONCURRENT_CALLS, true));
+        double requestsPerSecond = Objects.requireNonNull(providers.requestsPerSecond(controls.get(providerName)));
         try {
-            if (controls.lockOutLeft(name).isPositive()
+            if (controls.lockOutLeft(providerName).isPositive()
                     || !slots.tryAcquire(MAX_RATE_LIMIT_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw refusalWhileBusy(name);
+                throw refusalWhileBusy(providerName);
             }
             try {
                 Thread.sleep(readQuota
-                        .reserve(name, requestsPerSecond, requests, MAX_RATE_LIMIT_WAIT)
-                        .orElseThrow(() -> refusalWhileBusy(name)));
+                        .reserve(providerName, requestsPerSecond, requests, MAX_RATE_LIMIT_WAIT)
+                        .orElseThrow(() -> refusalWhileBusy(providerName)));
                 return call.get();
             } finally {
                 slots.release();
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw refusalWhileBusy(name);
+            throw refusalWhileBusy(providerName);
         }
     }
 
-    private static RefusedException refusalWhileBusy(String name) {
-        return refusalForFailedRead(name, new NotSent("its rate limit allows no request now"));
+    private static RefusedException refusalWhileBusy(String providerName) {
+        return refusalForFailedRead(providerName, new NotSent("its rate limit allows no request now"));
     }
 
-    private static RefusedException refusalForFailedRead(String name, NotSent why) {
+    private static RefusedException refusalForFailedRead(String providerName, NotSent why) {
         return SendRules.consequence(why.reason()).effect().isTemporary()
                 ? new RefusedException(
                         RefusalCode.PROVIDER_UNAVAILABLE,
-                        name + " must be asked about the payment, and has not answered (" + why.why()
+                        providerName + " must be asked about the payment, and has not answered (" + why.why()
                                 + "); nothing was stored: repeat the same request in a moment")
                 : new RefusedException(
                         RefusalCode.PAYMENT_UNKNOWN,
-                        "provider_payment_id: " + name + " shows no refundable payment of this id (" + why.why()
+                        "provider_payment_id: " + providerName + " shows no refundable payment of this id (" + why.why()
                                 + "); check the id, and that it is of the configured account");
     }
 }

@@ -18,15 +18,15 @@ public record SignedRequestHandler(RequestVerifier verifier, RefundRequests requ
     private static final Logger LOG = LoggerFactory.getLogger(SignedRequestHandler.class);
 
     /**
-     * Accepts a refund request from inside the refund's workflow, so it starts no workflow. Repeating a stored request needs no signature:
-     * it changes nothing, and any user of the Temporal namespace can read the result anyway.
+     * Accepts a refund request from inside the refund's workflow, so it starts no workflow. A repeat of a request that we have already
+     * stored needs no signature: it changes nothing, and any user of the Temporal namespace can read the result anyway.
      */
     AcceptAnswer accept(RefundRequest request) {
         return accept(request, requests.withoutWorkflowStart(), requests.intake()::refuseUnlessStored);
     }
 
     /**
-     * Accepts a request from another namespace (Nexus). Without a valid signature, it reveals nothing that is stored.
+     * Accepts a request from another Temporal namespace (Nexus). Without a valid signature, even a repeated request is refused.
      */
     AcceptAnswer acceptIfSigned(RefundRequest refundRequest) {
         return accept(refundRequest, requests, (request, refusal) -> refusal);

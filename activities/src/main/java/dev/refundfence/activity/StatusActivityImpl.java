@@ -15,7 +15,7 @@ public record StatusActivityImpl(RequestVerifier verifier, RefundRenderer render
 
     public interface RefundRenderer {
         /**
-         * The refund as the HTTP API shows it, or "" if there is none. {@code withText} includes reason and metadata.
+         * The refund as the HTTP API shows it, or "" if no refund has this key. {@code withText} includes reason and metadata.
          */
         String toJson(RefundKey key, boolean withText);
     }
@@ -48,7 +48,7 @@ public record StatusActivityImpl(RequestVerifier verifier, RefundRenderer render
                         .signAnswer(renderer.toJson(verified.key(), false), String.valueOf(request.signature()));
     }
 
-    boolean isSigned(StatusRequest request) {
+    boolean hasValidSignature(StatusRequest request) {
         return verify(request) != null;
     }
 

@@ -14,7 +14,10 @@ public sealed interface BeginAnswer {
     /** The call may be made now, with the data that was read from the refund's locked row. */
     record Begun(SendRequest send, SendContext sending) implements BeginAnswer {}
 
-    /** No rule has stopped the call so far. The worker must fetch the payment from its provider, and repeat begin-call with the answer. */
+    /**
+     * The worker must fetch the payment from its provider, and repeat begin-call with that answer and this {@code readVersion}. The answer
+     * is ignored if the payment's version has changed meanwhile.
+     */
     record ReadFirst(PaymentQuery query, long readVersion) implements BeginAnswer {}
 
     /** {@link SendRules} stops the call. {@code note} is for people, and no decision reads it. */

@@ -43,13 +43,15 @@ record CaseRules(PaymentBooks books) {
                     CaseReason.PAYMENT_UNREAD, null, null, books.captured().minor(), ""));
         }
         long excess = books.summedRefunds().refunded()
-                + books.sum(Outflow::isConfirmed)
+                + books.sumCountedMinor(Outflow::isConfirmed)
                 - books.captured().minor();
         if (excess > 0) {
             cases.add(
                     new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, excess + " " + payoutsFingerprint(null)));
         } else {
-            new Payouts(books).findDoublePayments(payouts()).forEach(repeat -> cases.add(paidTwiceCase(repeat)));
+            new Payouts(books)
+                    .findDoublePayments(payoutsToCheckForDoublePayment())
+                    .forEach(doublePayment -> cases.add(paidTwiceCase(doublePayment)));
         }
         return cases;
     }
@@ -74,7 +76,7 @@ record CaseRules(PaymentBooks books) {
     }
 
     /**
-     * A text that changes whenever an outflow fails or comes back, or an operator's refund ends unpaid. Operators may
+     * A text that changes whenever an outflow fails or comes back, or a refund that an operator requested ends unpaid. Operators may
      * have accepted a case because they counted on that money, so the case must then open again.
      */
     private String reversalsFingerprint() {
@@ -93,7 +95,7 @@ record CaseRules(PaymentBooks books) {
      * The confirmed outflows that are checked for double payment. Left out are an open dispute, which may still be won, the money of a
      * refund that is still open, and the refunds that the caller has declared as made earlier by another system.
      */
-    private List<Payout> payouts() {
+    private List<Payout> payoutsToCheckForDoublePayment() {
         Map<Long, List<Refund>> paid = new HashMap<>();
         for (Refund refund : books.refunds()) {
             confirmedOutflowsOf(refund)
@@ -110,20 +112,20 @@ record CaseRules(PaymentBooks books) {
     }
 
     /**
-     * The case names the newest refund that the repeated payouts belong to. Its fingerprint lists those payouts, so a
+     * The case names the newest refund that any of {@code doublePayment.others()} has paid. Its fingerprint lists those payouts, so a
      * further payout opens the case again after operators have accepted it.
      */
-    private Case paidTwiceCase(Payouts.DoublePayment repeat) {
-        Refund newest = repeat.others().stream()
+    private Case paidTwiceCase(Payouts.DoublePayment doublePayment) {
+        Refund newest = doublePayment.others().stream()
                 .flatMap(payout -> payout.refunds().stream())
                 .max(Comparator.comparingLong(Refund::id))
                 .orElse(null);
         return new Case(
                 CaseReason.PAID_TWICE,
                 newest == null ? null : newest.id(),
-                repeat.outflow().id(),
-                newest == null ? books.countedMinor(repeat.outflow()) : newest.amountMinor(),
-                repeat.others().stream().map(payout -> payout.outflow().id()).toList() + " "
+                doublePayment.outflow().id(),
+                newest == null ? books.countedMinor(doublePayment.outflow()) : newest.amountMinor(),
+                doublePayment.others().stream().map(payout -> payout.outflow().id()).toList() + " "
                         + payoutsFingerprint(newest));
     }
 
@@ -141,21 +143,21 @@ record CaseRules(PaymentBooks books) {
                     ? CaseReason.NOT_PAID_AFTER_ALL
                     : CaseReason.PAID_TWICE;
         }
-        Outflow only = paid.getFirst();
+        Outflow solePayout = paid.getFirst();
         Booking booking = refund.booking();
         if (booking != null) {
-            boolean matchesBooking = books.isBookedPayout(only)
-                    && (only.amount() == null || booking.moved().equals(only.amount()));
-            if (!matchesBooking || mayBeMistyped(only)) {
+            boolean matchesBooking = books.isBookedPayout(solePayout)
+                    && (solePayout.amount() == null || booking.moved().equals(solePayout.amount()));
+            if (!matchesBooking || mayRefundIdBeMistyped(solePayout)) {
                 return CaseReason.BOOKING_DIFFERS;
             }
-            return only.isPending() && !only.isHistory() ? CaseReason.NOT_PAID_AFTER_ALL : null;
+            return solePayout.isPending() && !solePayout.isHistory() ? CaseReason.NOT_PAID_AFTER_ALL : null;
         }
-        boolean own = Objects.equals(only.paysRefundId(), refund.id());
-        if (!refund.paidAnotherWay() || (own && only.kind() == Kind.REFUND)) {
+        boolean own = Objects.equals(solePayout.paysRefundId(), refund.id());
+        if (!refund.paidAnotherWay() || (own && solePayout.kind() == Kind.REFUND)) {
             return CaseReason.SUCCEEDED_AFTER_FAILED;
         }
-        return own || (coversItsRefunds(only) && !only.isPending()) ? null : CaseReason.NOT_PAID_AFTER_ALL;
+        return own || (coversItsRefunds(solePayout) && !solePayout.isPending()) ? null : CaseReason.NOT_PAID_AFTER_ALL;
     }
 
     long shortfall(Refund refund, List<Outflow> others) {
@@ -180,7 +182,7 @@ record CaseRules(PaymentBooks books) {
      * Whether the refund id from an operator or a file may be mistyped: the provider never confirmed it, and names another id for the same
      * refund.
      */
-    private boolean mayBeMistyped(Outflow booked) {
+    private boolean mayRefundIdBeMistyped(Outflow booked) {
         return booked.status().proven() == null
                 && booked.source().isRefutable()
                 && books.outflows().stream()
@@ -193,7 +195,7 @@ record CaseRules(PaymentBooks books) {
         return books.hasKnownAmount(outflow) && books.countedMinor(outflow) >= sumOfRefundsPaidBy(outflow);
     }
 
-    /** How much of these outflows is left for the refund, after the other refunds that they are said to have paid. */
+    /** How much of these outflows' money is left for this refund, after deducting the other refunds that the same outflows have paid. */
     private long amountLeftFor(Refund refund, List<Outflow> paid) {
         return paid.stream()
                 .mapToLong(outflow ->
@@ -210,15 +212,15 @@ record CaseRules(PaymentBooks books) {
                 .distinct()
                 .mapToLong(Refund::amountMinor)
                 .sum();
-        Refund own = outflow.paysRefundId() == null ? null : books.find(outflow.paysRefundId());
+        Refund own = outflow.paysRefundId() == null ? null : books.findRefund(outflow.paysRefundId());
         if (own == null
                 || !(outflow.kind() == Kind.TRANSFER
                         ? own.isReportedToCallerAsPaid()
                         : books.isBookedPayout(outflow))) {
             return declaredPaidMinor;
         }
-        // The outflow has also paid the refund that it belongs to ("own"), so add that amount. Do not if operators have
-        // said that "own" and the refund that they declared paid by this outflow ask for the same money.
+        // The outflow has also paid the refund that it belongs to ("own"), so add that amount, unless operators have said that "own" and
+        // the other refunds that they declared paid by this outflow ask for the same money.
         boolean isOwedSeparately =
                 (outflow.kind() == Kind.REFUND && !own.matchesOwnSend(outflow, books.countedMinor(outflow)))
                         || books.sameDebtAnswers().stream()
@@ -236,7 +238,7 @@ record CaseRules(PaymentBooks books) {
                         refund.isReportedToCallerAsPaid() && answer.isSameDebt() && answer.refundId() == refund.id())
                 .flatMap(answer ->
                         books.outflows().stream().filter(outflow -> Objects.equals(answer.outflowId(), outflow.id())));
-        return Stream.concat(books.outflowsOf(refund).stream(), others)
+        return Stream.concat(books.unreversedOutflowsOf(refund).stream(), others)
                 .filter(Outflow::isConfirmed)
                 .distinct()
                 .toList();

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param hasWebhookGap whether the provider's webhooks may have been lost, and operators have not accepted that yet
  * @param doubt null unless a send of the refund may have been lost
  * @param lostKeys null unless the refund was sent, and a lost send may have used one of its idempotency keys
- * @param lostRequestsSince null unless this refund may be the caller's repeat of a request that the database lost; else the earliest time of
- *     such a lost request
+ * @param lostRequestsSince null unless this refund may be the caller's repeat of a request that the database lost; else the earliest time
+ *     of such a lost request
  */
 public record DatabaseTrust(
         LossCheck check,
@@ -50,8 +50,9 @@ public record DatabaseTrust(
     }
 
     /**
-     * Whether refunds and bank transfers must wait, because a lost webhook may have reported money that we cannot find out about otherwise.
-     * That is so where payments cannot be fetched, and at providers without idempotency keys, which show refunds but no chargebacks.
+     * Whether refunds and bank transfers must wait, because a lost webhook may have reported a refund or chargeback that fetching the
+     * payment would not show. That is so at providers that cannot be asked for a payment, and at those without idempotency keys, which show
+     * refunds but no chargebacks.
      */
     public boolean isBlockedByWebhookGap(ProviderContract contract) {
         return hasWebhookGap && (!contract.capabilities().readsPayment() || contract.looksUpByDifference());
@@ -61,15 +62,16 @@ public record DatabaseTrust(
      * Whether the provider may have forgotten an idempotency key under which a lost send has paid the refund, and cannot show that payout.
      */
     public boolean mayLostKeyHaveExpired(ProviderContract contract, Instant now) {
-        return lostKeys != null && !contract.showsOutflows() && lostKeys.mayHaveExpired(contract.resendWindow(), now);
+        return lostKeys != null && !contract.canReadRefundsOfPayment() && lostKeys.mayHaveExpired(contract.resendWindow(), now);
     }
 
     /**
      * The times that say how old the idempotency key of a lost send can be.
      *
      * <p>For example, Adyen refuses 45.00 for a low balance on day 0, and pays it on day 1 under the next key. A restore loses that send. A
-     * send of the same key on day 9 would be the first in our records, but Adyen would pay again. Any number of changes of key may be lost,
-     * so every key of the refund is taken to be at least as old as the loss, even after operators have checked the refund.
+     * send of the same key on day 9 would be the first in our records, but Adyen would pay again. The records of any number of changes of
+     * key may be lost too, so every key of the refund is taken to be at least as old as the loss, even after operators have checked the
+     * refund.
      *
      * @param lossFrom the start of the period whose commits may be lost; null if it is unknown
      * @param firstSentAt the refund's first recorded send, under any key
@@ -86,9 +88,9 @@ public record DatabaseTrust(
                 Instant oldest = oldestSentAt != null && oldestSentAt.isBefore(lossFrom) ? oldestSentAt : lossFrom;
                 return !now.isBefore(oldest.plus(keyLife));
             }
-            // Any key of a lost send had expired before the first recorded send. If that send came after the loss too,
-            // operators had checked the refund at the provider first, so no lost key matters. Otherwise that send's key
-            // can expire.
+            // Here the loss has no known start, or began a whole key life before the first recorded send. If that send came after the lost
+            // period, operators had to check the refund at the provider before it, so no lost key matters. Otherwise a lost send may have
+            // reused its key, which can expire.
             return firstSentAt.isBefore(lossUntil) && !now.isBefore(firstSentAt.plus(keyLife));
         }
     }

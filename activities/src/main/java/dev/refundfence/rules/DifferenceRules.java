@@ -25,11 +25,11 @@ public final class DifferenceRules {
 
     /** The refunded total that the provider should show: the sum of the refunds that we know to be paid or on their way. */
     public static long expectedTotal(PaymentBooks books) {
-        return books.summedRefunds().refunded() + books.sum(DifferenceRules::isConfirmedRefund);
+        return books.summedRefunds().refunded() + books.sumCountedMinor(DifferenceRules::isConfirmedRefund);
     }
 
     /**
-     * The amounts, by id, of the provider's listed refunds that our records lack. {@code books} must have every refund.
+     * The amounts, by id, of the provider's listed refunds that our records lack. {@code books} must have all refunds loaded.
      */
     public static Map<String, Long> unknownRefunds(RefundedTotal total, PaymentBooks books) {
         Set<String> known = books.outflows().stream()
@@ -46,8 +46,8 @@ public final class DifferenceRules {
     }
 
     /**
-     * Whether this payment fits the merchant's declaration that nobody else refunds ({@code only-refunder}). It does
-     * not if it has a refund from outside, or operators have closed a refund whose send may still be carried out.
+     * Whether this payment fits the merchant's declaration that nobody else refunds ({@code only-refunder}). It does not if it has a refund
+     * that we did not send, or operators have closed a refund as unpaid although the provider may still pay it.
      */
     public static boolean hasOnlyOurRefunds(PaymentBooks books) {
         return !mayUnpaidSendStillArrive(books)
@@ -65,7 +65,7 @@ public final class DifferenceRules {
     }
 
     /**
-     * Our send whose outcome is in question.
+     * Our request to the provider to pay a refund (a send), whose outcome is in question.
      *
      * @param baselineMinor the payment's refunded total just before the send
      * @param pendingReply the provider's reply that the refund is pending; null if there is none
@@ -91,8 +91,8 @@ public final class DifferenceRules {
             RefundedTotal total, long capturedMinor, Map<String, Long> unknownRefunds, boolean isOnlyRefunder) {
 
         /**
-         * The id under which to record our refund: that of the only new refund, if it has this amount. {@code otherwise} if the provider
-         * lists no refunds. Null if the list has no such single match.
+         * The id under which to record our refund: that of the only listed refund that our records lack, if it has this amount. {@code
+         * otherwise} if the provider lists no refunds. Null if the list has no such single match.
          */
         public @Nullable String bookingId(long amountMinor, String otherwise) {
             if (total.listed().isEmpty()) {
@@ -137,7 +137,7 @@ public final class DifferenceRules {
         return isOurs && id != null ? new ProviderOutcome.Succeeded(id) : unclearOutcome(send);
     }
 
-    // Manual review begins only when our own send can no longer change the total. Until then, look up again.
+    // UNCLEAR leads to manual review, so return it only when our own request can no longer change the total. Until then, look up again.
     private static ProviderOutcome unclearOutcome(Send send) {
         return send.canNoLongerArrive() ? UNCLEAR : new ProviderOutcome.Unknown("the total does not tell yet");
     }

@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A database failover or restore may have lost the record that we sent this refund to its provider (docs/explanation/failover.md). The
- * rules treat that like a send that began at {@code until} and got no answer. Times are the database's.
+ * rules treat such a <em>lost send</em> like a request that began at {@code until} and got no answer. Times are the database's.
  *
  * @param from no lost send began earlier; null if that is unknown
  * @param until no lost send began later
- * @param needsOperatorDecision whether only operators can allow a send: the refund is so old that a cancel or a decision may be lost too,
- *     or its payment's id was corrected, so that a look-up can miss a lost send
+ * @param needsOperatorDecision whether only operators can allow a send: the refund is so old that its cancellation or an operator's
+ *     decision on it may be lost too, or its payment's id was corrected, so that a look-up can miss a lost send
  */
 public record FailoverDoubt(@Nullable Instant from, Instant until, boolean needsOperatorDecision) {
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HistoryMatching {
 
-    /** How far the two dates may differ: the caller may have noted a Friday's request, and the provider Monday's payout. */
+    /** How far the caller's and the provider's date of one refund may differ: one may be Friday's request, the other Monday's payout. */
     private static final Duration MAX_DATE_DIFFERENCE = Duration.ofDays(3);
 
     private HistoryMatching() {}
@@ -33,7 +33,7 @@ public final class HistoryMatching {
      * @param hasProviderId whether the reference is the provider's id
      * @param amount null if unknown
      * @param madeBy a time by which the provider had made it; null if unknown
-     * @param operationKey the key of our refund that it belongs to; null if none
+     * @param operationKey the key of our refund request that it has paid; null if it belongs to none
      * @param shouldBeDeclared whether the caller's declaration should contain it, because it was declared before, or the provider lists all
      *     refunds
      */
@@ -47,7 +47,7 @@ public final class HistoryMatching {
             boolean shouldBeDeclared) {}
 
     /**
-     * Maps the index of each declared refund to its match. No known refund is used twice. A new refund has no entry.
+     * Maps the index of each declared refund to its match. No known refund is used twice. One without a match has no entry.
      */
     public static Map<Integer, KnownRefund> match(
             List<EarlierRefund> declared, String currency, Collection<KnownRefund> known) {

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param paysRefundId the row id of our refund that this money belongs to; null if none
  * @param assigned whether we did not send it, and an operator or the caller has said that it pays that refund
  * @param amount as reported; null if unknown
- * @param watched whether we keep polling the provider for it even after its confirmation. Set when operators have decided on it or relied
- *     on it, when the provider's list of refunds has lacked it, or when its success was inferred from a refunded total
+ * @param watched whether we keep polling the provider for it even after its confirmation. Set when an operator's decision was about it or
+ *     counted on its money, when the provider's list of refunds has lacked it, or when its success was inferred from a refunded total
  * @param createdNoLaterThan a time by which the provider had made it, rounded down to its precision; null if unknown
- * @param countedAt since when it is deducted from what is refundable; null if it never did
+ * @param countedAt since when it is deducted from what is refundable; null if it never was
  * @param confirmedAt when it last became {@code CONFIRMED}, or {@linkplain #isNewlySucceeded succeeded}; null if never
  */
 public record Outflow(
@@ -37,8 +37,9 @@ public record Outflow(
         @Nullable Instant confirmedAt) {
 
     /**
-     * A refund that we hear of only after a request is taken as older than that request if the provider dates it this much earlier. The
-     * margin allows for clock differences, and for a customer who asks the caller and its support on the same day.
+     * If we hear of an outside refund only after a refund request, it still counts as the older of the two if the provider dates it this
+     * much before the request. The margin allows for clock differences, and for a customer who asks the caller and its support on the same
+     * day.
      */
     private static final Duration PROVIDER_DATE_MARGIN = Duration.ofDays(1);
 
@@ -88,13 +89,15 @@ public record Outflow(
         /** A webhook that says that the payment was never collected. */
         UNCOLLECTED,
         SETTLEMENT,
-        /** The caller has told us of a lost dispute, or of a refund made elsewhere that {@link #isHistory} does not apply to. */
+        /** The caller has told us of a lost dispute, or of a refund made elsewhere that does not count as {@link #HISTORY}. */
         CALLER,
         /** The caller has declared it with the payment, as a refund by another system. See {@link #isHistory}. */
         HISTORY,
         OPERATOR;
 
-        /** Whether a settlement file or an operator reported it, so that we drop the report if the provider repeatedly cannot find it. */
+        /**
+         * Whether the source is a settlement file or an operator. We drop their reports if the provider repeatedly cannot find the money.
+         */
         public boolean isRefutable() {
             return this == SETTLEMENT || this == OPERATOR;
         }
@@ -164,7 +167,7 @@ public record Outflow(
         return isBefore(countedAt, time) || isBefore(createdNoLaterThan, time);
     }
 
-    /** Whether it has failed or was dismissed, but a webhook that no look-up has checked yet says otherwise. */
+    /** Whether it has failed or operators dismissed it, but a webhook that no look-up has checked yet says otherwise. */
     public boolean isReversedButContradicted() {
         OutflowStatus.OpenHint hint = status.openHint();
         return !lowersBalance() && hint != null && !hint.refutable() && status.hasContradictingHint();
@@ -186,8 +189,8 @@ public record Outflow(
     }
 
     /**
-     * Whether the provider shows it as succeeded now, while {@code before}, an earlier version of this outflow, was pending, or was a
-     * refund that the provider had not confirmed or had contradicted by a webhook.
+     * Whether the provider has confirmed its success since {@code before}, an earlier version of this outflow. That version must have been
+     * pending, or a refund that the provider had not confirmed or had put in doubt by a webhook.
      */
     public boolean isNewlySucceeded(Outflow before) {
         OutflowStatus.OpenHint hint = before.status.openHint();

@@ -47,8 +47,8 @@ public record OutflowStatus(
             if (reportedStatus == Status.FAILED && newStatus != Status.FAILED) {
                 return this;
             }
-            // Keep the earlier hint's status. If the merged hint said "succeeded", a proof of success that is older
-            // than the earlier hint would settle it, and the earlier hint would never be checked.
+            // A hint of a success does not replace the earlier hint's status, such as "pending". If it did, a delayed, older proof of
+            // success would close the merged hint, and no look-up would ever check the earlier one.
             if (newStatus == Status.SUCCEEDED) {
                 return new OpenHint(reportedStatus, newIsRefutable && refutable, since, 0, overdue);
             }
@@ -56,17 +56,17 @@ public record OutflowStatus(
                     newStatus, newIsRefutable && (refutable || reportedStatus != newStatus), since, 0, overdue);
         }
 
-        private OpenHint afterContradictingLookUp(LookupPromise promise, Instant now) {
-            return now.isBefore(since.plus(promise.visibilityDelay()))
+        private OpenHint afterContradictingLookUp(LookupPromise lookUpGuarantees, Instant now) {
+            return now.isBefore(since.plus(lookUpGuarantees.visibilityDelay()))
                     ? this
                     : new OpenHint(reportedStatus, refutable, since, denials + 1, overdue);
         }
 
         // A hint is refuted by as many contradicting look-ups, over as long a time, as this provider needs before its
         // "not found" is trusted.
-        private boolean isRefuted(LookupPromise promise, Instant now) {
-            return denials >= promise.notFoundTimes()
-                    && !now.isBefore(since.plus(promise.visibilityDelay()).plus(promise.notFoundSpan()));
+        private boolean isRefuted(LookupPromise lookUpGuarantees, Instant now) {
+            return denials >= lookUpGuarantees.notFoundTimes()
+                    && !now.isBefore(since.plus(lookUpGuarantees.visibilityDelay()).plus(lookUpGuarantees.notFoundSpan()));
         }
 
         private OpenHint asOverdueHint() {
@@ -75,8 +75,8 @@ public record OutflowStatus(
     }
 
     /**
-     * Whether an unchecked report (hint) contradicts our records. One of a failure does not if the outflow is already reversed. That hint
-     * is kept all the same, because an older report of the success may still arrive.
+     * Whether an unchecked report (hint) contradicts our records. A hint of a failure does not if the outflow is already reversed. Such a
+     * hint stays open all the same, because an older report of the success may still arrive.
      */
     public boolean hasContradictingHint() {
         return openHint != null && !(state == State.REVERSED && openHint.reportedStatus() == Status.FAILED);
@@ -94,8 +94,8 @@ public record OutflowStatus(
     /**
      * The status after an unverified report (hint), which can make an outflow lower the refundable balance, but can never reverse it.
      *
-     * <p>The provider's own webhook even undoes a dismissal by operators, if there was no proof before, or it now reports a success. The
-     * money may have come back, and left again.
+     * <p>If operators have dismissed the outflow, the provider's own webhook makes it lower the balance again, provided that there was no
+     * proof before, or the webhook reports a success: the money may have come back, and left again.
      *
      * @param failureIsFinal false if the provider may execute a failed refund again
      */
@@ -173,32 +173,33 @@ public record OutflowStatus(
         if (shown == Status.UNKNOWN) {
             return afterUnansweredLookUp(contract, now);
         }
-        // Example: the provider answers "failed", and a look-up then shows "succeeded". Once that look-up cannot be a
-        // stale one, we treat the money as paid, although the provider has promised that its failures are final.
+        // Example: the provider answers "failed", and a look-up then shows "succeeded". When the provider's visibility delay has passed, so
+        // that the look-up cannot be showing old data, we treat the money as paid, although the provider has promised that its failures are
+        // final.
         if (failureIsFinal && proven == Status.FAILED && shown != Status.FAILED) {
             boolean mayBeStale = openHint == null
                     || now.isBefore(openHint.since().plus(contract.lookup().visibilityDelay()));
             return mayBeStale
                     ? afterHint(shown, false, true, now)
-                    : afterProof(shown, true, false, now).with(null);
+                    : afterProof(shown, true, false, now).withOpenHint(null);
         }
         OutflowStatus after = afterProof(shown, true, failureIsFinal, now);
-        OpenHint open = after.openHint;
+        OpenHint remainingHint = after.openHint;
         if (openHint == null
-                || open == null
-                || open.reportedStatus() != Status.FAILED
+                || remainingHint == null
+                || remainingHint.reportedStatus() != Status.FAILED
                 || after.state == State.REVERSED) {
-            return after.with(null);
+            return after.withOpenHint(null);
         }
-        OpenHint denied = open.afterContradictingLookUp(contract.lookup(), now);
-        return denied.refutable() && denied.isRefuted(contract.lookup(), now)
-                ? after.with(null)
-                : after.with(denied).afterUnansweredLookUp(contract, now);
+        OpenHint contradictedHint = remainingHint.afterContradictingLookUp(contract.lookup(), now);
+        return contradictedHint.refutable() && contradictedHint.isRefuted(contract.lookup(), now)
+                ? after.withOpenHint(null)
+                : after.withOpenHint(contradictedHint).afterUnansweredLookUp(contract, now);
     }
 
     /**
-     * The status after a look-up that did not find the outflow. That never refutes the provider's own webhook, because
-     * an API key of the wrong account gets the same reply.
+     * The status after a look-up that did not find the outflow. That never refutes the provider's own webhook, because a look-up with the
+     * API key of a wrong account finds nothing either.
      *
      * @param refutable whether only operators or files have reported the outflow
      */
@@ -206,13 +207,13 @@ public record OutflowStatus(
         if (openHint == null || !refutable || proven != null) {
             return afterUnansweredLookUp(contract, now);
         }
-        OpenHint denied = openHint.afterContradictingLookUp(contract.lookup(), now);
-        if (!denied.isRefuted(contract.lookup(), now)) {
-            return with(denied);
+        OpenHint contradictedHint = openHint.afterContradictingLookUp(contract.lookup(), now);
+        if (!contradictedHint.isRefuted(contract.lookup(), now)) {
+            return withOpenHint(contradictedHint);
         }
         // Operators may have confirmed a real refund under a mistyped id, so only operators may reverse it.
         return state == State.CONFIRMED
-                ? with(denied.asOverdueHint())
+                ? withOpenHint(contradictedHint.asOverdueHint())
                 : new OutflowStatus(State.REVERSED, null, overruled, null);
     }
 
@@ -223,15 +224,15 @@ public record OutflowStatus(
      */
     public OutflowStatus afterNotARefund(boolean ofAnotherPayment, Instant now) {
         if (proven == Status.PENDING || proven == Status.SUCCEEDED) {
-            return afterProof(Status.SUCCEEDED, true, true, now).with(null);
+            return afterProof(Status.SUCCEEDED, true, true, now).withOpenHint(null);
         }
         if (!overruled || state != State.CONFIRMED) {
             return NONE;
         }
         if (openHint != null) {
-            return with(openHint.asOverdueHint());
+            return withOpenHint(openHint.asOverdueHint());
         }
-        return ofAnotherPayment ? with(new OpenHint(Status.SUCCEEDED, true, now, 0, true)) : this;
+        return ofAnotherPayment ? withOpenHint(new OpenHint(Status.SUCCEEDED, true, now, 0, true)) : this;
     }
 
     /** The status after a look-up that got no answer, or where the provider has no look-up. */
@@ -239,13 +240,13 @@ public record OutflowStatus(
         if (openHint == null || openHint.overdue()) {
             return this;
         }
-        // Drop two kinds of hint that are nearly always just outdated: one that contradicts a final failure and cannot
-        // be checked or is from a person or a file; and a "pending" after a success that cannot be checked.
+        // Drop two kinds of hint that are nearly always just outdated. The first contradicts a final failure, and is from a person or a
+        // file, or the provider has no look-up. The second says "pending" after a success, and the provider has no look-up.
         boolean canLookUp = !contract.lookup().ways().isEmpty();
         boolean hasFailedForGood = state == State.REVERSED && proven == Status.FAILED && contract.isFailureFinal();
         if ((hasFailedForGood && (openHint.refutable() || !canLookUp))
                 || (state == State.CONFIRMED && isReportedPendingAfterSuccess() && !canLookUp)) {
-            return with(null);
+            return withOpenHint(null);
         }
         if (now.isBefore(openHint.since().plus(contract.timeLimits().unknownFor()))) {
             return this;
@@ -261,12 +262,12 @@ public record OutflowStatus(
         boolean cannotChangeBalance = state == State.CONFIRMED
                 && (openHint.reportedStatus() == Status.SUCCEEDED || openHint.reportedStatus() == Status.PENDING)
                 && !isReportedPendingAfterSuccess();
-        return with(cannotChangeBalance ? null : openHint.asOverdueHint());
+        return withOpenHint(cannotChangeBalance ? null : openHint.asOverdueHint());
     }
 
     /** A copy whose open hint is overdue at once, so that operators are asked to decide. A look-up can still settle the hint. */
     public OutflowStatus withOverdueHint() {
-        return with(openHint == null ? null : openHint.asOverdueHint());
+        return withOpenHint(openHint == null ? null : openHint.asOverdueHint());
     }
 
     /** The status after two operators have confirmed or dismissed the outflow. Only a new proof changes it. */
@@ -275,14 +276,16 @@ public record OutflowStatus(
     }
 
     /**
-     * The status in the latest proof; null if that is a failure which a later hint has outdated: the outflow lowers the balance again, or
-     * the hint is overdue.
+     * The status in the latest proof; null if there is no proof. Also null if the proof was of a failure, and a later hint has made the
+     * outflow lower the balance again or is overdue.
      */
     private @Nullable Status currentProof() {
         return proven == Status.FAILED && (state == State.REPORTED || isOverdue()) ? null : proven;
     }
 
-    /** The status after operators have named this outflow as the money that paid a refund. Unless it was confirmed, its id is looked up. */
+    /**
+     * The status after operators have said that this outflow paid a refund. If it was unconfirmed, a hint is opened to get it looked up.
+     */
     public OutflowStatus afterOperatorBooking(Instant now) {
         if (state == State.CONFIRMED) {
             return new OutflowStatus(state, proven, true, openHint);
@@ -309,11 +312,11 @@ public record OutflowStatus(
         if (contract.looksUpByDifference() && !needsLookUp()) {
             return Backoff.longer(contract.sendVisibleWithin(), age);
         }
-        LookupPromise promise = contract.lookup();
+        LookupPromise lookUpGuarantees = contract.lookup();
         Duration betweenContradictingLookUps =
-                openHint == null || openHint.denials() == 0 || openHint.denials() >= promise.notFoundTimes()
+                openHint == null || openHint.denials() == 0 || openHint.denials() >= lookUpGuarantees.notFoundTimes()
                         ? Duration.ZERO
-                        : promise.notFoundSpan().dividedBy(promise.notFoundTimes() - 1L);
+                        : lookUpGuarantees.notFoundSpan().dividedBy(lookUpGuarantees.notFoundTimes() - 1L);
         return Backoff.longer(
                 Backoff.longer(limits.polling().getFirst(), betweenContradictingLookUps),
                 Collections.min(List.of(age, limits.polling().getLast())));
@@ -323,7 +326,7 @@ public record OutflowStatus(
         return openHint != null && openHint.reportedStatus() == Status.PENDING && proven == Status.SUCCEEDED;
     }
 
-    private OutflowStatus with(@Nullable OpenHint other) {
+    private OutflowStatus withOpenHint(@Nullable OpenHint other) {
         return new OutflowStatus(state, proven, overruled, other);
     }
 }

@@ -36,11 +36,12 @@ public final class PaymentBooks {
      *     approved it
      * @param byOperator whether an operator asked for it, so that its caller may not know of it
      * @param sent whether we have begun to send it to the provider
-     * @param noSendExecuted whether each of its sends is known not to have been carried out; false if there was none
+     * @param noSendExecuted whether the provider is known to have carried out none of our requests to pay it; false if we made none
      * @param wasSentWithoutKey whether it was sent to a provider that takes no idempotency keys
-     * @param lastUnansweredAt when its latest send began that has got no answer; null if there is none
+     * @param lastUnansweredAt the start of our latest request to pay it that got no answer; null if there is no such request
      * @param refused whether it was refused at acceptance, so that it was never owed
      * @param endedUnpaid whether it was accepted, and we have ever told its caller that the provider did not pay it
+     * @param paidAnotherWay whether operators have closed it because the customer got the money in another way, such as a bank transfer
      * @param booking the provider's refund that we reported to its caller; null unless it has succeeded
      * @param batch null unless it is a line of a batch
      */
@@ -124,7 +125,8 @@ public final class PaymentBooks {
     /**
      * Two operators' answer to whether an outflow, or another refund, is for the same thing as this refund, such as one returned item.
      *
-     * @param otherRefundId the other refund that the answer is about, or that the operators took for the same thing; null if none
+     * @param otherRefundId the other refund that the answer is about, or that the operators took for the same thing; null if the answer
+     *     concerns no other refund
      * @param isSameDebt true for "that outflow has paid this refund"; false for "the customer is owed both"
      */
     public record SameDebtAnswer(
@@ -152,7 +154,7 @@ public final class PaymentBooks {
      * @param reported the part of {@code outside} for which we have only the word of a webhook, a file or one operator
      * @param excess by how much reserved, refunded and outside together exceed the captured amount
      */
-    public record Sums(long reserved, long refunded, long outside, long reported, long excess) {}
+    public record BalanceBreakdown(long reserved, long refunded, long outside, long reported, long excess) {}
 
     /** The sums of the refunds that were not loaded: those that await their first send, and the succeeded ones. */
     public record SummedRefunds(long reserved, long refunded) {
@@ -172,7 +174,7 @@ public final class PaymentBooks {
      * An outflow with the details that the operators' pages and the APIs show beside it.
      *
      * @param countedMinor by how much it lowers the balance, unless its refund has already reserved that; zero if it is reversed
-     * @param operationKey the key of the refund that it pays; null if none
+     * @param operationKey the key of the refund that it pays; null if it pays none of ours
      */
     public record OutflowEntry(
             Outflow outflow, long countedMinor, @Nullable String operationKey) {
@@ -202,7 +204,8 @@ public final class PaymentBooks {
     /**
      * Takes copies. Each list must have its oldest element first.
      *
-     * @param firstRefusedAt when we first refused one of the caller's requests for this payment, even without storing it; null if none was
+     * @param firstRefusedAt when we first refused one of the caller's requests for this payment, even one that we did not store; null if we
+     *     have refused none
      */
     public PaymentBooks(
             Money captured,
@@ -246,7 +249,7 @@ public final class PaymentBooks {
 
     /** A copy whose {@link SummedRefunds} are the payment row's {@code reserved} and {@code refunded}, less the refunds that are loaded. */
     public PaymentBooks withStoredBalance(long reserved, long refunded) {
-        Sums own = sums();
+        BalanceBreakdown own = balance();
         var rest = new SummedRefunds(reserved - own.reserved(), refunded - own.refunded());
         return new PaymentBooks(captured, firstRefusedAt, refunds(), outflows, sameDebtAnswers, rest, readState);
     }
@@ -269,7 +272,7 @@ public final class PaymentBooks {
 
     /** The payment's refund with this row id, which must exist. */
     public Refund refund(long id) {
-        return Objects.requireNonNull(find(id), "the refund is not of this payment");
+        return Objects.requireNonNull(findRefund(id), "the refund is not of this payment");
     }
 
     public Collection<Refund> refunds() {
@@ -296,11 +299,11 @@ public final class PaymentBooks {
                 .anyMatch(answer -> !answer.isSameDebt() && answer.refundId() == refund.id() && about.test(answer));
     }
 
-    public @Nullable Refund find(long id) {
+    public @Nullable Refund findRefund(long id) {
         return refunds.get(id);
     }
 
-    public List<Outflow> outflowsOf(Refund refund) {
+    public List<Outflow> unreversedOutflowsOf(Refund refund) {
         return List.copyOf(unreversedOutflowsByRefundId.getOrDefault(refund.id(), List.of()));
     }
 
@@ -327,7 +330,7 @@ public final class PaymentBooks {
                 && refund.isOrdinaryPayout(outflow, countedMinor(outflow))
                 && (refund.booking() == null || (isBookedPayout(outflow) && !outflow.isPending()))
                 && !mayReplaceUnpaidRequest(refund)
-                && outflowsOf(refund).size() == 1;
+                && unreversedOutflowsOf(refund).size() == 1;
     }
 
     /**
@@ -353,7 +356,7 @@ public final class PaymentBooks {
                         .anyMatch(first -> first.id() < refund.id() && first.mayBeReplacedByNewRequest());
     }
 
-    private boolean isByOperator(Outflow outflow) {
+    private boolean paysOperatorsRefund(Outflow outflow) {
         Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null && refund.byOperator();
     }
@@ -383,15 +386,15 @@ public final class PaymentBooks {
     }
 
     /** The payment's balance. Each refund lowers it by the sum of its outflows, and by at least its own amount while it is open. */
-    public Sums sums() {
+    public BalanceBreakdown balance() {
         long reserved = openRefunds().mapToLong(Refund::amountMinor).sum();
-        long refunded = sum(outflow -> outflow.isConfirmed() && isBookedPayout(outflow));
-        long taken = takenFromBalance(Outflow::lowersBalance);
-        return new Sums(
+        long refunded = sumCountedMinor(outflow -> outflow.isConfirmed() && isBookedPayout(outflow));
+        long taken = outflowsPlusReservations(Outflow::lowersBalance);
+        return new BalanceBreakdown(
                 reserved + summedRefunds.reserved(),
                 refunded + summedRefunds.refunded(),
                 taken - reserved - refunded,
-                taken - takenFromBalance(Outflow::isConfirmed),
+                taken - outflowsPlusReservations(Outflow::isConfirmed),
                 Math.max(0, taken + summedRefunds.reserved() + summedRefunds.refunded() - captured.minor()));
     }
 
@@ -405,26 +408,26 @@ public final class PaymentBooks {
                 && refunds.values().stream().noneMatch(Refund::paidAnotherWay)
                 && outflows.stream()
                         .noneMatch(outflow -> outflow.lowersBalance()
-                                ? !isOrdinarySend(outflow) || isByOperator(outflow) || isUnprovenOrContradicted(outflow)
+                                ? !isOrdinarySend(outflow) || paysOperatorsRefund(outflow) || isUnprovenOrContradicted(outflow)
                                 : outflow.isDismissedButShownPaid() || outflow.isReversedButContradicted())
                 // A negative sum shows that the stored balance is wrong.
                 && summedRefunds.reserved() >= 0
-                && sums().excess() == 0
+                && balance().excess() == 0
                 && cases().isEmpty();
     }
 
-    /** Whether no refund was requested here: the caller has at most declared refunds by another system. Needs all refunds loaded. */
+    /** Whether nobody has asked us for a refund: the caller has at most declared refunds by another system. Needs all refunds loaded. */
     public boolean hasOnlyDeclaredRefunds() {
-        return firstRefusedAt == null && refunds.values().stream().allMatch(this::isDeclared);
+        return firstRefusedAt == null && refunds.values().stream().allMatch(this::isDeclaredEarlierRefund);
     }
 
     /** Whether we have begun to send any refund of the payment. Needs all refunds loaded. */
     public boolean hasSentAnyRefund() {
-        return refunds.values().stream().anyMatch(refund -> refund.sent() && !isDeclared(refund));
+        return refunds.values().stream().anyMatch(refund -> refund.sent() && !isDeclaredEarlierRefund(refund));
     }
 
-    private boolean isDeclared(Refund refund) {
-        return outflowsOf(refund).stream().anyMatch(Outflow::isHistory);
+    private boolean isDeclaredEarlierRefund(Refund refund) {
+        return unreversedOutflowsOf(refund).stream().anyMatch(Outflow::isHistory);
     }
 
     /** The amount that is reserved by open refunds which were never sent. Needs all refunds loaded. */
@@ -442,7 +445,7 @@ public final class PaymentBooks {
                 || outflows.stream().anyMatch(outflow -> outflow.paysRefundId() == null);
     }
 
-    /** Whether any refund {@linkplain Refund#isInFlightWithoutKey is in flight at a provider without idempotency keys}, so that others must wait. */
+    /** Whether any refund {@linkplain Refund#isInFlightWithoutKey is in flight without an idempotency key}, so that others must wait. */
     public boolean hasRefundInFlightWithoutKey() {
         return openRefunds().anyMatch(Refund::isInFlightWithoutKey);
     }
@@ -452,8 +455,8 @@ public final class PaymentBooks {
     }
 
     /**
-     * Whether another refund, which we closed as unpaid, has an unanswered send that may still be paid without the provider showing it yet.
-     * The failure that closed that refund may be that of a refund which somebody made by hand under our idempotency key.
+     * Whether another refund, which we closed as unpaid, has an unanswered request that the provider may still pay, and need not show yet.
+     * The failure for which we closed it is no guarantee: it may have been that of a refund made by hand under our idempotency key.
      *
      * @param askedAt a database time before we fetched the payment from its provider
      */
@@ -467,7 +470,7 @@ public final class PaymentBooks {
 
     /**
      * Whether we treat the outflow as paid although the provider has not confirmed it, or an unchecked report contradicts it. False while
-     * we know it only from such a report, because a webhook often overtakes the reply to our send.
+     * an unchecked report is all that we know of it, because a webhook often overtakes the reply to our send.
      */
     private boolean isUnprovenOrContradicted(Outflow outflow) {
         OutflowStatus status = outflow.status();
@@ -475,8 +478,8 @@ public final class PaymentBooks {
                 && (status.hasContradictingHint() || status.proven() == null);
     }
 
-    private long takenFromBalance(Predicate<Outflow> which) {
-        return sum(which)
+    private long outflowsPlusReservations(Predicate<Outflow> which) {
+        return sumCountedMinor(which)
                 + openRefunds()
                         .mapToLong(refund -> remainingReservation(refund, which))
                         .sum();
@@ -488,7 +491,7 @@ public final class PaymentBooks {
         return Math.max(
                 0,
                 refund.amountMinor()
-                        - outflowsOf(refund).stream()
+                        - unreversedOutflowsOf(refund).stream()
                                 .filter(which.and(outflow -> !outflow.assigned()))
                                 .mapToLong(this::countedMinor)
                                 .reduce(0, Outflow::cappedSum));
@@ -500,7 +503,7 @@ public final class PaymentBooks {
      */
     public long confirmedRefundedMinor() {
         return summedRefunds.refunded()
-                + sum(outflow -> outflow.kind() == Kind.REFUND
+                + sumCountedMinor(outflow -> outflow.kind() == Kind.REFUND
                         && outflow.isConfirmed()
                         && outflow.status().proven() != null
                         && !outflow.status().hasContradictingHint());
@@ -509,7 +512,7 @@ public final class PaymentBooks {
     /** Whether the provider's refunded total may be about to change: we have an unverified report of a refund, or one of ours is open. */
     public boolean mayRefundedTotalChange() {
         return outflows.stream().anyMatch(outflow -> outflow.kind() == Kind.REFUND && outflow.state() == State.REPORTED)
-                || sums().reserved() > 0;
+                || balance().reserved() > 0;
     }
 
     /** The part of the provider's refunded total that neither a known refund nor one that we are sending explains. */
@@ -523,7 +526,7 @@ public final class PaymentBooks {
                 totalMinor
                         - sends
                         - summedRefunds.refunded()
-                        - sum(outflow -> outflow.kind() == Kind.REFUND && outflow.lowersBalance()));
+                        - sumCountedMinor(outflow -> outflow.kind() == Kind.REFUND && outflow.lowersBalance()));
     }
 
     /** Whether a provider's refunded total has money that our records lack, and that operators have not decided on. False for null. */
@@ -576,13 +579,13 @@ public final class PaymentBooks {
     }
 
     /**
-     * The outflows whose change reopens a case that operators have accepted: all that are not reversed, except what we sent for the
-     * caller's own refunds and no longer poll.
+     * The outflows whose change reopens a case that operators have closed by accepting the situation: all that are not reversed, except
+     * what we sent for the caller's own refunds and no longer poll.
      */
     Stream<Outflow> outflowsForFingerprint() {
         return outflows.stream()
                 .filter(outflow -> outflow.lowersBalance()
-                        && (!isOrdinarySend(outflow) || isByOperator(outflow) || outflow.watched()));
+                        && (!isOrdinarySend(outflow) || paysOperatorsRefund(outflow) || outflow.watched()));
     }
 
     /** The outflows that lower the balance and are not just our own sends, such as dashboard refunds. */
@@ -594,7 +597,7 @@ public final class PaymentBooks {
         return refunds.values().stream().filter(refund -> !refund.state().isClosed());
     }
 
-    long sum(Predicate<Outflow> which) {
+    long sumCountedMinor(Predicate<Outflow> which) {
         return outflows.stream().filter(which).mapToLong(this::countedMinor).reduce(0, Outflow::cappedSum);
     }
 }

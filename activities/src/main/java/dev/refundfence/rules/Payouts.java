@@ -29,8 +29,8 @@ record Payouts(PaymentBooks books) {
     record DoublePayment(Outflow outflow, List<Payout> others) {}
 
     /**
-     * The possible double payments. Each pair appears once: under the payout that is not our send, or else the one that
-     * belongs to no refund, or else the newer one.
+     * The possible double payments. Each pair of payouts appears once. Its {@link DoublePayment#outflow} is the one that we did not send,
+     * or else the one that belongs to no refund, or else the newer one.
      */
     List<DoublePayment> findDoublePayments(List<Payout> payouts) {
         List<Payout> ordered = payouts.stream()
@@ -38,22 +38,22 @@ record Payouts(PaymentBooks books) {
                         .thenComparing(payout -> payout.refunds().isEmpty())
                         .thenComparingLong(payout -> payout.outflow().id()))
                 .toList();
-        List<DoublePayment> repeats = new ArrayList<>();
+        List<DoublePayment> doublePayments = new ArrayList<>();
         for (int i = 0; i < ordered.size(); i++) {
             Payout payout = ordered.get(i);
             // Two refunds that we sent are never a double payment: SendRules checked each for duplicates first.
             if (!wasSentByUs(payout)) {
                 // Skip two payouts for the same refund, because CaseRules already reports those to operators.
-                List<Payout> of = ordered.subList(0, i).stream()
+                List<Payout> possibleDuplicates = ordered.subList(0, i).stream()
                         .filter(other -> Collections.disjoint(payout.refunds(), other.refunds()))
                         .filter(other -> !areOwedSeparately(payout, other))
                         .toList();
-                if (!of.isEmpty()) {
-                    repeats.add(new DoublePayment(payout.outflow(), of));
+                if (!possibleDuplicates.isEmpty()) {
+                    doublePayments.add(new DoublePayment(payout.outflow(), possibleDuplicates));
                 }
             }
         }
-        return repeats;
+        return doublePayments;
     }
 
     private boolean areOwedSeparately(Payout payout, Payout other) {
@@ -62,7 +62,7 @@ record Payouts(PaymentBooks books) {
         }
         if (wasSentByUs(other)) {
             return predatesRefundRequest(payout, other)
-                    || (leftAfterSendSucceeded(payout, other) && looksDeliberate(payout, other));
+                    || (wasMadeAfterSendSucceeded(payout, other) && looksDeliberate(payout, other));
         }
         Kind kind = payout.outflow().kind();
         return kind == other.outflow().kind()
@@ -88,7 +88,7 @@ record Payouts(PaymentBooks books) {
                 payout,
                 refund -> books.isAlsoOwed(refund, answer -> answer.isAboutOutflow(other.outflow()))
                         || paysOnlyRefundsMatching(
-                                other, its -> books.isAlsoOwed(refund, answer -> answer.isAboutRefund(its))));
+                                other, otherRefund -> books.isAlsoOwed(refund, answer -> answer.isAboutRefund(otherRefund))));
     }
 
     /**
@@ -109,8 +109,8 @@ record Payouts(PaymentBooks books) {
         Refund sent = refundOf(send);
         Instant firstAsked = books.firstRequestedAt(sent);
         Outflow outflow = payout.outflow();
-        // A payout that we heard of late is taken as known to the requester if the provider dates it before the
-        // request, and it is not one that would have stopped our refund as a possible duplicate.
+        // If we heard of the payout only after the request, still assume that the requester knew of it if the provider dates it before the
+        // request. The exception is a payout that would have stopped our refund as a possible duplicate, had we known.
         boolean isKnown = outflow.learntAt().isBefore(firstAsked)
                 || (outflow.predates(firstAsked)
                         && !books.suspects(sent).outflowsBlockingSend().contains(outflow));
@@ -122,7 +122,7 @@ record Payouts(PaymentBooks books) {
     }
 
     /** Whether {@code payout} was made after our own refund ({@code send}) had succeeded, so that whoever made it could see that refund. */
-    private boolean leftAfterSendSucceeded(Payout payout, Payout send) {
+    private boolean wasMadeAfterSendSucceeded(Payout payout, Payout send) {
         Outflow outflow = payout.outflow();
         return send.outflow().status().proven() == ReportedRefund.Status.SUCCEEDED
                 && !outflow.wasPaidOrKnownBefore(
@@ -132,14 +132,14 @@ record Payouts(PaymentBooks books) {
     }
 
     /**
-     * Whether a payout that followed our send looks deliberate: a dashboard refund of another amount, or a transfer for
-     * another request. Being later is not enough, because a dispute takes weeks, a transfer may be recorded late, and
-     * our send may have been pending again unnoticed.
+     * Whether a payout that followed our own refund ({@code send}) looks like a deliberate further payment: a dashboard refund of another
+     * amount, or a transfer for another request. Being later is not enough, because a dispute takes weeks, a transfer may be recorded late,
+     * and our refund may have gone back to pending without our noticing.
      */
     private boolean looksDeliberate(Payout payout, Payout send) {
         Refund sent = refundOf(send);
         Outflow outflow = payout.outflow();
-        // Support may know that an earlier request failed, but not that our send has made up for it, and so pay again.
+        // Support staff may know that an earlier refund request failed, but not that our refund has replaced it, and so pay again.
         boolean mayLookUnpaid =
                 send.refunds().size() > 1 || books.followsUnpaidRequest(sent) || books.mayReplaceUnpaidRequest(sent);
         boolean isDeliberate = outflow.kind() == Kind.REFUND

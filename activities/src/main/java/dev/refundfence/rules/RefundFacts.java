@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param pauseChangedAt when sends to the provider, or those of the refund's batch, were last paused or resumed; null if never
  * @param trust what a database failover may have lost about the refund
  * @param lockedUntil when the provider's latest lock-out of our account ends; null if it never had one
- * @param waitBefore why and since when calls did not reach the provider, before the current claim; null if they did
+ * @param waitBefore why and since when the refund's calls had been failing to reach the provider when the current claim began; null if the
+ *     refund was not waiting
  */
 public record RefundFacts(
         NextAction action,
@@ -45,7 +46,7 @@ public record RefundFacts(
         return trust.doubt();
     }
 
-    /** Why and since when the refund's calls do not reach the provider, the current claim included; null if they do. */
+    /** Why and since when the refund's calls fail to reach the provider, counting the current claim; null if the refund is not waiting. */
     public @Nullable Wait currentWait() {
         return calls.isEmpty()
                 ? waitBefore
@@ -53,7 +54,7 @@ public record RefundFacts(
     }
 
     /** The claims that have not reached the provider since {@link #currentWait} began, oldest first. */
-    List<Call> stoppedCalls() {
+    List<Call> unsentCallsOfCurrentWait() {
         Wait wait = currentWait();
         return calls.stream()
                 .filter(call ->
@@ -174,16 +175,16 @@ public record RefundFacts(
 
     /** Whether the provider has answered any send by creating a refund, whatever that refund's status. */
     boolean hasAcceptedSend() {
-        return begunSends().anyMatch(Call::isAccepted);
+        return begunSends().anyMatch(Call::hasCreatedRefund);
     }
 
-    /** Whether the provider declined a send, and every other that may have reached it, so that no money moved or will move. */
+    /** Whether the provider declined all sends that may have reached it, and at least one, so that no money moved or will move. */
     public boolean everySendWasDeclined() {
         return hasDeclinedSend() && undeclinedSends().isEmpty();
     }
 
     /**
-     * Whether a send may have moved money. Also true for a declined send if the provider stores refusals under the idempotency key. See the
+     * Whether a send may have moved money. A declined send counts too if the provider stores refusals under the idempotency key. See the
      * guards every-send-was-refused and stored-refusal-is-final in docs/reference/fencing-guards.md.
      */
     public boolean maySendHaveMovedMoney(ProviderContract contract) {
@@ -228,9 +229,9 @@ public record RefundFacts(
     }
 
     /**
-     * Since when the outcome is unknown. If only a send that the database has lost could have paid, that is the start
-     * of the latest series of unanswered look-ups. For example, a refund has waited three days for a dispute to end
-     * when commits are lost. One look-up that times out then starts a whole day of retries.
+     * Since when the refund's outcome is unknown: normally {@link #timeLimitsStart}. If only a send that the database has lost could have
+     * paid, it is the start of the latest series of unanswered look-ups. For example, a refund has waited three days for a dispute to end
+     * when commits are lost. If a look-up then times out, the time limit starts now, not three days ago.
      */
     Optional<Instant> outcomeUnknownSince() {
         return failoverDoubt() == null || !openSends().isEmpty()
@@ -253,9 +254,9 @@ public record RefundFacts(
         return calls.stream().filter(call -> call.kind() == NextAction.SEND && call.calledAt() != null);
     }
 
-    private List<Call> latestCallsWhile(Predicate<Call> of) {
+    private List<Call> latestCallsWhile(Predicate<Call> matches) {
         int from = calls.size();
-        while (from > 0 && of.test(calls.get(from - 1))) {
+        while (from > 0 && matches.test(calls.get(from - 1))) {
             from--;
         }
         return calls.subList(from, calls.size());
@@ -306,7 +307,7 @@ public record RefundFacts(
             return kind == NextAction.RECONCILE && word.equals(outcome);
         }
 
-        private boolean isAccepted() {
+        private boolean hasCreatedRefund() {
             return PENDING.equals(outcome) || SUCCEEDED.equals(outcome) || FAILED.equals(outcome);
         }
 

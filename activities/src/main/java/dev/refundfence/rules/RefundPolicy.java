@@ -41,13 +41,13 @@ public final class RefundPolicy {
     private final RefundFacts facts;
     private final ProviderContract contract;
     private final Instant now;
-    private final AbsenceCheck absence;
+    private final AbsenceCheck absenceCheck;
 
     private RefundPolicy(RefundFacts facts, ProviderContract contract, Instant now) {
         this.facts = facts;
         this.contract = contract;
         this.now = now;
-        this.absence = new AbsenceCheck(facts, contract);
+        this.absenceCheck = new AbsenceCheck(facts, contract);
     }
 
     /**
@@ -104,8 +104,8 @@ public final class RefundPolicy {
         String text = "pending at the provider: " + pending.reason()
                 + (pending.awaitsFunds() ? "; it waits for a top-up of the balance" : "");
         Explanation why = new Explanation(text, pending.providerRefundId());
-        // A pending refund has its own time limit. None applies while it waits for a top-up of the merchant's balance,
-        // because operators are already shown those refunds.
+        // A refund goes to review if it is pending for too long, but not while it waits for a top-up of the merchant's
+        // balance, because operators are already shown those refunds.
         if (!pending.awaitsFunds() && hasExpired(contract.timeLimits().pendingFor(), facts.timeLimitsStart())) {
             return new ManualReview(ReviewReason.PENDING_TOO_LONG, why);
         }
@@ -114,8 +114,8 @@ public final class RefundPolicy {
     }
 
     private Decision onFailed(Failed failed) {
-        // If only one send may have reached the provider, that one failed. If several may have, a provider that
-        // executes failed refunds again may still pay when another arrives, so wait until none can arrive any more.
+        // If only one send may have reached the provider, the failure is final. Some providers execute a failed refund
+        // again when another send arrives, so after several sends, wait until none of them can arrive any more.
         boolean hasOtherSend = facts.openSends().size() > 1 || facts.failoverDoubt() != null;
         if (!hasOtherSend || contract.key().resend().keepsFailedRefundsFailed() || isFailureNewerThanAllSends()) {
             return onFinalFailure(failed);
@@ -124,7 +124,7 @@ public final class RefundPolicy {
         if (isUnknownForTooLong()) {
             return review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
-        return reconcile(Backoff.longer(timeLeftForSendToArrive(), lookUpBackoff()), text);
+        return lookUpAfter(Backoff.longer(timeLeftForSendToArrive(), lookUpBackoff()), text);
     }
 
     private Decision onFinalFailure(Failed failed) {
@@ -133,34 +133,34 @@ public final class RefundPolicy {
             return new Fail(failed.code());
         }
         String text = "failed (" + failed.code() + ")";
-        Decision afterLostCommits = decideAfterLostCommits(text);
-        if (afterLostCommits != null) {
-            return afterLostCommits;
+        Decision lostSendDecision = decideIfSendMayBeLost(text);
+        if (lostSendDecision != null) {
+            return lostSendDecision;
         }
         // From the review, an operator can have the refund sent under a new key, so no send of ours may still be
         // under way. Unless the provider has accepted one of our sends, the failure may be that of a refund which
         // somebody made by hand under our key, and our own request may still be carried out.
         if (!facts.hasAcceptedSend() && !timeLeftForSendToArrive().isNegative()) {
-            return reconcile(
+            return lookUpAfter(
                     Backoff.longer(timeLeftForSendToArrive(), lookUpBackoff()), text + ", but a send may still arrive");
         }
         return review(reason, text + "; our request paid nothing");
     }
 
     private Decision onDeclined(Declined declined) {
-        // A refusal applies to one request. It applies to the whole refund if no other request can have been executed,
-        // or if the provider stores refusals: it would then have replayed an earlier request's reply instead.
+        // A refusal is about one send. It ends the whole refund only if no other send can have paid, or if the provider
+        // stores its first reply to a key, even a refusal: had an earlier send paid, it would have replayed that success.
         String text = "declined (" + declined.code() + ")";
         if (contract.key().resend().storesRefusals() && facts.hasDeclinedSend()) {
             return new Fail(declined.code());
         }
-        Decision afterLostCommits = decideAfterLostCommits(text);
-        if (afterLostCommits != null) {
-            return afterLostCommits;
+        Decision lostSendDecision = decideIfSendMayBeLost(text);
+        if (lostSendDecision != null) {
+            return lostSendDecision;
         }
         if (!facts.everySendWasDeclined()) {
             return mayResendToLearnOutcome(declined)
-                            && resend(text + ", and another send got no answer") instanceof Reschedule again
+                            && resendOrReview(text + ", and another send got no answer") instanceof Reschedule again
                     ? again
                     : onDeclinedButMayBePaid(text);
         }
@@ -194,10 +194,10 @@ public final class RefundPolicy {
     }
 
     /**
-     * After a database failover, "not paid" may overlook a send that the database has lost. Returns a further look-up
-     * or a review in that case; null if the outcome can be trusted.
+     * After a database failover, a send whose record was lost may have paid although the provider's answer says "not paid". Returns a
+     * further look-up or a review in that case; null if the answer can be trusted.
      */
-    private @Nullable Decision decideAfterLostCommits(String text) {
+    private @Nullable Decision decideIfSendMayBeLost(String text) {
         FailoverDoubt doubt = facts.failoverDoubt();
         if (doubt == null || areLostCommitsRuledOut(facts, contract)) {
             return null;
@@ -207,15 +207,15 @@ public final class RefundPolicy {
                     ReviewReason.LOST_COMMITS, text + "; the database may have lost a cancel, a decision or a send");
         }
         String why = text + "; a send that the database has lost may not show yet";
-        // Measure the time limit from the first look-up that failed. A refusal that is weeks old can remain the
-        // refund's outcome while every look-up fails.
+        // The time limit runs from the first inconclusive look-up, not from the send: the refusal that led here may be
+        // weeks old, and stays the refund's outcome while every look-up fails.
         Optional<Instant> lookUpsFailingSince = facts.latestInconclusiveLookUps().stream()
                 .map(RefundFacts.Call::claimedAt)
                 .filter(doubt.lostSendVisibleFrom(contract)::isBefore)
                 .findFirst();
         return hasExpired(contract.timeLimits().unknownFor(), lookUpsFailingSince)
                 ? review(ReviewReason.OUTCOME_UNKNOWN, why)
-                : reconcile(Backoff.longer(absence.untilNextLookUp(now), lookUpBackoff()), why);
+                : lookUpAfter(Backoff.longer(absenceCheck.untilNextLookUp(now), lookUpBackoff()), why);
     }
 
     /**
@@ -226,7 +226,7 @@ public final class RefundPolicy {
     private boolean mayResendToLearnOutcome(Declined declined) {
         return declined.reviewReason() != null
                 && facts.action() == NextAction.RECONCILE
-                && absence.isConfirmed()
+                && absenceCheck.isConfirmed()
                 && isResendAllowedNow()
                 && facts.declinedSendsInARow() < 2;
     }
@@ -234,14 +234,14 @@ public final class RefundPolicy {
     private Decision onDeclinedButMayBePaid(String refusal) {
         String text = refusal + ", but another send may have been carried out";
         // Look-ups that find nothing do not prove that nothing was paid, so this ends in review, never in failure.
-        if (absence.isConfirmed() || isUnknownForTooLong()) {
+        if (absenceCheck.isConfirmed() || isUnknownForTooLong()) {
             return review(ReviewReason.DECLINED_AFTER_UNKNOWN, text);
         }
         Duration wait = switch (facts.action()) {
             case SEND -> contract.lookup().visibilityDelay();
-            case RECONCILE -> Backoff.longer(absence.untilNextLookUp(now), lookUpBackoff());
+            case RECONCILE -> Backoff.longer(absenceCheck.untilNextLookUp(now), lookUpBackoff());
         };
-        return reconcile(wait, text);
+        return lookUpAfter(wait, text);
     }
 
     private Decision onNotSent(NotSent notSent) {
@@ -250,20 +250,20 @@ public final class RefundPolicy {
         boolean mayHavePaid = !facts.undeclinedSends().isEmpty();
         return switch (consequence.effect()) {
             case LOOK_UP -> onUnknown(new Unknown(notSent.why()));
-            case RETRY, WAIT -> retry(notSent, why);
+            case RETRY, WAIT -> retryOrReview(notSent, why);
             case REVIEW -> new ManualReview(consequence.review(), why);
-            case REVIEW_UNLESS_SENT -> mayHavePaid ? retry(notSent, why) : new ManualReview(consequence.review(), why);
+            case REVIEW_UNLESS_SENT -> mayHavePaid ? retryOrReview(notSent, why) : new ManualReview(consequence.review(), why);
             case FAIL ->
-                mayHavePaid ? retry(notSent, why) : new Fail(notSent.reason().word());
+                mayHavePaid ? retryOrReview(notSent, why) : new Fail(notSent.reason().word());
         };
     }
 
-    private Decision retry(NotSent notSent, Explanation why) {
+    private Decision retryOrReview(NotSent notSent, Explanation why) {
         StopReason reason = notSent.reason();
         Wait before = facts.currentWait();
         Wait wait = before == null ? new Wait(reason, now) : before.afterCall(reason, now);
-        // Example: a refund waits for a capture, and at its time limit the provider is unreachable. The capture may
-        // have come meanwhile, so the outage gets its own time for retries.
+        // A stop for another cause than the wait's extends the time limit. Example: a refund waits for a capture, and at
+        // the limit the provider is unreachable. The capture may have come meanwhile, so we keep retrying.
         Duration grace =
                 reason == wait.cause() ? Duration.ZERO : contract.timeLimits().unknownFor();
         // A refund that waits because a database failover may have lost webhooks never goes to review: operators accept
@@ -273,22 +273,22 @@ public final class RefundPolicy {
                 && !isFirstStopForNewCause(reason, wait)) {
             return reviewAfterTimeLimit(wait, why);
         }
-        int tries = facts.stoppedCalls().size();
+        int tries = facts.unsentCallsOfCurrentWait().size();
         Duration pause = switch (reason) {
             // No backoff is needed: the refund cannot be claimed for a call while one of these causes lasts.
             case TURN_TAKEN, WEBHOOK_GAP, LOCKED_OUT -> Duration.ZERO;
-            case DAILY_BATCH -> contract.account().timeUntilBatchEnds(now, contract.longestCall());
+            case DAILY_BATCH -> contract.account().timeUntilBatchEnds(now, contract.longestCallTimeout());
             case NOT_CAPTURED, OTHER_REFUND_PENDING ->
                 Backoff.shorter(timeUntilReview(wait), contract.timeLimits().pollDelay(Math.max(0, tries - 1)));
-            case TOTAL_DIFFERS -> backoff(tries);
+            case TOTAL_DIFFERS -> backoffAfterTries(tries);
             default -> Backoff.atLeastRetryAfter(Backoff.delayAfterTries(tries), notSent);
         };
         return new Reschedule(actionToRetry(), Backoff.longer(Backoff.MIN_WAIT, pause), why);
     }
 
     /**
-     * Whether this is the first call that was stopped after the wait's time limit, and its cause is new. For example, a refund waits a
-     * whole day for a false webhook to be refuted, and its send then gets one 429. That send is tried once more instead of going to review.
+     * Whether this is the first call that was stopped after the wait's time limit, and for another cause than before. For example, a refund
+     * waits a day until a webhook about its payment proves false, and its send then gets one 429. It is retried, not sent to review.
      */
     private boolean isFirstStopForNewCause(StopReason reason, Wait wait) {
         Wait before = facts.waitBefore();
@@ -300,7 +300,7 @@ public final class RefundPolicy {
 
     private long countStopsAfterTimeLimit(Wait wait) {
         Instant limit = now.plus(timeUntilReview(wait));
-        return facts.stoppedCalls().stream()
+        return facts.unsentCallsOfCurrentWait().stream()
                 .filter(call -> !call.claimedAt().isBefore(limit))
                 .count();
     }
@@ -318,7 +318,7 @@ public final class RefundPolicy {
         return Duration.between(now, deadline(limit, since));
     }
 
-    // The current call was not made. But if an earlier send may have been executed, the review must say so.
+    // Although the current call was not made, an earlier send may have paid. The review reason is then OUTCOME_UNKNOWN.
     private Decision reviewAfterTimeLimit(Wait wait, Explanation why) {
         return new ManualReview(
                 facts.undeclinedSends().isEmpty()
@@ -332,7 +332,7 @@ public final class RefundPolicy {
         boolean maySend = facts.openSends().isEmpty()
                 || isResendAllowedNow()
                 || (facts.everySendWasDeclined() && !contract.key().resend().storesRefusals());
-        // While a resend is stopped, the first send may have arrived after all, so look that up once it is due.
+        // While a resend keeps being stopped, the unanswered send may arrive after all. Look it up once it no longer can.
         Duration untilLookUp = untilLastLookUp();
         return maySend && (untilLookUp == null || untilLookUp.isPositive()) ? facts.action() : NextAction.RECONCILE;
     }
@@ -340,7 +340,7 @@ public final class RefundPolicy {
     private Decision onUnknown(Unknown unknown) {
         return switch (facts.action()) {
             // A look-up before the visibility delay finds nothing even if the money moved.
-            case SEND -> reconcile(contract.lookup().visibilityDelay(), "outcome unknown: " + unknown.why());
+            case SEND -> lookUpAfter(contract.lookup().visibilityDelay(), "outcome unknown: " + unknown.why());
             case RECONCILE -> onInconclusiveLookUp("the look-up was inconclusive: " + unknown.why());
         };
     }
@@ -348,10 +348,10 @@ public final class RefundPolicy {
     private Decision onInconclusiveLookUp(String text) {
         if (!contract.lookup().findsWithoutId() && facts.openSends().isEmpty()) {
             // No send can have reached the provider, and it has no look-up that could confirm that, so send now.
-            return sendUnsentRefund();
+            return onNothingSent();
         }
         if (facts.hasDeclinedSend()) {
-            // The provider declined an earlier send, and that stands until a look-up finds the refund.
+            // The provider declined an earlier send, so the refund counts as declined until a look-up finds it.
             return onDeclinedButMayBePaid(text);
         }
         if (isUnknownForTooLong()) {
@@ -360,40 +360,40 @@ public final class RefundPolicy {
         if (facts.isLookUpUnsupported()
                 && facts.failoverDoubt() == null
                 && !facts.openSends().isEmpty()) {
-            // No later look-up can answer either. Only a resend can, while the provider remembers the key.
-            return isResendAllowedNow() && resend(text) instanceof Reschedule again
+            // The provider does not support the look-up, so only a resend can reveal the outcome, while it remembers the key.
+            return isResendAllowedNow() && resendOrReview(text) instanceof Reschedule again
                     ? again
                     : review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
-        // If no look-up can find the refund, a resend under the same key asks instead: it gets the provider's stored
-        // reply, or makes the one refund.
+        // If a look-up needs the provider's refund id, resend under the same key instead: that gets the provider's stored
+        // reply, or pays the refund if the earlier send never arrived.
         return !contract.lookup().findsWithoutId() && isResendAllowedNow()
-                ? resend(text)
-                : reconcile(lookUpBackoff(), text);
+                ? resendOrReview(text)
+                : lookUpAfter(lookUpBackoff(), text);
     }
 
     private Decision onNotFound(NotFound notFound) {
         String text = "the provider did not find the refund (" + notFound.how() + ")";
-        Decision afterLostCommits = contract.lookup().findsWithoutId() ? decideAfterLostCommits(text) : null;
-        if (afterLostCommits != null) {
-            return afterLostCommits;
+        Decision lostSendDecision = contract.lookup().findsWithoutId() ? decideIfSendMayBeLost(text) : null;
+        if (lostSendDecision != null) {
+            return lostSendDecision;
         }
         if (facts.openSends().isEmpty()) {
-            return sendUnsentRefund();
+            return onNothingSent();
         }
         if (!contract.lookup().findsWithoutId()) {
-            // Without a look-up that can find this refund, a not-found means nothing.
+            // This provider finds a refund only by its own refund id, so "not found" proves nothing.
             return onInconclusiveLookUp(text);
         }
         if (facts.hasDeclinedSend()) {
             return onDeclinedButMayBePaid("declined");
         }
-        if (!absence.isConfirmed()) {
+        if (!absenceCheck.isConfirmed()) {
             // The refund may not be visible yet, and a resend now could pay twice.
-            return reconcile(absence.untilNextLookUp(now), text + "; too early or too few look-ups to mean anything");
+            return lookUpAfter(absenceCheck.untilNextLookUp(now), text + "; too early or too few look-ups to mean anything");
         }
         // Enough look-ups have found nothing, but a resend is safe only while the provider still remembers the key.
-        return isResendAllowedNow() ? resend(text) : review(ReviewReason.NO_RESEND_GUARANTEE, text);
+        return isResendAllowedNow() ? resendOrReview(text) : review(ReviewReason.NO_RESEND_GUARANTEE, text);
     }
 
     /**
@@ -403,45 +403,45 @@ public final class RefundPolicy {
     private Decision postponeReviewForLastLookUp(ManualReview review) {
         Duration wait = untilLastLookUp();
         // One try is enough, so that a look-up which is stopped again and again cannot put the review off for ever.
-        boolean hasTried = facts.action() == NextAction.RECONCILE
+        boolean hasTriedLastLookUp = facts.action() == NextAction.RECONCILE
                 && wait != null
                 && !facts.calls().getLast().claimedAt().isBefore(now.plus(wait));
-        return wait == null || hasTried || facts.isLookUpUnsupported()
+        return wait == null || hasTriedLastLookUp || facts.isLookUpUnsupported()
                 ? review
-                : reconcile(
+                : lookUpAfter(
                         Backoff.longer(Backoff.MIN_WAIT, wait),
                         review.why().text() + "; a send got no answer, so it is looked up once more");
     }
 
-    /** The time until an unanswered send can no longer arrive; null if no look-up after that is needed or possible. */
+    /** The time until an unanswered send can no longer arrive, when a last look-up is due; null if none is needed or possible. */
     private @Nullable Duration untilLastLookUp() {
         boolean isNeeded = facts.failoverDoubt() == null
                 && contract.lookup().findsWithoutId()
-                && facts.needsLookUpAfterLastSend(this::latestArrival);
+                && facts.needsLookUpAfterLastSend(this::latestArrivalOfSend);
         return isNeeded
                 ? Duration.between(
-                        now, latestArrival(facts.lastUnansweredSendAt().orElseThrow()))
+                        now, latestArrivalOfSend(facts.lastUnansweredSendAt().orElseThrow()))
                 : null;
     }
 
-    /** Sends a refund of which no send can have reached the provider. The fencing token keeps workers with older claims from sending. */
-    private Decision sendUnsentRefund() {
+    /** Decides for a refund of which no send can have reached the provider. The fencing token keeps older claims from sending. */
+    private Decision onNothingSent() {
         String text = "no send can have reached the provider";
-        // If a worker stops before its call, another takes the refund over, looks it up and arrives here. That can
+        // If a worker dies before its send, another takes the refund over, looks it up and arrives here. That can
         // repeat, so it needs backoff and a time limit, or it would loop unnoticed.
         Wait waiting = facts.currentWait();
         if (waiting != null && countStopsAfterTimeLimit(waiting) > 0) {
             return reviewAfterTimeLimit(waiting, Explanation.because(text + "; retried until the time limit"));
         }
-        int repeats = facts.stoppedCalls().size() - 1;
+        int repeats = facts.unsentCallsOfCurrentWait().size() - 1;
         Duration wait = repeats <= 0 ? Duration.ZERO : Backoff.delayAfterTries(repeats);
         return new Reschedule(NextAction.SEND, wait, Explanation.because(text));
     }
 
-    /** Sends again under the same key, because the first send is confirmed absent or cannot be looked up. */
-    private Decision resend(String text) {
-        // Each resend restarts the look-ups, so this cycle needs its own end: the first resend after the time limit for
-        // unknown outcomes is the last.
+    /** For a send that is confirmed absent or cannot be looked up: a resend under the same key, or a review if it is too late for one. */
+    private Decision resendOrReview(String text) {
+        // Resends and look-ups could alternate for ever, so the first resend after the time limit for unknown outcomes
+        // is the last.
         boolean wasLastResend = facts.lastSendBegunAt()
                 .filter(begun -> hasExpired(contract.timeLimits().unknownFor(), facts.timeLimitsStart(), begun))
                 .isPresent();
@@ -457,7 +457,7 @@ public final class RefundPolicy {
                 : review(ReviewReason.NO_RESEND_GUARANTEE, text);
     }
 
-    /** Whether the provider still remembers the key, so that a resend is safe. Checked again just before the send. */
+    /** Whether the provider still remembers the key, so that a resend is safe. {@link SendRules} checks again just before the send. */
     private boolean isResendAllowedNow() {
         return facts.firstSentAt() != null && sinceFirstSend().compareTo(contract.resendWindow()) < 0;
     }
@@ -473,19 +473,19 @@ public final class RefundPolicy {
      */
     private boolean isFailureNewerThanAllSends() {
         return facts.lastSendBegunAt()
-                .map(this::latestArrival)
+                .map(this::latestArrivalOfSend)
                 .filter(facts::isFailureReportedAfter)
                 .isPresent();
     }
 
-    /** For how long the latest send may still arrive. Negative once it cannot; at exactly zero it still can. */
+    /** For how long the latest send may still reach the provider, zero included. Negative once it cannot, or if there was no send. */
     private Duration timeLeftForSendToArrive() {
         return facts.lastSendBegunAt()
-                .map(begun -> Duration.between(now, latestArrival(begun)))
+                .map(begun -> Duration.between(now, latestArrivalOfSend(begun)))
                 .orElse(Duration.ofNanos(-1));
     }
 
-    private Instant latestArrival(Instant sent) {
+    private Instant latestArrivalOfSend(Instant sent) {
         return sent.plus(contract.timeLimits().maxInFlight());
     }
 
@@ -497,7 +497,7 @@ public final class RefundPolicy {
         return hasExpired(limit, since, now);
     }
 
-    /** A limit counts as expired at its exact end. */
+    /** A limit counts as expired at its exact end. False if {@code since} is empty. */
     private boolean hasExpired(Duration limit, Optional<Instant> since, Instant at) {
         return since.filter(start -> !at.isBefore(deadline(limit, start))).isPresent();
     }
@@ -519,10 +519,10 @@ public final class RefundPolicy {
     }
 
     private Duration lookUpBackoff() {
-        return backoff(facts.latestInconclusiveLookUps().size());
+        return backoffAfterTries(facts.latestInconclusiveLookUps().size());
     }
 
-    private Duration backoff(int tries) {
+    private Duration backoffAfterTries(int tries) {
         Duration usual = Backoff.delayAfterTries(tries);
         // Providers without keys lock out an account that calls too often, so they are polled more slowly.
         return contract.looksUpByDifference()
@@ -530,7 +530,7 @@ public final class RefundPolicy {
                 : usual;
     }
 
-    private static Decision reconcile(Duration wait, String text) {
+    private static Decision lookUpAfter(Duration wait, String text) {
         return new Reschedule(NextAction.RECONCILE, wait, Explanation.because(text));
     }
 

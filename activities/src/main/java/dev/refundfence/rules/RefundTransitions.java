@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 /** The state machine: every allowed transition, as an immutable table. {@code docs/reference/state-machine.md} is generated from it. */
 public final class RefundTransitions {
 
-    /** One allowed change of state. {@code from} is null for a new refund. {@code event}: the type of the outgoing event; null for none. */
+    /** An allowed change of state. {@code from} is null for a new refund. {@code event} is the event type to publish; null if none is. */
     public record Row(
             @Nullable RefundState from,
             TransitionCause cause,
             RefundState to,
             @Nullable String event) {}
 
-    private static final String PAID_ANOTHER_WAY = "refund.paid_another_way";
+    private static final String PAID_ANOTHER_WAY_EVENT = "refund.paid_another_way";
 
     private static final List<Row> ROWS = List.of(
             new Row(null, TransitionCause.ACCEPTED, READY, "refund.accepted"),
@@ -44,8 +44,8 @@ public final class RefundTransitions {
             new Row(MANUAL_REVIEW, TransitionCause.BOTH_OWED, READY, null),
             new Row(MANUAL_REVIEW, TransitionCause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
             new Row(MANUAL_REVIEW, TransitionCause.CONFIRM_NOTHING_MOVED, FAILED, "refund.failed"),
-            new Row(MANUAL_REVIEW, TransitionCause.PAID_ANOTHER_WAY, FAILED, PAID_ANOTHER_WAY),
-            new Row(MANUAL_REVIEW, TransitionCause.ALREADY_PAID, FAILED, PAID_ANOTHER_WAY),
+            new Row(MANUAL_REVIEW, TransitionCause.PAID_ANOTHER_WAY, FAILED, PAID_ANOTHER_WAY_EVENT),
+            new Row(MANUAL_REVIEW, TransitionCause.ALREADY_PAID, FAILED, PAID_ANOTHER_WAY_EVENT),
             new Row(SUCCEEDED, TransitionCause.RETURNED, RETURNED, "refund.returned"),
             // Operators correct a closed refund whose real outcome differs from the one that we reported. A new event
             // reports the correction.
@@ -56,17 +56,17 @@ public final class RefundTransitions {
             new Row(SUCCEEDED, TransitionCause.CONFIRM_NOTHING_MOVED, FAILED, "refund.failed"),
             new Row(FAILED, TransitionCause.CONFIRM_NOTHING_MOVED, FAILED, "refund.failed"),
             new Row(RETURNED, TransitionCause.CONFIRM_NOTHING_MOVED, RETURNED, "refund.returned"),
-            new Row(SUCCEEDED, TransitionCause.PAID_ANOTHER_WAY, RETURNED, PAID_ANOTHER_WAY),
-            new Row(FAILED, TransitionCause.PAID_ANOTHER_WAY, FAILED, PAID_ANOTHER_WAY),
-            new Row(RETURNED, TransitionCause.PAID_ANOTHER_WAY, RETURNED, PAID_ANOTHER_WAY),
-            new Row(FAILED, TransitionCause.ALREADY_PAID, FAILED, PAID_ANOTHER_WAY),
-            new Row(RETURNED, TransitionCause.ALREADY_PAID, RETURNED, PAID_ANOTHER_WAY));
+            new Row(SUCCEEDED, TransitionCause.PAID_ANOTHER_WAY, RETURNED, PAID_ANOTHER_WAY_EVENT),
+            new Row(FAILED, TransitionCause.PAID_ANOTHER_WAY, FAILED, PAID_ANOTHER_WAY_EVENT),
+            new Row(RETURNED, TransitionCause.PAID_ANOTHER_WAY, RETURNED, PAID_ANOTHER_WAY_EVENT),
+            new Row(FAILED, TransitionCause.ALREADY_PAID, FAILED, PAID_ANOTHER_WAY_EVENT),
+            new Row(RETURNED, TransitionCause.ALREADY_PAID, RETURNED, PAID_ANOTHER_WAY_EVENT));
 
-    private record Key(@Nullable RefundState from, TransitionCause cause) {}
+    private record StateAndCause(@Nullable RefundState from, TransitionCause cause) {}
 
     // The collector refuses two rows for the same state and cause.
-    private static final Map<Key, Row> TABLE =
-            ROWS.stream().collect(Collectors.toUnmodifiableMap(row -> new Key(row.from(), row.cause()), row -> row));
+    private static final Map<StateAndCause, Row> TABLE =
+            ROWS.stream().collect(Collectors.toUnmodifiableMap(row -> new StateAndCause(row.from(), row.cause()), row -> row));
 
     private RefundTransitions() {}
 
@@ -76,7 +76,7 @@ public final class RefundTransitions {
 
     /** The row for that state and cause. Throws {@link IllegalStateException} if there is none, which is a bug in the calling code. */
     public static Row require(@Nullable RefundState from, TransitionCause cause) {
-        Row row = TABLE.get(new Key(from, cause));
+        Row row = TABLE.get(new StateAndCause(from, cause));
         if (row == null) {
             throw new IllegalStateException(
                     "no transition from " + (from == null ? "nothing" : from.word()) + " by " + cause.word());

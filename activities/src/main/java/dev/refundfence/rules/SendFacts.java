@@ -27,7 +27,7 @@ public record SendFacts(
     /**
      * A worker's exclusive, time-limited right to make one provider call for the refund: a send, or a look-up of its outcome.
      *
-     * @param beginBy the latest time at which its first request may begin
+     * @param beginBy the latest time at which the call's first HTTP request may begin
      * @param hasUnreadEvidence whether the provider has reported something about the refund that we have not evaluated yet. If this claim
      *     is for a look-up, only reports that need no confirmation are considered
      */
@@ -39,7 +39,7 @@ public record SendFacts(
      *
      * @param lacksApproval whether it needs an approval and has none
      * @param neededOperator whether it needed an approval, has been in review, or had to be checked after a database failover
-     * @param overruled the reasons for which it was in review, and despite which operators have ordered it to be sent
+     * @param overruled the stop reasons that brought it to review, and despite which operators have ordered it to be sent
      * @param justDeclined whether the provider declined its last send for an unclear reason, and nothing has explained that since
      */
     public record Refund(
@@ -60,8 +60,8 @@ public record SendFacts(
      * The refund's payment.
      *
      * @param refundWithoutPayment whether the provider has reported refunds without naming their payment, which may be this one
-     * @param read the payment as just fetched from the provider; {@link PaymentRead#NOT_READ} if it was not asked, or the payment has
-     *     changed since
+     * @param read the payment as just fetched from the provider; {@link PaymentRead#NOT_READ} if it was not fetched, or has changed
+     *     since
      */
     public record Payment(
             PaymentBooks books, boolean disputed, RefundWithoutPayment refundWithoutPayment, PaymentRead read) {}
@@ -69,9 +69,9 @@ public record SendFacts(
     /** Whether the provider has reported a refund without naming its payment, so that it may be of this payment. */
     public enum RefundWithoutPayment {
         NONE,
-        /** There is such a refund, but the send need not wait: fetching this payment would list the refund if it belongs here. */
+        /** A refund was reported without its payment, but the send need not wait: fetching this payment lists it if it belongs here. */
         LISTED,
-        /** There is such a refund, and the send must wait until a look-up of that refund names its payment. */
+        /** A refund was reported without its payment, and the send must wait until a look-up of that refund names the payment. */
         AWAITED
     }
 }

@@ -57,12 +57,12 @@ import org.jspecify.annotations.Nullable;
  * <em>read</em> fetches the payment from the provider. A worker takes a leased <em>claim</em> on the refund for each call. A refund that
  * nothing here stops only waits for its due time, or for the rate limit.
  *
- * <p>For example, a caller asks for 30.00, and support has just refunded 30.00 in the provider's dashboard. While only a webhook says so, the
- * row {@code unconfirmedOutflowNote} makes the refund wait. Once the provider has confirmed that money, the row
+ * <p>For example, a caller asks for 30.00, and support has just refunded 30.00 in the provider's dashboard. While only a webhook says so,
+ * the row {@code unconfirmedOutflowNote} makes the refund wait. Once the provider has confirmed that money, the row
  * {@code possibleDuplicateNote} sends the refund to review. The refund's {@code pending_reason} quotes the row's note.
  *
- * <p>The column {@code waits_for} has the stop's name in lower case, or {@code held_} or {@code review_} and the cause. It says
- * {@code provider} if no rule has stopped the refund; while its {@code attempt} is still 0, it then only waits for the rate limit.
+ * <p>The refund's column {@code waits_for} has the {@link StopReason} in lower case, or {@code held_} or {@code review_} plus the cause. It
+ * says {@code provider} if no rule has stopped the refund; with {@code attempt} still 0, that refund only waits for the rate limit.
  *
  * <p>Pure. The {@link SendFacts} are read under the payment's lock, so no other transaction can change them before the send is recorded.
  */
@@ -77,47 +77,47 @@ public final class SendRules {
     private static final int REQUESTS_AFTER_A_LONG_WAIT = 3;
 
     /**
-     * The first row that applies stops the call. {@code anyCall} rows apply to sends and look-ups, and {@code send} rows to sends.
+     * The first row that applies stops the call. {@code onAnyCall} rows apply to sends and look-ups, and {@code onSend} rows to sends.
      * {@code onRead} rows apply once the payment has been read at its provider, and {@code onTotal} rows if that read has the refunded
      * total.
      */
     // spotless:off
     private static final List<Row> TABLE = List.of(
         // Whether the provider can be called now.
-        anyCall(LOOK_UP_FIRST,            SendRules::hasUnreadEvidence,       "new evidence has not been evaluated yet"),
-        anyCall(WRONG_ACCOUNT,            SendRules::isOfAnotherAccount,      "this instance is not configured for the account"),
-        anyCall(LOCKED_OUT,               SendRules::isLockedOut,             "the provider has locked the account out"),
-        send(DAILY_BATCH,                 SendRules::dailyBatchNote),
-        send(TURN_TAKEN,                  SendRules::isOtherRefundInFlight,   "another refund of the payment is in flight"),
-        send(PAUSED,                      SendRules::pauseNote),
+        onAnyCall(LOOK_UP_FIRST,          SendRules::hasUnreadEvidence,       "new evidence has not been evaluated yet"),
+        onAnyCall(WRONG_ACCOUNT,          SendRules::isOfAnotherAccount,      "this instance is not configured for the account"),
+        onAnyCall(LOCKED_OUT,             SendRules::isLockedOut,             "the provider has locked the account out"),
+        onSend(DAILY_BATCH,               SendRules::dailyBatchNote),
+        onSend(TURN_TAKEN,                SendRules::isOtherRefundInFlight,   "another refund of the payment is in flight"),
+        onSend(PAUSED,                    SendRules::pauseNote),
 
         // After a database failover. These come before any row that ends the refund, because a send that the database
         // has lost may have paid it.
-        send(DATABASE_IN_DOUBT,           SendRules::mayDatabaseLackCommits,  "the database may have lost commits"),
-        send(LOOK_UP_FIRST,               SendRules::canLookUpLostSend,       "the database may have lost a send"),
-        send(WEBHOOK_GAP,                 SendRules::isBlockedByWebhookGap,   "webhooks about the payment may have been lost"),
-        send(OTHER_MONEY_UNCONFIRMED,     SendRules::mayLostSendArrive,       "a lost send may still reach the provider"),
-        send(LOST_COMMITS,                SendRules::lostCommitsNote),
-        send(BATCH_CANCELLED,             SendRules::isCancelledAfterSend,    "its batch was cancelled"),
-        send(DATABASE_IN_DOUBT,           SendRules::isCancelRequested,       "it or its batch was cancelled"),
+        onSend(DATABASE_IN_DOUBT,         SendRules::mayDatabaseLackCommits,  "the database may have lost commits"),
+        onSend(LOOK_UP_FIRST,             SendRules::canLookUpLostSend,       "the database may have lost a send"),
+        onSend(WEBHOOK_GAP,               SendRules::isBlockedByWebhookGap,   "webhooks about the payment may have been lost"),
+        onSend(OTHER_MONEY_UNCONFIRMED,   SendRules::mayLostSendArrive,       "a lost send may still reach the provider"),
+        onSend(LOST_COMMITS,              SendRules::lostCommitsNote),
+        onSend(BATCH_CANCELLED,           SendRules::isCancelledAfterSend,    "its batch was cancelled"),
+        onSend(DATABASE_IN_DOUBT,         SendRules::isCancelRequested,       "it or its batch was cancelled"),
 
-        // What the fetched payment shows, as far as it makes the checks of our own records below pointless.
+        // Two findings of the payment's read come early, because they make the checks of our own records pointless.
         onRead(PAYMENT_CURRENCY_DIFFERS,  SendRules::otherCurrencyNote),
         onRead(LOOK_UP_FIRST,             SendRules::listsThisRefund,         "the provider already lists a refund with this key"),
 
         // Our own records of the payment.
-        send(DISPUTE_LOST,                SendRules::hasLostDispute,          "a dispute was lost after the refund was accepted"),
-        send(NOT_APPROVED,                SendRules::lacksApproval,           "the refund awaits its approval"),
-        send(DISPUTED,                    SendRules::isDisputed,              "the payment is disputed"),
-        send(TRANSFER_UNAPPROVED,         SendRules::hasUnapprovedTransfer,   "it may have been paid another way"),
-        send(OTHER_MONEY_UNCONFIRMED,     SendRules::unconfirmedOutflowNote),
-        send(OTHER_MONEY_UNCONFIRMED,     SendRules::areRecordsContradicted,  "a report has put the payment's records in doubt"),
-        send(OTHER_MONEY_UNCONFIRMED,     SendRules::awaitsUnmatchedRefund,   "a refund was reported whose payment is not known yet"),
-        send(OTHER_MONEY_UNCONFIRMED,     SendRules::mayOtherSendArrive,      "another refund's unanswered send may still be paid"),
-        send(EXCEEDS_REFUNDABLE,          SendRules::exceedsRefundable,       "other money has left, and too little of the payment remains"),
-        send(REFUNDED_OUTSIDE,            SendRules::possibleDuplicateNote),
-        send(OTHER_MONEY_UNCONFIRMED,     SendRules::openReplacementNote),
-        send(KEY_TOO_OLD,                 SendRules::isKeyTooOld,             "the provider may have forgotten the key"),
+        onSend(DISPUTE_LOST,              SendRules::hasLostDispute,          "a dispute was lost after the refund was accepted"),
+        onSend(NOT_APPROVED,              SendRules::lacksApproval,           "the refund awaits its approval"),
+        onSend(DISPUTED,                  SendRules::isDisputed,              "the payment is disputed"),
+        onSend(TRANSFER_UNAPPROVED,       SendRules::hasUnapprovedTransfer,   "it may have been paid another way"),
+        onSend(OTHER_MONEY_UNCONFIRMED,   SendRules::unconfirmedOutflowNote),
+        onSend(OTHER_MONEY_UNCONFIRMED,   SendRules::areRecordsContradicted,  "a report has put the payment's records in doubt"),
+        onSend(OTHER_MONEY_UNCONFIRMED,   SendRules::awaitsUnmatchedRefund,   "a refund was reported whose payment is not known yet"),
+        onSend(OTHER_MONEY_UNCONFIRMED,   SendRules::mayOtherSendArrive,      "another refund's unanswered send may still be paid"),
+        onSend(EXCEEDS_REFUNDABLE,        SendRules::exceedsRefundable,      "other money has left, and too little of the payment remains"),
+        onSend(REFUNDED_OUTSIDE,          SendRules::possibleDuplicateNote),
+        onSend(OTHER_MONEY_UNCONFIRMED,   SendRules::openReplacementNote),
+        onSend(KEY_TOO_OLD,               SendRules::isKeyTooOld,             "the provider may have forgotten the key"),
 
         // The rest of what the read of the payment shows. If the read got no answer, the adapter names the reason.
         SendRules::stopIfReadFailed,
@@ -135,9 +135,9 @@ public final class SendRules {
         onTotal(REFUSAL_UNEXPLAINED,      SendRules::wasJustDeclined,         "the last send was declined, and the payment shows no cause"),
 
         // The claim's timing. Last, so that a slow worker does not hide a reason that would stop the next claim too.
-        anyCall(STALLED,                  SendRules::wouldOutlastLease,       "the lease would end during the call"),
-        anyCall(STALLED,                  SendRules::isClaimTooOld,           "the claim is too old for the rate limit that counted it"),
-        send(PAYMENT_UNREAD,              SendRules::mustReadPaymentFirst,    "the payment must be read first"));
+        onAnyCall(STALLED,                SendRules::wouldOutlastLease,       "the lease would end during the call"),
+        onAnyCall(STALLED,                SendRules::isClaimTooOld,           "the claim is too old for the rate limit that counted it"),
+        onSend(PAYMENT_UNREAD,            SendRules::mustReadPaymentFirst,    "the payment must be read first"));
     // spotless:on
 
     /**
@@ -162,8 +162,7 @@ public final class SendRules {
             case TOTAL_DIFFERS -> Effect.RETRY.then(ReviewReason.TOTAL_DIFFERS);
 
             case LOCKED_OUT, DAILY_BATCH, TURN_TAKEN -> Effect.WAIT.then(ReviewReason.PROVIDER_UNREACHABLE);
-            // Such a refund waits without a time limit for operators to accept the lost webhooks, so this review never
-            // happens.
+            // This review never happens: the refund waits without a time limit until operators accept that webhooks may be lost.
             case WEBHOOK_GAP -> Effect.WAIT.then(ReviewReason.LOST_COMMITS);
             case NOT_CAPTURED -> Effect.WAIT.then(ReviewReason.NOT_CAPTURED);
             case OTHER_REFUND_PENDING -> Effect.WAIT.then(ReviewReason.TOTAL_DIFFERS);
@@ -227,7 +226,7 @@ public final class SendRules {
         this.refund = books.refund(facts.refund().id());
     }
 
-    public static @Nullable Refused findStop(SendFacts facts) {
+    public static @Nullable Refused findReasonToStop(SendFacts facts) {
         SendRules rules = new SendRules(facts);
         return TABLE.stream()
                 .map(row -> row.stop(rules))
@@ -275,7 +274,7 @@ public final class SendRules {
         if (contract.capabilities().readsPayment()) {
             return hasEarlierRefunds ? REQUESTS_AFTER_EARLIER_REFUNDS : contract.requestsPerSend();
         }
-        return contract.showsOutflows() && waited.compareTo(READ_PAYMENT_AFTER) > 0 ? REQUESTS_AFTER_A_LONG_WAIT : 1;
+        return contract.canReadRefundsOfPayment() && waited.compareTo(READ_PAYMENT_AFTER) > 0 ? REQUESTS_AFTER_A_LONG_WAIT : 1;
     }
 
     // The conditions of TABLE, in its order. A method named ...Note returns the note, or null if its row does not
@@ -296,13 +295,13 @@ public final class SendRules {
     private @Nullable String dailyBatchNote() {
         return contract()
                         .account()
-                        .timeUntilBatchEnds(facts.now(), contract().longestCall())
+                        .timeUntilBatchEnds(facts.now(), contract().longestCallTimeout())
                         .isPositive()
                 ? "the provider's daily batch runs " + contract().account().dailyBatch()
                 : null;
     }
 
-    // A refund whose send the database may have lost does not wait here, because it must be looked up first.
+    // False if the database may have lost a send of this refund: it must be looked up first, and so must not wait for the other.
     private boolean isOtherRefundInFlight() {
         return books.isBlockedByRefundInFlight(refund) && !trust.mayHaveLostSend();
     }
@@ -315,9 +314,9 @@ public final class SendRules {
         return trust.check() != DatabaseTrust.LossCheck.PASSED;
     }
 
-    // A failover that loses webhooks can also lose an operation key. For example, a caller tells us of a refund of
-    // 30.00 by its old system, and later adds that refund's key. If the key is lost, a request under it would pay
-    // again.
+    // The second condition: a failover that loses webhooks can also lose an operation key. For example, a caller tells us
+    // of a refund of 30.00 by its old system, and later adds that refund's key. If the key is lost, a request under it
+    // would pay again.
     private boolean isBlockedByWebhookGap() {
         return trust.isBlockedByWebhookGap(contract())
                 || (trust.hasWebhookGap() && books.suspects(refund).mayRepeatDeclaredRefund());
@@ -336,8 +335,8 @@ public final class SendRules {
 
     private @Nullable String lostCommitsNote() {
         Instant repeatsSince = trust.lostRequestsSince();
-        // If a possible duplicate payout stops this send anyway, a later row causes a review. Skip this check then, so
-        // that operators need to decide only once.
+        // The search for a replacement is skipped if the row possibleDuplicateNote will cause a review anyway, so that
+        // operators need to decide only once.
         if (repeatsSince != null && !isOverruled(LOST_COMMITS) && possibleDuplicateNote() == null) {
             PaymentBooks.Refund other = books.suspects(refund).replacementSince(repeatsSince);
             if (other != null) {
@@ -360,26 +359,26 @@ public final class SendRules {
                 : null;
     }
 
-    // Only a refund that was never sent can become "cancelled". If its batch is cancelled after a send, it fails.
+    // Only a refund that was never sent can become "cancelled". If its batch is cancelled after a send, it fails instead.
     private boolean isCancelledAfterSend() {
         return isCancelRequested() && refund.batch() != null && refund.sent();
     }
 
-    // Stopping the send is enough: the next claim sees the cancel request and closes the refund.
+    // This row only stops the send. The next try to claim the refund sees the cancel request and closes it.
     private boolean isCancelRequested() {
         return facts.refund().cancelRequested();
     }
 
     private @Nullable String otherCurrencyNote() {
-        return read().captured().currency().equals(books.captured().currency()) ? null : capturedDiffersNote();
+        return fetchedPayment().captured().currency().equals(books.captured().currency()) ? null : capturedDiffersNote();
     }
 
     private boolean listsThisRefund() {
-        return read().coverage() == RefundCoverage.CONTAINS_THIS_REFUND;
+        return fetchedPayment().coverage() == RefundCoverage.CONTAINS_THIS_REFUND;
     }
 
-    // A lost dispute stops the refund even if the rest of the payment would cover it, because a customer who waits for
-    // a refund often disputes that very amount.
+    // A dispute that was lost after we accepted the refund stops it even if the rest of the payment would cover it,
+    // because a customer who waits for a refund often disputes that very amount.
     private boolean hasLostDispute() {
         return books.suspects(refund).hasLostDisputeSinceAcceptance();
     }
@@ -420,7 +419,7 @@ public final class SendRules {
     }
 
     private boolean exceedsRefundable() {
-        return books.sums().excess() > 0;
+        return books.balance().excess() > 0;
     }
 
     // In short (Suspects has the exact rule): confirmed money that reached the customer in another way stops this
@@ -446,7 +445,7 @@ public final class SendRules {
                 .orElse(null);
     }
 
-    // Checked here, because backoff, the queue and pauses can delay a resend for any time after it was decided.
+    // RefundPolicy checks the key's age when it decides on a resend, but backoff, the queue and pauses can delay that for any time.
     private boolean isKeyTooOld() {
         return history.isKeyTooOld(contract(), facts.now());
     }
@@ -458,13 +457,13 @@ public final class SendRules {
     }
 
     private boolean showsOpenDispute() {
-        return read().disputeOpen();
+        return fetchedPayment().disputeOpen();
     }
 
     // Example: the caller registered 100.00, but the provider has captured 60.00. Operators may still have a refund of
     // 30.00 sent, but not one of 70.00.
     private @Nullable String capturedLessNote() {
-        long captured = read().captured().minor();
+        long captured = fetchedPayment().captured().minor();
         return captured < books.captured().minor() && (captured < refund.amountMinor() || !isOverruled(CAPTURED_LESS))
                 ? capturedDiffersNote()
                 : null;
@@ -473,41 +472,41 @@ public final class SendRules {
     // Operators can have an unsupported payment refunded anyway, unless it is split with a seller: only the account's
     // settings can say who bears such a refund.
     private @Nullable String unsupportedNote() {
-        return read().split() != PaymentRead.Split.NONE || !isOverruled(PAYMENT_UNSUPPORTED)
-                ? read().unsupportedReason()
+        return fetchedPayment().split() != PaymentRead.Split.NONE || !isOverruled(PAYMENT_UNSUPPORTED)
+                ? fetchedPayment().unsupportedReason()
                 : null;
     }
 
     private boolean showsUnexplainedRefunds() {
-        return read().total() == null
-                && read().coverage() == RefundCoverage.UNEXPLAINED
+        return fetchedPayment().total() == null
+                && fetchedPayment().coverage() == RefundCoverage.UNEXPLAINED
                 && !isOverruled(REFUNDS_UNEXPLAINED);
     }
 
     private @Nullable String capturedMoreNote() {
-        return read().captured().minor() > books.captured().minor() && !isOverruled(CAPTURED_MORE)
+        return fetchedPayment().captured().minor() > books.captured().minor() && !isOverruled(CAPTURED_MORE)
                 ? capturedDiffersNote()
                 : null;
     }
 
     private boolean awaitsCapture() {
-        return readTotal().capture() == Capture.AWAITED;
+        return refundedTotal().capture() == Capture.AWAITED;
     }
 
     private boolean willNotBeCaptured() {
-        return readTotal().capture() == Capture.ENDED;
+        return refundedTotal().capture() == Capture.ENDED;
     }
 
     private boolean showsPendingRefund() {
-        return readTotal().pending();
+        return refundedTotal().pending();
     }
 
     private @Nullable String totalDiffersNote() {
         String currency = books.captured().currency();
         long booked = DifferenceRules.expectedTotal(books);
-        return readTotal().minor() == booked
+        return refundedTotal().minor() == booked
                 ? null
-                : "the provider shows " + new Money(readTotal().minor(), currency) + " as refunded, and our records "
+                : "the provider shows " + new Money(refundedTotal().minor(), currency) + " as refunded, and our records "
                         + new Money(booked, currency);
     }
 
@@ -530,10 +529,10 @@ public final class SendRules {
         return facts.now().isAfter(facts.claim().beginBy().plus(timeForRead));
     }
 
-    // Some providers' payments are fetched before every send; the others' only if somebody may have refunded by hand.
+    // At some providers we fetch the payment before every send; at others only if somebody may have refunded it by hand.
     private boolean mustReadPaymentFirst() {
         return facts.payment().read().equals(PaymentRead.NOT_READ)
-                && (contract().capabilities().readsPayment() || (contract().showsOutflows() && mayBePaidByHand()));
+                && (contract().capabilities().readsPayment() || (contract().canReadRefundsOfPayment() && mayBePaidByHand()));
     }
 
     private boolean mayBePaidByHand() {
@@ -549,7 +548,7 @@ public final class SendRules {
     }
 
     private String capturedDiffersNote() {
-        return "the provider has captured " + read().captured() + ", but the payment is registered with "
+        return "the provider has captured " + fetchedPayment().captured() + ", but the payment is registered with "
                 + books.captured();
     }
 
@@ -561,12 +560,12 @@ public final class SendRules {
         return Objects.requireNonNull(facts.contract(), "an earlier row stops the call");
     }
 
-    private Described read() {
+    private Described fetchedPayment() {
         return (Described) facts.payment().read();
     }
 
-    private RefundedTotal readTotal() {
-        return Objects.requireNonNull(read().total());
+    private RefundedTotal refundedTotal() {
+        return Objects.requireNonNull(fetchedPayment().total());
     }
 
     private interface Row {
@@ -574,31 +573,31 @@ public final class SendRules {
         Refused stop(SendRules rules);
     }
 
-    private interface Note {
+    private interface NoteIfStopped {
         @Nullable
         String of(SendRules rules);
     }
 
-    private static Row row(Predicate<SendRules> applies, StopReason reason, Note note) {
+    private static Row row(Predicate<SendRules> applies, StopReason reason, NoteIfStopped note) {
         return rules -> {
             String text = applies.test(rules) ? note.of(rules) : null;
             return text == null ? null : new Refused(reason, text);
         };
     }
 
-    private static Row anyCall(StopReason reason, Predicate<SendRules> applies, String note) {
+    private static Row onAnyCall(StopReason reason, Predicate<SendRules> applies, String note) {
         return row(applies, reason, rules -> note);
     }
 
-    private static Row send(StopReason reason, Note note) {
+    private static Row onSend(StopReason reason, NoteIfStopped note) {
         return row(SendRules::isSend, reason, note);
     }
 
-    private static Row send(StopReason reason, Predicate<SendRules> applies, String note) {
-        return send(reason, rules -> applies.test(rules) ? note : null);
+    private static Row onSend(StopReason reason, Predicate<SendRules> applies, String note) {
+        return onSend(reason, rules -> applies.test(rules) ? note : null);
     }
 
-    private static Row onRead(StopReason reason, Note note) {
+    private static Row onRead(StopReason reason, NoteIfStopped note) {
         return row(rules -> rules.facts.payment().read() instanceof Described, reason, note);
     }
 
@@ -606,8 +605,8 @@ public final class SendRules {
         return onRead(reason, rules -> applies.test(rules) ? note : null);
     }
 
-    private static Row onTotal(StopReason reason, Note note) {
-        return onRead(reason, rules -> rules.read().total() == null ? null : note.of(rules));
+    private static Row onTotal(StopReason reason, NoteIfStopped note) {
+        return onRead(reason, rules -> rules.fetchedPayment().total() == null ? null : note.of(rules));
     }
 
     private static Row onTotal(StopReason reason, Predicate<SendRules> applies, String note) {

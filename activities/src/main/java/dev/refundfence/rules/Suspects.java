@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Suspects(PaymentBooks books, Refund refund) {
 
-    /** The outflows that may already have paid what this refund asks for, so that an operator must look before it is sent. */
+    /** The outflows that may already have paid what this refund asks for, so that an operator must review it before it is sent. */
     public List<Outflow> outflowsBlockingSend() {
         // After a refund of the payment has ended unpaid, this one may be its retry, even with another amount.
         boolean mayRetryUnpaidRefund = books.refunds().stream().anyMatch(Refund::endedUnpaid);
@@ -22,43 +22,43 @@ public record Suspects(PaymentBooks books, Refund refund) {
         Instant firstAsked = books.firstRequestedAt(refund);
         // A dispute stops the send whatever its amount, as the bank may convert the amount or take back only a part.
         return outflowsBlockingTransfer().stream()
-                // Ignore this refund's own outflow that operators have dismissed. As long as it may have been paid, a
-                // resend keeps the same idempotency key, so the provider would not pay again.
+                // Ignore an outflow of this very refund that operators have dismissed as unpaid. While it may have been
+                // paid after all, a resend keeps the same idempotency key, so the provider would not pay again.
                 .filter(outflow -> outflow.lowersBalance() || !Objects.equals(outflow.paysRefundId(), refund.id()))
-                .filter(outflow -> !isSendOfSameBatch(outflow))
+                .filter(outflow -> !paysOtherLineOfSameBatch(outflow))
                 .filter(outflow -> mayRetryUnpaidRefund
                         || outflow.kind() == Outflow.Kind.DISPUTE
                         || (books.isBookedPayout(outflow) && outflow.isPending())
                         || books.countedMinor(outflow) == refund.amountMinor()
                         || outflow.mayIncludeRefundOf(refund.amountMinor())
-                        || books.outflowsOf(refund).stream()
+                        || books.unreversedOutflowsOf(refund).stream()
                                 .anyMatch(own -> books.countedMinor(own) == books.countedMinor(outflow))
                         || !outflow.predates(firstAsked))
                 .toList();
     }
 
-    private boolean isSendOfSameBatch(Outflow outflow) {
-        Refund other = outflow.paysRefundId() == null ? null : books.find(outflow.paysRefundId());
+    private boolean paysOtherLineOfSameBatch(Outflow outflow) {
+        Refund other = outflow.paysRefundId() == null ? null : books.findRefund(outflow.paysRefundId());
         return other != null
                 && other.id() != refund.id()
                 && refund.isOfSameBatchAs(other)
                 && outflow.lowersBalance()
                 && other.isOrdinaryPayout(outflow, books.countedMinor(outflow))
-                && books.outflowsOf(other).size() == 1;
+                && books.unreversedOutflowsOf(other).size() == 1;
     }
 
-    /** The outflows that may already have paid what this refund asks for, so that an operator must look before a bank transfer. */
+    /** The outflows that may already have paid this refund, so that an operator must review them before paying it by bank transfer. */
     public List<Outflow> outflowsBlockingTransfer() {
         Stream<Outflow> dismissed = books.outflows().stream().filter(Outflow::isDismissedButShownPaid);
         return Stream.concat(
                         dismissed,
                         books.outflowsBeyondOwnSends().filter(outflow -> outflow.isConfirmed() && !outflow.isHistory()))
-                .filter(outflow -> !isAlsoOwed(outflow))
+                .filter(outflow -> !isOwedInAdditionTo(outflow))
                 .toList();
     }
 
     /**
-     * Whether the caller has declared a refund of this amount by another system without its operation key, so that it may be this refund.
+     * Whether the caller has told us that another system refunded this amount, but gave no operation key, so this refund may repeat that.
      */
     boolean mayRepeatDeclaredRefund() {
         return books.outflows().stream()
@@ -87,23 +87,23 @@ public record Suspects(PaymentBooks books, Refund refund) {
         return books.refunds().stream()
                 .filter(refund::mayBeRepeatedBy)
                 .filter(other -> !other.state().isClosed() || other.isReportedToCallerAsPaid())
-                .filter(other -> !isAlsoOwed(other))
+                .filter(other -> !isOwedInAdditionTo(other))
                 .toList();
     }
 
     /** The confirmed outflows that operators may name when they decide that this refund was already paid. */
-    public List<Outflow> candidatePayouts() {
+    public List<Outflow> outflowsThatMayHavePaid() {
         return Stream.concat(
                         outflowsBlockingTransfer().stream(),
-                        possibleDuplicates().stream().flatMap(later -> books.outflowsOf(later).stream()))
+                        possibleDuplicates().stream().flatMap(later -> books.unreversedOutflowsOf(later).stream()))
                 .filter(outflow -> outflow.isConfirmed() && !Objects.equals(outflow.paysRefundId(), refund.id()))
                 .distinct()
                 .toList();
     }
 
     /**
-     * The open refunds without an outflow that operators may have requested in place of a failed one. This refund may be the caller's own
-     * retry of that failed one, so it waits for them. If it is such a replacement itself, it waits only for older ones.
+     * The open, unpaid refunds that operators may have requested in place of a refused or failed one. This refund may be the caller's own
+     * retry of the same, so it waits for them. If an operator requested this refund as a replacement too, it waits only for older ones.
      */
     public List<Refund> openReplacements() {
 
@@ -111,17 +111,17 @@ public record Suspects(PaymentBooks books, Refund refund) {
                 .filter(other -> !other.state().isClosed())
                 .filter(other -> other.id() != refund.id()
                         && books.mayReplaceUnpaidRequest(other)
-                        && books.outflowsOf(other).isEmpty())
+                        && books.unreversedOutflowsOf(other).isEmpty())
                 .filter(other -> other.id() < refund.id() || !books.mayReplaceUnpaidRequest(refund))
                 .filter(other -> !refund.isOfSameBatchAs(other))
-                .filter(other -> !isAlsoOwed(other))
+                .filter(other -> !isOwedInAdditionTo(other))
                 .toList();
     }
 
     /** Those of {@link #possibleDuplicates} that stop this send, because its requester or approver may not know of them. */
     public List<Refund> refundsBlockingSend() {
         return possibleDuplicates().stream()
-                .filter(other -> !refund.isOfSameBatchAs(other) && stopsSend(other))
+                .filter(other -> !refund.isOfSameBatchAs(other) && blocksThisSend(other))
                 .toList();
     }
 
@@ -129,9 +129,9 @@ public record Suspects(PaymentBooks books, Refund refund) {
      * The refund with which the caller may have replaced this one, if a database failover has lost our refusal of this one; null if there
      * is none. Needs all refunds loaded.
      *
-     * <p>For example, a request for 30.00 is refused, and the caller asks again under a new key. A failover loses both, and the caller repeats
-     * both. Nothing shows that the first was refused. So of two refunds of the same amount, only one is sent without a review: the one that
-     * is already sent, or else the later one. A refund that was paid without a recorded send is a possible replacement whatever its amount.
+     * <p>For example, a request for 30.00 is refused, and the caller asks again under a new key. A failover loses both, and the caller
+     * repeats both. Nothing shows that the first was refused. So of two refunds of the same amount, only one is sent without a review: the
+     * one that is already sent, or else the later one. A refund paid without a recorded send may be a replacement whatever its amount.
      *
      * @param since the start of the period whose commits may be lost. An older refund is no replacement, because the refusal before it
      *     would have survived too
@@ -142,46 +142,46 @@ public record Suspects(PaymentBooks books, Refund refund) {
                 : books.refunds().stream()
                         .filter(other ->
                                 other.id() != refund.id() && !other.acceptedAt().isBefore(since))
-                        .filter(other -> mayReplaceThisRefund(other) && !isAlsoOwed(other))
-                        .filter(other -> books.outflowsOf(other).stream().noneMatch(this::isAlsoOwed))
+                        .filter(other -> mayReplaceThisRefund(other) && !isOwedInAdditionTo(other))
+                        .filter(other -> books.unreversedOutflowsOf(other).stream().noneMatch(this::isOwedInAdditionTo))
                         .findFirst()
                         .orElse(null);
     }
 
     private boolean mayReplaceThisRefund(Refund other) {
         boolean isPaid =
-                other.isReportedToCallerAsPaid() || !books.outflowsOf(other).isEmpty();
+                other.isReportedToCallerAsPaid() || !books.unreversedOutflowsOf(other).isEmpty();
         boolean goesFirst = !other.state().isClosed() && (other.sent() || other.id() > refund.id());
         return other.amountMinor() == refund.amountMinor() ? isPaid || goesFirst : isPaid && !other.sent();
     }
 
-    private boolean stopsSend(Refund other) {
+    private boolean blocksThisSend(Refund other) {
         boolean mayBePaid = other.sent()
                 || other.isReportedToCallerAsPaid()
-                || !books.outflowsOf(other).isEmpty();
+                || !books.unreversedOutflowsOf(other).isEmpty();
         if (!refund.byOperator()) {
-            // This is the caller's refund. An operator's refund stops it if that is newer, has the same amount, or had
-            // not succeeded when the caller asked, so that the caller cannot have known of it.
+            // The caller requested this refund. An operator's refund that may be paid stops it if that is newer, has the
+            // same amount, or had not succeeded when the caller asked, so that the caller cannot have known of it.
             return other.byOperator()
                     && mayBePaid
                     && (other.id() > refund.id()
                             || other.amountMinor() == refund.amountMinor()
                             || isOpenOrPaidAfterRequest(other));
         }
-        Long shown = refund.newestIdShownToApprover();
+        Long newestIdShown = refund.newestIdShownToApprover();
         // A line of an uploaded file gets its refund id only after the file's approval. So a refund that the approver
         // was not shown can have a lower id than the line.
-        boolean isUnseenByApprover = refund.batch() != null && shown != null && shown < other.id();
+        boolean isUnseenByApprover = refund.batch() != null && newestIdShown != null && newestIdShown < other.id();
         if (other.id() < refund.id() && !isUnseenByApprover) {
             return mayBePaid
                     && !books.mayReplaceUnpaidRequest(other)
                     && (refund.newestIdShownToApprover() == null || books.followsUnpaidRequest(other));
         }
-        // This is an operator's refund. Another that its approver was not shown stops it even while unsent, because
-        // both sends could begin at once. The exception is an unsent refund that waits for this one: another
-        // operator's, or one that this refund stops. Otherwise each would wait for the other.
+        // An operator requested this refund. If its approver was not shown the other refund, that stops this send even
+        // while it is unsent, because both sends could begin at once. The exception is an unsent other refund that waits
+        // for this one, because it is an operator's too or this refund stops it. Otherwise each would wait for the other.
         boolean otherGivesWay = other.byOperator() || books.mayReplaceUnpaidRequest(refund) || refund.sent();
-        return shown != null && shown < other.id() && (mayBePaid || !otherGivesWay);
+        return newestIdShown != null && newestIdShown < other.id() && (mayBePaid || !otherGivesWay);
     }
 
     private boolean isOpenOrPaidAfterRequest(Refund other) {
@@ -189,11 +189,11 @@ public record Suspects(PaymentBooks books, Refund refund) {
         return !other.state().isClosed() || (booking != null && booking.at().isAfter(books.firstRequestedAt(refund)));
     }
 
-    private boolean isAlsoOwed(Outflow outflow) {
+    private boolean isOwedInAdditionTo(Outflow outflow) {
         return books.isAlsoOwed(refund, answer -> answer.isAboutOutflow(outflow));
     }
 
-    private boolean isAlsoOwed(Refund other) {
+    private boolean isOwedInAdditionTo(Refund other) {
         return books.isAlsoOwed(refund, answer -> answer.isAboutRefund(other));
     }
 }

@@ -14,20 +14,20 @@ import java.time.temporal.ChronoUnit;
  */
 public record TokenBucket(double perSecond, double permits) {
 
-    // The bucket holds this many seconds of permits, so none is wasted if the loop that starts calls is this late.
+    // The bucket holds at most this many seconds' worth of permits, so the loop that starts calls can be that late and waste none.
     private static final double BURST_SECONDS = 0.3;
 
     // The debt is capped, which bounds the wait after operators have raised a very low limit or the clock was set back.
     private static final double DEBT_CAP_SECONDS = 10;
-    // The debt may always reach this many permits. At 0.2 requests a second, ten seconds are only two permits, and one
-    // refund can need more.
+    // The cap on the debt is at least this many permits. At 0.2 requests a second, ten seconds are only two permits, and
+    // one refund can need more.
     private static final double MIN_DEBT_CAP_PERMITS = 5;
 
     private static final double MICROS_PER_SECOND = 1e6;
 
-    /** The bucket at {@code now}, if all permits up to the stored time {@code paidUntil} are used. */
-    public static TokenBucket restore(double perSecond, Instant paidUntil, Instant now) {
-        double seconds = ChronoUnit.MICROS.between(paidUntil, now) / MICROS_PER_SECOND;
+    /** The bucket at {@code now}, if all permits up to the stored time {@code usedUntil} are used. */
+    public static TokenBucket restore(double perSecond, Instant usedUntil, Instant now) {
+        double seconds = ChronoUnit.MICROS.between(usedUntil, now) / MICROS_PER_SECOND;
         return new TokenBucket(
                 perSecond, Math.clamp(seconds * perSecond, -debtCap(perSecond), BURST_SECONDS * perSecond));
     }
@@ -46,7 +46,7 @@ public record TokenBucket(double perSecond, double permits) {
         return Math.max(DEBT_CAP_SECONDS * perSecond, MIN_DEBT_CAP_PERMITS);
     }
 
-    /** After taking that many permits; a negative number returns permits. */
+    /** The bucket after {@code taken} permits are used; a negative number gives permits back. */
     public TokenBucket minus(double taken) {
         return new TokenBucket(perSecond, Math.min(permits - taken, BURST_SECONDS * perSecond));
     }

@@ -16,11 +16,11 @@ public enum TransitionCause implements LowerCaseEnum {
     COMPLETED,
     /** The worker released its claim until the refund's next call is due. */
     RESCHEDULED,
-    /** The provider confirmed that no money moved and none will. */
+    /** No money moved and none will: the provider declined or failed the refund, or a rule such as a lost dispute forbids sending it. */
     FAILED,
-    /** The rules cannot decide, so an operator must. */
+    /** {@link RefundPolicy} cannot decide what happens to the refund, so an operator must. */
     REVIEW,
-    /** The requesting service cancelled the refund before any send began. */
+    /** The refund or its batch was cancelled, or an operator rejected it. No send had begun, or operators confirmed that none paid. */
     CANCELLED,
     /** During a review the provider reported something new, or the payment's registration was changed, so the refund is looked up again. */
     REOPENED,

@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
  * Why a refund's calls do not reach the provider, and since when by the database's clock. If the wait outlasts its time limit, the refund
  * goes to manual review.
  *
- * <p>For example, the provider is unreachable from 10:00, and the refund goes to review a day later. Operators release it, which ends that
+ * <p>For example, the provider is unreachable from 10:00, and the refund goes to review a day later. Operators retry it, which ends that
  * wait. If the next send gets one 429, a new wait begins, with a whole day of retries.
  */
 public record Wait(StopReason cause, Instant since) {
 
     /**
-     * The refund's wait after this attempt to call the provider; null if it has none.
+     * The refund's wait after this attempt to call the provider; null if the refund is not waiting then.
      *
      * @param hasOpenSend whether a send may have reached the provider. If none has, a look-up that gets through does not end the wait,
      *     because the refund has still to be sent
@@ -40,8 +40,7 @@ public record Wait(StopReason cause, Instant since) {
     private static int priority(StopReason cause) {
         return switch (cause) {
             case DAILY_BATCH, LOCKED_OUT, TURN_TAKEN, WEBHOOK_GAP -> 0;
-            // SendRules checks these three in this order, so a stop by a later one proves that the earlier ones are
-            // over.
+            // SendRules checks the next three causes in this order, so a stop by a later one proves that the earlier ones are over.
             case NOT_CAPTURED -> 2;
             case OTHER_REFUND_PENDING -> 3;
             case TOTAL_DIFFERS -> 4;

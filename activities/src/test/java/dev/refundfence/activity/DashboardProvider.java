@@ -144,7 +144,7 @@ class DashboardProvider implements ProviderGateway {
     public ProviderResult find(String id) {
         return withId(id) == null
                 ? new ProviderResult(new ProviderOutcome.NotFound("by its id"), null)
-                : ProviderResult.found(id, event(withId(id), Form.FULL));
+                : ProviderResult.fromFoundRefund(id, event(withId(id), Form.FULL));
     }
 
     static ProviderResult silence() {

@@ -80,7 +80,7 @@ class LostKeyRenewalTest {
         sendAgainDespiteTheLoss();
 
         passes("8 DAY");
-        fake.forgetKeys();
+        fake.forgetIdempotencyKeys();
         work();
 
         isPaidOnce();
@@ -99,7 +99,7 @@ class LostKeyRenewalTest {
         work();
 
         passes("4 DAY");
-        fake.forgetKeys();
+        fake.forgetIdempotencyKeys();
         work();
         assertThat(reviewReason()).isEqualTo("outcome_unknown");
         ResolutionAnswer answer = sendAgain();
@@ -120,7 +120,7 @@ class LostKeyRenewalTest {
         assertThat(reviewReason()).isEqualTo("insufficient_balance");
 
         passes("8 DAY");
-        fake.forgetKeys();
+        fake.forgetIdempotencyKeys();
         topUp();
 
         isPaidOnce();
@@ -148,7 +148,7 @@ class LostKeyRenewalTest {
         }
 
         passes("3 DAY");
-        fake.forgetKeys();
+        fake.forgetIdempotencyKeys();
         ResolutionAnswer answer = sendAgain();
         work();
 
@@ -180,7 +180,7 @@ class LostKeyRenewalTest {
     void a_long_wait_before_the_only_loss_does_not_age_the_lost_keys(boolean isPaidAlready) throws IOException {
         refusedByAdyen();
         passes("8 DAY");
-        fake.forgetKeys();
+        fake.forgetIdempotencyKeys();
         fake.topUp(payment);
         if (isPaidAlready) {
             paidByLostSendUnderKey(2);
@@ -213,7 +213,7 @@ class LostKeyRenewalTest {
         sendAgainDespiteTheLoss();
 
         passes("8 DAY");
-        fake.forgetKeys();
+        fake.forgetIdempotencyKeys();
         work();
 
         isPaidOnce();
@@ -238,7 +238,7 @@ class LostKeyRenewalTest {
         }
         restore();
         passes("2 DAY");
-        fake.forgetKeys();
+        fake.forgetIdempotencyKeys();
 
         decide(Resolution.LOOK_UP_AGAIN);
         work();

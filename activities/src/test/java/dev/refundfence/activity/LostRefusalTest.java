@@ -92,7 +92,7 @@ class LostRefusalTest {
     void a_send_that_pays_after_stripe_has_forgotten_its_refusal_is_not_repeated_under_a_new_key() {
         work();
         topUp();
-        stripe.forgetKeys();
+        stripe.forgetIdempotencyKeys();
         stripe.injectFaults(payment, REPLY_IS_LOST);
         stripe.beforeAnswering(payment, () -> stripe.hideRefunds(payment, 3));
 

@@ -204,7 +204,7 @@ class OutsideRefundsTest {
         var foreign = new ReportedRefund("re-foreign", List.of("other"), new Money(3_000, "EUR"), Status.SUCCEEDED);
         books.lookUp();
         books.tell(ProviderEvent.changed("thin", "re-foreign"));
-        scripted = ProviderGateway.ProviderResult.found(
+        scripted = ProviderGateway.ProviderResult.fromFoundRefund(
                 "re-foreign",
                 new ProviderEvent(
                         "",

@@ -27,7 +27,7 @@ import dev.refundfence.store.database.RollingScan;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.operations.ConsistencyCheck;
 import dev.refundfence.store.operations.PersonalContent;
-import dev.refundfence.store.operations.PersonalContent.Answer;
+import dev.refundfence.store.operations.PersonalContent.ErasureResult;
 import dev.refundfence.store.query.AuditLog;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Approver;
@@ -82,7 +82,7 @@ class PersonalContentTest {
         Map<String, List<Object>> before = columns();
         assertThat(columnsWithTheName()).isEqualTo(OF_A_PAYMENT);
 
-        payments.forEach(payment -> assertThat(erase(payment)).isInstanceOf(Answer.Erased.class));
+        payments.forEach(payment -> assertThat(erase(payment)).isInstanceOf(ErasureResult.Erased.class));
 
         assertThat(columnsWithTheName()).isEmpty();
         assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
@@ -99,9 +99,9 @@ class PersonalContentTest {
         ValidRefundRequest erased = paid();
         ValidRefundRequest other = paid();
 
-        assertThat(erase(erased.paymentId())).isEqualTo(new Answer.Erased(2));
-        assertThat(erase(erased.paymentId())).isEqualTo(new Answer.Erased(0));
-        assertThat(erase("no-such-payment")).isEqualTo(new Answer.UnknownPayment());
+        assertThat(erase(erased.paymentId())).isEqualTo(new ErasureResult.Erased(2));
+        assertThat(erase(erased.paymentId())).isEqualTo(new ErasureResult.Erased(0));
+        assertThat(erase("no-such-payment")).isEqualTo(new ErasureResult.UnknownPayment());
 
         assertThat(store.rows.job(store.rows.jobId(other.key())).getReason()).isEqualTo(NAME);
         assertThat(new AuditLog(store.transactions)
@@ -189,7 +189,7 @@ class PersonalContentTest {
         assertIsKept(payment);
 
         batches.runAndSend();
-        assertThat(erase(payment)).isInstanceOf(Answer.Erased.class);
+        assertThat(erase(payment)).isInstanceOf(ErasureResult.Erased.class);
         assertThat(batches.payouts("k-1")).isOne();
         assertThat(batches.lines(batch).getFirst().cells()).containsExactly("k-1");
     }
@@ -201,7 +201,7 @@ class PersonalContentTest {
         batches.approved(List.of(line("k-1", payment), line("k-1", payment)));
         batches.runAndSend();
 
-        assertThat(erase(payment)).isInstanceOf(Answer.Erased.class);
+        assertThat(erase(payment)).isInstanceOf(ErasureResult.Erased.class);
 
         assertThat(columnsWithTheName()).isEmpty();
     }
@@ -218,7 +218,7 @@ class PersonalContentTest {
         batches.checkUploads();
         store.rows.execute("UPDATE batches SET state = 'cancelled', ended_at = UTC_TIMESTAMP(6)");
 
-        assertThat(erase(payment)).isEqualTo(new Answer.Erased(1));
+        assertThat(erase(payment)).isEqualTo(new ErasureResult.Erased(1));
 
         assertThat(columns().get("batch_lines.cells")).containsExactly("[]", "[\"" + payment + "0\",\"" + NAME + "\"]");
     }
@@ -229,7 +229,7 @@ class PersonalContentTest {
         // As when a failover has lost its send, and operators book the payout later.
         store.rows.execute("UPDATE refund_jobs SET failure_code = NULL");
 
-        assertThat(erase(refund.paymentId())).isInstanceOf(Answer.Erased.class);
+        assertThat(erase(refund.paymentId())).isInstanceOf(ErasureResult.Erased.class);
 
         assertThat(columnsWithTheName()).isEmpty();
     }
@@ -257,13 +257,13 @@ class PersonalContentTest {
     private void assertIsKept(String payment) {
         long before = names();
 
-        assertThat(erase(payment)).isEqualTo(new Answer.InUse());
+        assertThat(erase(payment)).isEqualTo(new ErasureResult.InUse());
         content.eraseNextExpired();
 
         assertThat(names()).isPositive().isEqualTo(before);
     }
 
-    private Answer erase(String payment) {
+    private ErasureResult erase(String payment) {
         return content.erase(SHOP.value(), payment, "bob", "ticket 4711");
     }
 

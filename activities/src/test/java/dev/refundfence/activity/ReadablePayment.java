@@ -125,7 +125,7 @@ abstract class ReadablePayment {
             ProviderEvent told = found.reports().getFirst();
             var reply =
                     new Reply("found", null, "{}", null, null, new PaymentHint(List.of(name), totalSeenByFind), null);
-            return ProviderResult.found(
+            return ProviderResult.fromFoundRefund(
                     id, new ProviderEvent(told.id(), told.refundRef(), told.outcomeFor(), reply, told.refund()));
         }
 

@@ -77,7 +77,7 @@ final class Worker {
     }
 
     WriteAnswer write(Fence fence) {
-        return activities.write(fence);
+        return activities.writeDecision(fence);
     }
 
     WriteAnswer sendAndWrite(Fence fence) {

@@ -89,7 +89,7 @@ class WrongLinesTest extends ReadablePayment {
                 List.of(new SettlementLine(
                         1, null, id, THIRTY, SettlementLine.Status.SUCCEEDED, List.of(late), "", false, null)));
         files.markStored(file.id());
-        files.compare(file);
+        files.compareAndStoreEvidence(file);
 
         assertThat(waitedFor(late)).containsExactly("read");
     }

@@ -66,7 +66,7 @@ public final class ClaimFacts {
                 new DatabaseTrust(DatabaseTrust.LossCheck.PASSED, false, null, null, null),
                 null,
                 null);
-        return SendRules.findStop(new SendFacts(
+        return SendRules.findReasonToStop(new SendFacts(
                 now,
                 Contracts.BY_DIFFERENCE,
                 null,

@@ -43,7 +43,7 @@ class PaymentBooksTest {
                 PaymentBooks.SummedRefunds.NONE,
                 PaymentBooks.ReadState.NOT_NEEDED);
 
-        assertThat(books.sums().outside()).isEqualTo(1_000 * Money.MAX_MINOR);
+        assertThat(books.balance().outside()).isEqualTo(1_000 * Money.MAX_MINOR);
     }
 
     @Test

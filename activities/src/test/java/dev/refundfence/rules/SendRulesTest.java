@@ -68,7 +68,7 @@ class SendRulesTest {
         SendFacts send = facts(
                 facts, new PaymentRead.Described(captured(facts), null, false, RefundCoverage.EXPLAINED), Set.of());
 
-        Refused refusal = SendRules.findStop(send);
+        Refused refusal = SendRules.findReasonToStop(send);
 
         assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);
         assertThat(SendRules.findHold(
@@ -147,7 +147,7 @@ class SendRulesTest {
                         null,
                         facts.contains("seller") ? PaymentRead.Split.TRANSFER : PaymentRead.Split.NONE);
 
-        Refused refusal = SendRules.findStop(facts(facts, answer, overruled == null ? Set.of() : Set.of(overruled)));
+        Refused refusal = SendRules.findReasonToStop(facts(facts, answer, overruled == null ? Set.of() : Set.of(overruled)));
 
         assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);
     }

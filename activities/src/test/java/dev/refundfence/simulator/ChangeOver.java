@@ -174,7 +174,7 @@ final class ChangeOver {
         }
         for (int each = 0; each < Truth.PAYMENTS; each++) {
             // The read may show that money has come back, or that a report was false.
-            boolean readHasNews = story.contract().showsOutflows()
+            boolean readHasNews = story.contract().canReadRefundsOfPayment()
                     && (truth.doubts(each).contains(Doubt.FALSE_INPUT)
                             || !truth.payoutsOf(payment, payout -> !payout.isLive())
                                     .isEmpty());
@@ -232,7 +232,7 @@ final class ChangeOver {
     }
 
     private boolean isListed(Payout payout) {
-        return story.contract().showsOutflows()
+        return story.contract().canReadRefundsOfPayment()
                 && payout.madeAt.isBefore(
                         truth.now.minus(story.contract().lookup().visibilityDelay()));
     }

@@ -379,15 +379,15 @@ final class Desk {
 
     /** Whether operators have yet to cover what the product may have missed in a failover. */
     boolean hasGap() {
-        return !gaps.open().isEmpty();
+        return !gaps.listOpen().isEmpty();
     }
 
     /** Two operators say that nothing is missing any more. */
     void acceptGap() {
         product.tick();
         var grounds = new Proposal.Justification("the dashboard", "the webhooks were repeated");
-        gaps.propose(PROVIDER, gaps.open().getFirst().version(), grounds, FIRST);
-        WebhookGaps.WaitingProposal proposed = gaps.open().getFirst().proposal();
+        gaps.propose(PROVIDER, gaps.listOpen().getFirst().version(), grounds, FIRST);
+        WebhookGaps.WaitingProposal proposed = gaps.listOpen().getFirst().proposal();
         resolutions.approve(proposed.id(), proposed.effect(), SECOND, Resolutions.DecisionMode.SINGLE);
     }
 
@@ -419,7 +419,7 @@ final class Desk {
                 FIRST);
         files.addLines(stored.id(), 0, lines);
         files.markStored(stored.id());
-        files.compare(files.find(stored.id()));
+        files.compareAndStoreEvidence(files.find(stored.id()));
     }
 
     private SettlementLine line(int number, Line line, SettlementLine.Status status) {

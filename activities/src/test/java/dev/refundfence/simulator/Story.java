@@ -72,6 +72,6 @@ record Story(String provider, List<Move> moves) {
 
     /** Whether no read would show what a failover has lost, so that every send waits for the webhook gap. */
     boolean gapHoldsAllSends() {
-        return !contract().showsOutflows() || contract().looksUpByDifference();
+        return !contract().canReadRefundsOfPayment() || contract().looksUpByDifference();
     }
 }

@@ -217,10 +217,10 @@ public final class StoreFixture implements AutoCloseable {
     /** Ann and Bob accept every open webhook gap. */
     public void acceptGaps() {
         var gaps = new WebhookGaps(transactions, STAFF);
-        gaps.open()
+        gaps.listOpen()
                 .forEach(gap -> gaps.propose(
                         gap.provider(), gap.version(), new Proposal.Justification("ticket", "sent again"), "ann"));
-        gaps.open()
+        gaps.listOpen()
                 .forEach(gap -> resolutions.approve(
                         gap.proposal().id(), gap.proposal().effect(), "bob", Resolutions.DecisionMode.SINGLE));
     }

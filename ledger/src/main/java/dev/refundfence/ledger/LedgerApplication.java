@@ -17,7 +17,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 public class LedgerApplication {
 
     public static void main(String[] arguments) {
-        // Libraries format numbers and change case in the default locale; the build checks only our own code.
+        // Libraries format numbers and change case in the default locale. The build forbids such calls only in our own code.
         Locale.setDefault(Locale.ROOT);
         if (List.of(arguments).contains("verify")) {
             System.exit(VerifyCommand.run(arguments, System.out));
@@ -51,7 +51,7 @@ public class LedgerApplication {
         return cause instanceof LedgerStartException refused ? refused : failed;
     }
 
-    /** Uses ledger.yml, because the ledger may share a class path with an application that has its own configuration file. */
+    /** Reads ledger.yml, not application.yml, because the ledger may share a class path with an application that has its own. */
     static SpringApplicationBuilder builder(WebApplicationType type) {
         return new SpringApplicationBuilder(LedgerApplication.class).web(type).properties("spring.config.name=ledger");
     }

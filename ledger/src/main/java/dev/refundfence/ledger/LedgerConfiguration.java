@@ -51,7 +51,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 class LedgerConfiguration implements WebMvcConfigurer {
 
     @Bean
-    SignedPaths signedPaths(LedgerProperties.Validated settings, SeenNonces nonces, Clock clock) {
+    SignedPaths signedPaths(LedgerProperties.ValidatedSettings settings, SeenNonces nonces, Clock clock) {
         return new SignedPaths(
                 "/ledger/v1/**",
                 new RequestAuthenticator(
@@ -63,7 +63,7 @@ class LedgerConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    LedgerProperties.Validated validatedSettings(LedgerProperties settings) {
+    LedgerProperties.ValidatedSettings validatedSettings(LedgerProperties settings) {
         return settings.validate();
     }
 
@@ -75,7 +75,7 @@ class LedgerConfiguration implements WebMvcConfigurer {
     /** The background tasks that deliver each caller's webhooks. The command {@code verify} does not start them. */
     @Bean
     @ConditionalOnWebApplication
-    Relays relays(LedgerProperties.Validated settings, WebhookEvents events, WebhookSender sender) {
+    Relays relays(LedgerProperties.ValidatedSettings settings, WebhookEvents events, WebhookSender sender) {
         return new Relays(
                 settings.webhooks().entrySet().stream()
                         .map(caller -> new Relay(
@@ -99,7 +99,7 @@ class LedgerConfiguration implements WebMvcConfigurer {
         return new DatabaseCheck(database, address);
     }
 
-    /** Checks the server's settings, migrates, then checks how UPDATE counts rows. That last check writes to the migrated tables. */
+    /** Checks the database server's settings, migrates, then checks that UPDATE reports matched rows (this check needs the tables). */
     @Bean
     FlywayMigrationStrategy checkThenMigrate(DatabaseCheck check) {
         return flyway -> {
@@ -118,7 +118,7 @@ class LedgerConfiguration implements WebMvcConfigurer {
         return new ApiDocumentCustomizer("Ledger", List.of(Reason.values()), ApiDocumentCustomizer::requireSignature);
     }
 
-    /** Always responds with JSON. A 406 for the Accept header would come after the request was executed, although money has moved. */
+    /** Ignores the Accept header and responds with JSON. Otherwise Spring could answer 406 after the controller has moved the money. */
     @Override
     public void configureContentNegotiation(ContentNegotiationConfigurer negotiation) {
         negotiation.ignoreAcceptHeader(true).defaultContentType(MediaType.APPLICATION_JSON);

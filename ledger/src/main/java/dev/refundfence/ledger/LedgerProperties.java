@@ -66,10 +66,10 @@ record LedgerProperties(
     }
 
     /** The validated settings. {@code webhooks} is keyed by the caller's name, and omits callers without a webhook. */
-    record Validated(SignatureVerifier verifier, Map<String, Webhook> webhooks) {}
+    record ValidatedSettings(SignatureVerifier verifier, Map<String, Webhook> webhooks) {}
 
     /** Throws a {@link LedgerStartException} that lists every validation error, if there are any. */
-    Validated validate() {
+    ValidatedSettings validate() {
         List<String> errors = new ArrayList<>();
         Map<String, List<SigningSecret>> secrets = new TreeMap<>();
         if (callers.isEmpty()) {
@@ -84,7 +84,7 @@ record LedgerProperties(
         if (!errors.isEmpty()) {
             throw LedgerStartException.invalidSettings(String.join("; ", errors));
         }
-        return new Validated(new SignatureVerifier(secrets, signatureWindow), webhooks);
+        return new ValidatedSettings(new SignatureVerifier(secrets, signatureWindow), webhooks);
     }
 
     private Map<String, Webhook> parseWebhooks(List<String> errors) {

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** The ledger refuses to start, because its settings or its database are unsuitable. Carries the fix and the exit status. */
+/** The ledger refuses to start, because its settings or its database are unsuitable. Carries a suggested fix and the exit status. */
 public final class LedgerStartException extends RuntimeException {
 
     static final String DATABASE_FIX =
@@ -14,8 +14,8 @@ public final class LedgerStartException extends RuntimeException {
             + " named shop: LEDGER_CALLERS_SHOP_SECRETS_0=$(openssl rand -hex 32).";
 
     /**
-     * The exit status when the database is unreachable or unsuitable. {@code main} exits with it directly: given to Spring, it would be
-     * published as an event to the closed context, which prints a second failure.
+     * The exit status when the database is unreachable or unsuitable. {@code main} exits with it directly, because Spring's exit code
+     * support would publish an event to the closed context, and so print a second failure.
      */
     static final int EXIT_NO_DATABASE = 3;
 

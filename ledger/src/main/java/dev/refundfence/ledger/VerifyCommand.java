@@ -15,7 +15,7 @@ final class VerifyCommand {
     /** Returns the exit status: 0 all stored sums are correct, 1 some differ, 3 the database is unavailable. */
     static int run(String[] arguments, PrintStream out) {
         try (ConfigurableApplicationContext context = LedgerApplication.builder(WebApplicationType.NONE)
-                // Lazy, so that the service's beans are not created and no callers need to be configured.
+                // Lazy initialization skips the HTTP service's beans, so this command runs without the setting ledger.callers.
                 .properties(
                         "spring.flyway.enabled=false",
                         "spring.main.lazy-initialization=true",

@@ -44,7 +44,7 @@ public final class BatchApi {
         this.reports = reports;
     }
 
-    /** Stores the file. Responds with 201 for a new batch, or 200 if the caller has a batch with the same bytes. */
+    /** Stores the file as a new batch (201), or responds with the caller's earlier batch from an identical file (200). */
     public ResponseEntity<BatchResponse> upload(Actor actor, String caller, @Nullable String name, InputStream bytes)
             throws IOException {
         try {

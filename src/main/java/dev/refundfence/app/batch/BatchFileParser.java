@@ -96,7 +96,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
                 : new Columns(List.of("operation_key", "payment_id", amount), List.of("currency", "reason"));
     }
 
-    /** The name of an amount's column: {@code amount_minor} if the header has that, and otherwise {@code amount}. */
+    /** The header's name for the column {@code amount} or {@code captured}: with the suffix {@code _minor} if it has that variant. */
     private String amountColumn(String amount) {
         return header.contains(amount + "_minor") ? amount + "_minor" : amount;
     }
@@ -120,7 +120,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
         if (row == null) {
             throw new NoSuchElementException();
         }
-        List<String> cells = undamagedCells(row);
+        List<String> cells = countLineAndRequireIntactCells(row);
         nextRow = csv.next();
         // A last line without a line break may be cut off: 105.00 may have become 10. Such a line is accepted only if
         // its last cell is a complete three-letter currency.
@@ -146,7 +146,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
         }
     }
 
-    private List<String> undamagedCells(CsvRow row) {
+    private List<String> countLineAndRequireIntactCells(CsvRow row) {
         if (row.isUndecodable()) {
             throw new RefusedFileException(BatchProblem.FILE_UNREADABLE, row.number(), TextFiles.WRONG_ENCODING);
         }
@@ -212,7 +212,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
                 metadata);
     }
 
-    /** The payment that the line asks to register; null if its provider and captured columns are all empty. */
+    /** The payment to register before it is refunded; null if the line's {@code provider*} and {@code captured} cells are all empty. */
     private @Nullable ValidPaymentRequest parsePayment(CsvRow row, String paymentId) throws InvalidValueException {
         Money captured =
                 row.optional(amountColumn("captured")) == null ? null : parseMoney(row, amountColumn("captured"));

@@ -46,8 +46,8 @@ public final class BatchFileService {
     }
 
     /**
-     * Receives the whole file and parses it once for damage before it stores a line. The stored lines are then checked in the background.
-     * Idempotent.
+     * Stores the file's lines as a batch, whose lines are then checked in the background. The whole file is parsed first, so that nothing
+     * of a damaged file is stored. Idempotent.
      *
      * @param operator the uploader, whose role {@code reviewer} is already checked; null if the caller itself uploads
      * @throws RefusedFileException if the file is damaged, cut off or has too many lines
@@ -71,21 +71,21 @@ public final class BatchFileService {
                         Bulkhead.RETRY_AFTER);
             }
             try {
-                return store(caller, operator, name, bytes);
+                return receiveAndStore(caller, operator, name, bytes);
             } finally {
                 uploadSlots.release();
             }
         }
     }
 
-    private BatchUploads.Uploaded store(String caller, @Nullable String operator, String name, InputStream bytes)
+    private BatchUploads.Uploaded receiveAndStore(String caller, @Nullable String operator, String name, InputStream bytes)
             throws IOException {
         try (UploadedFile upload = new UploadedFile()) {
             String sha256 = upload.receive(bytes, MAX_BYTES);
-            try (CsvFile csv = open(upload)) {
+            try (CsvFile csv = openCsvOrRefuse(upload)) {
                 new BatchFileParser(csv, new Caller(caller)).forEachRemaining(line -> {});
             }
-            try (CsvFile csv = open(upload)) {
+            try (CsvFile csv = openCsvOrRefuse(upload)) {
                 BatchFileParser lines = new BatchFileParser(csv, new Caller(caller));
                 var file = new BatchUploads.FileInfo(
                         new Caller(caller), operator, name, lines.header(), "" + csv.delimiter());
@@ -94,7 +94,7 @@ public final class BatchFileService {
         }
     }
 
-    private static CsvFile open(UploadedFile upload) throws IOException {
+    private static CsvFile openCsvOrRefuse(UploadedFile upload) throws IOException {
         try {
             return upload.openCsv();
         } catch (IllegalArgumentException noHeader) {
@@ -108,7 +108,8 @@ public final class BatchFileService {
 
     /**
      * Writes the uploaded lines with their outcomes as they are now, as CSV in UTF-8, escaped so that a spreadsheet runs no cell as a
-     * formula. An upload that was separated by semicolons gets semicolons back. The stream stays open. Ask {@link #areAllLinesChecked} first.
+     * formula. An upload that was separated by semicolons gets semicolons back. The stream stays open. Call it only if {@link
+     * #areAllLinesChecked}.
      */
     public void writeResultFile(Batch batch, OutputStream bytes) throws IOException {
         CsvWriter csv = new CsvWriter(

@@ -26,7 +26,7 @@ public enum BatchProblem implements ProblemCode {
     TOO_MANY_LINES(422, "Too many lines"),
     /** An operator's upload names a caller that is not configured. Fix {@code caller}. */
     CALLER_UNKNOWN(422, "Caller unknown"),
-    /** This needs an operator, or an operator with a different role than yours. Ask the person whom {@code detail} names. */
+    /** You may not give this command to this batch, for example because it needs an operator with another role. See {@code detail}. */
     NOT_ALLOWED(403, "Not allowed"),
     /** You have uploaded this batch yourself. Another operator must approve it. */
     OWN_BATCH(403, "Own batch"),

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *     {@code daily_limit} or {@code failover}.
  * @param note A text that explains the pause or cancellation. A caller does not see what an operator wrote.
  * @param lines How many lines the file has, without its header.
- * @param checkedLines How many of them are checked.
- * @param needsApproval Whether an approver must start it. It is final once the batch is checked.
+ * @param checkedLines How many lines have been validated so far.
+ * @param needsApproval Whether an approver must start the batch. The value is final once all lines are checked.
  * @param digest A hash of the file and its sums, which the request to start the batch must quote. It is present once
  *     the batch is checked.
  * @param uploadedBy The operator who uploaded it. Only operators see this.
@@ -83,8 +83,8 @@ public record BatchResponse(
      * @param provider The provider's name.
      * @param currency The currency.
      * @param lines How many lines.
-     * @param amountMinor Their sum.
-     * @param balanceCovers Whether our balance at the provider covered the sum when the lines were checked, if the provider shows it.
+     * @param amountMinor The sum of their amounts, in minor units.
+     * @param balanceCovers Whether our balance at the provider covered the sum when the lines were checked, if the provider shows balances.
      */
     public record BatchTotal(
             String provider,
@@ -109,7 +109,7 @@ public record BatchResponse(
      *
      * @param outcomes How many lines are {@code paid}, {@code waiting}, {@code needs_person}, {@code failed}, {@code cancelled}, {@code refused} and {@code skipped}.
      * @param needsPerson How many lines wait for an operator's decision, by cause.
-     * @param expectedEnd An estimate of when no line will be waiting, while the batch runs.
+     * @param expectedEnd An estimate of when no line will be {@code waiting} any more. It is present only while the batch runs.
      */
     public record BatchProgress(
             Map<String, Integer> outcomes,
@@ -146,7 +146,7 @@ public record BatchResponse(
      * @param line Its number as a spreadsheet shows it; the header is line 1.
      * @param operationKey The line's idempotency key, if that is valid.
      * @param paymentId The id under which its payment is registered, or will be.
-     * @param amountMinor Its amount, as a number even if the file says {@code all}.
+     * @param amountMinor The refund's amount in minor units, as a number even if the file says {@code all}.
      * @param currency The amount's currency.
      * @param verdict The result of validating the line before the batch starts, such as {@code ready} or {@code refused}.
      * @param outcome What has become of it so far, such as {@code paid} or {@code waiting}.

@@ -16,7 +16,7 @@ public final class CsvDownload {
 
     private CsvDownload() {}
 
-    public interface Body {
+    public interface BodyWriter {
         void write(OutputStream bytes) throws IOException;
     }
 
@@ -25,7 +25,7 @@ public final class CsvDownload {
      *
      * @throws IOException if the download breaks off later. The exception handlers pass it on, and the server then cuts the connection
      */
-    public static void send(HttpServletResponse response, String fileName, Body body) throws IOException {
+    public static void send(HttpServletResponse response, String fileName, BodyWriter body) throws IOException {
         response.setContentType("text/csv;charset=UTF-8");
         response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + fileName + "\"");
         try {

@@ -1,6 +1,6 @@
 package dev.refundfence.app.batch;
 
-/** A file is refused as a whole, and nothing of it is stored. The message names the line and the fix, in English. */
+/** An uploaded file of refunds is refused as a whole, and nothing of it is stored. The message names the line and the fix, in English. */
 public final class RefusedFileException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

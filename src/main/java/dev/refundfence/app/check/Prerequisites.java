@@ -20,7 +20,7 @@ final class Prerequisites {
 
     private Prerequisites() {}
 
-    /** {@code read} is the provider's answer about the test payment. This may make further calls to the provider. */
+    /** {@code read} is the result of fetching the test payment. Checking the account may take further calls to the provider. */
     static Finding check(ProviderGateway gateway, PaymentRead read) {
         return switch (read) {
             case PaymentRead.NoAnswer missing -> {

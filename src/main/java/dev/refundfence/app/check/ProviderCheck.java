@@ -83,12 +83,12 @@ public final class ProviderCheck {
      * @throws IllegalArgumentException for a malformed payment id, or a currency that is missing or is not the payment's
      */
     public List<Finding> run(@Nullable WebhookListener listener) throws InterruptedException {
-        Money smallest = readPaymentAndChooseAmount();
-        SendRequest first = smallest == null ? null : nthRefundRequest(smallest, 1);
+        Money firstAmount = readPaymentAndChooseAmount();
+        SendRequest first = firstAmount == null ? null : nthRefundRequest(firstAmount, 1);
         String id = first == null ? null : sendFirstRefund(first);
-        if (first != null && smallest != null && id != null) {
+        if (first != null && firstAmount != null && id != null) {
             checkResend(first, id);
-            SendRequest second = nthRefundRequest(smallest, 2);
+            SendRequest second = nthRefundRequest(firstAmount, 2);
             checkLostReply(second);
             checkLookUpById(id);
             awaitWebhook(listener, first, id);
@@ -142,9 +142,9 @@ public final class ProviderCheck {
                 .longValueExact();
     }
 
-    private SendRequest nthRefundRequest(Money smallest, int number) {
-        long minor = smallest.minor() + (number - 1) * smallestAmountMinor(contract, smallest.currency());
-        return newRefundRequest(gateway, testPayment, new Money(minor, smallest.currency()));
+    private SendRequest nthRefundRequest(Money firstAmount, int number) {
+        long minor = firstAmount.minor() + (number - 1) * smallestAmountMinor(contract, firstAmount.currency());
+        return newRefundRequest(gateway, testPayment, new Money(minor, firstAmount.currency()));
     }
 
     /** Builds the request for one test refund, under a new random idempotency key, with the provider's request body already rendered. */
@@ -214,7 +214,7 @@ public final class ProviderCheck {
         ProviderResult again = gateway.send(send);
         if (id.equals(again.outcome().namedRefundId())) {
             setFinding(Promise.KEY, KEPT, "Both requests gave " + id + ". How long the key is kept was not checked.");
-        } else if (isUnanswered(again)) {
+        } else if (hasNoReplyOrServerError(again)) {
             setFinding(
                     Promise.KEY,
                     NOT_CHECKABLE,
@@ -230,7 +230,7 @@ public final class ProviderCheck {
         }
     }
 
-    private static boolean isUnanswered(ProviderResult result) {
+    private static boolean hasNoReplyOrServerError(ProviderResult result) {
         Reply reply = result.reply();
         return reply == null
                 || reply.statusWord().startsWith("http_5")
@@ -240,7 +240,7 @@ public final class ProviderCheck {
     private void checkLostReply(SendRequest send) throws InterruptedException {
         progress.accept("refunding " + send.amount() + ", and dropping the reply");
         long sentAt = System.nanoTime();
-        // The check acts as if this reply were lost. Its id is used only to verify that the right refund is found.
+        // The check acts as if this reply were lost. The refund id in it serves only to verify that the right refund is found.
         ProviderOutcome droppedOutcome = gateway.send(send).outcome();
         String id = droppedOutcome.namedRefundId();
         Optional<LookupWay> way = contract.lookup().bestWay(false);

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  */
 public final class RefundedTotalCheck {
 
-    // Providers without idempotency keys refuse all calls for a time if an account calls too often.
+    // Poll slowly: the providers that this class checks refuse all calls for a time if an account calls too often.
     private static final Duration READ_INTERVAL = Duration.ofSeconds(5);
 
     private final ProviderGateway gateway;
@@ -102,7 +102,7 @@ public final class RefundedTotalCheck {
                             + (before.pending() ? "another refund is still on its way" : "the payment is not captured")
                             + ". Take another payment, or try tomorrow.");
         } else if (contract.account()
-                .timeUntilBatchEnds(Instant.now(), contract.longestCall())
+                .timeUntilBatchEnds(Instant.now(), contract.longestCallTimeout())
                 .isPositive()) {
             setFinding(
                     Promise.AMOUNTS,

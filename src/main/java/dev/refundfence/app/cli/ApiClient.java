@@ -107,7 +107,7 @@ final class ApiClient {
         return exchange(HttpMethod.POST, path, request, null);
     }
 
-    /** Gets a response that may take minutes. If {@code file} is not null, a successful body is written there. */
+    /** A GET that may take minutes. If {@code file} is not null, a 2xx response's body is written there instead of being returned. */
     Reply download(String path, @Nullable Path file) {
         return exchange(HttpMethod.GET, path, newRequest(HttpMethod.GET, path, null, TRANSFER_TIMEOUT), file);
     }

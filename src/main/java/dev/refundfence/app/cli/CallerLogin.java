@@ -12,7 +12,7 @@ import java.util.Map;
  */
 record CallerLogin(String url, String caller, String secret) {
 
-    /** Throws an {@link IllegalArgumentException} that names any missing variable. */
+    /** Prefers the environment to the local services. If neither has a login, an {@link IllegalArgumentException} says what to set. */
     static CallerLogin find(Map<String, String> environment, Path stackFolder) {
         String url = LocalStack.applicationUrl(environment, stackFolder);
         String caller = environment.get("REFUNDS_CALLER");

@@ -33,11 +33,11 @@ public final class LocalStack {
     private static final String LOGINS_FILE = "logins.properties";
 
     private final Path folder;
-    private final Properties state;
+    private final Properties stackProperties;
 
-    private LocalStack(Path folder, Properties state) {
+    private LocalStack(Path folder, Properties stackProperties) {
         this.folder = folder;
-        this.state = state;
+        this.stackProperties = stackProperties;
     }
 
     /** The project's folder: {@code refunds.home} as the script {@code ./refunds} sets it, else the working directory. */
@@ -65,18 +65,18 @@ public final class LocalStack {
 
     /** The stack whose files are in {@code folder}; empty unless the process that started it is still running. */
     private static Optional<LocalStack> findIfRunning(Path folder) {
-        Properties state = read(folder.resolve("stack.properties"));
-        if (state.isEmpty()) {
+        Properties stackProperties = readPropertiesOrEmpty(folder.resolve("stack.properties"));
+        if (stackProperties.isEmpty()) {
             return Optional.empty();
         }
         // Process ids are reused, so the start time must match too.
-        return ProcessHandle.of(Long.parseLong(state.getProperty("pid", "0")))
+        return ProcessHandle.of(Long.parseLong(stackProperties.getProperty("pid", "0")))
                 .filter(ProcessHandle::isAlive)
-                .filter(owner -> startTimeOf(owner) == Long.parseLong(state.getProperty("started-at", "0")))
-                .map(owner -> new LocalStack(folder, state));
+                .filter(owner -> startTimeOf(owner) == Long.parseLong(stackProperties.getProperty("started-at", "0")))
+                .map(owner -> new LocalStack(folder, stackProperties));
     }
 
-    /** The application's address: {@code REFUNDS_URL}, else the running stack's address, else the default; without a trailing slash. */
+    /** The application's URL, without a trailing slash: {@code REFUNDS_URL}, else the running stack's, else port 8080 of this machine. */
     static String applicationUrl(Map<String, String> environment, Path folder) {
         String url = environment.getOrDefault(
                 "REFUNDS_URL", findRunning(folder).flatMap(LocalStack::address).orElse("http://127.0.0.1:8080"));
@@ -89,9 +89,9 @@ public final class LocalStack {
     }
 
     private Optional<String> address() {
-        return state.stringPropertyNames().stream()
+        return stackProperties.stringPropertyNames().stream()
                 .filter(name -> name.matches("address\\.\\d+\\.application"))
-                .map(state::getProperty)
+                .map(stackProperties::getProperty)
                 .findFirst();
     }
 
@@ -105,14 +105,14 @@ public final class LocalStack {
     }
 
     Optional<DatabaseLogin> databaseLogin() {
-        Properties all = read(folder.resolve(LOGINS_FILE));
+        Properties all = readPropertiesOrEmpty(folder.resolve(LOGINS_FILE));
         return Optional.ofNullable(all.getProperty("database.url"))
                 .map(url ->
                         new DatabaseLogin(url, all.getProperty("database.user"), all.getProperty("database.password")));
     }
 
     private List<Login> logins(String keyPrefix) {
-        Properties all = read(folder.resolve(LOGINS_FILE));
+        Properties all = readPropertiesOrEmpty(folder.resolve(LOGINS_FILE));
         return all.stringPropertyNames().stream()
                 .filter(name -> name.startsWith(keyPrefix))
                 .sorted()
@@ -120,7 +120,7 @@ public final class LocalStack {
                 .toList();
     }
 
-    private static Properties read(Path file) {
+    private static Properties readPropertiesOrEmpty(Path file) {
         Properties properties = new Properties();
         try {
             properties.load(new StringReader(Files.exists(file) ? Files.readString(file) : ""));

@@ -110,7 +110,7 @@ public final class Main implements Runnable {
         return ExitStatus.FAILURE;
     }
 
-    /** Prints the message without control characters, which an argument or a file may contain, and returns {@code status}. */
+    /** Prints the message, less any control characters that it quotes from the user's input, and returns {@code status}. */
     public static int printError(PrintWriter err, @Nullable String message, int status) {
         ("refunds: " + message).lines().map(TextTables::sanitize).forEach(err::println);
         err.flush();

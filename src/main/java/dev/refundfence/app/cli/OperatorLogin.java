@@ -15,7 +15,7 @@ record OperatorLogin(String url, String name, String authorization) {
     private static final Pattern LOOPBACK_URL =
             Pattern.compile("http://(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?(/.*)?");
 
-    /** Throws an {@link IllegalArgumentException} that names any missing variable. */
+    /** Prefers the environment to the local services. If neither has a login, an {@link IllegalArgumentException} says what to set. */
     static OperatorLogin find(Map<String, String> environment, Path stackFolder) {
         String url = LocalStack.applicationUrl(environment, stackFolder);
         if (!url.startsWith("https://") && !LOOPBACK_URL.matcher(url).matches()) {

@@ -28,7 +28,7 @@ public final class ProgressDisplay implements AutoCloseable {
                         .setUpdateIntervalMillis(TERMINAL_REFRESH_MILLIS)
                         .build()
                 : builder.setRenderer((progress, width) -> formatLine(progress))
-                        .setConsumer(new DelegatingProgressBarConsumer(this::print))
+                        .setConsumer(new DelegatingProgressBarConsumer(this::printUnlessRepeated))
                         .setUpdateIntervalMillis(NON_TERMINAL_REFRESH_MILLIS)
                         .build();
     }
@@ -48,8 +48,8 @@ public final class ProgressDisplay implements AutoCloseable {
                 .stripTrailing();
     }
 
-    /** Skips a repeated line, because the library renders the last state twice. */
-    private synchronized void print(String line) {
+    /** The progress bar library renders the final state twice, which would print the same line twice. */
+    private synchronized void printUnlessRepeated(String line) {
         if (!line.equals(lastLine)) {
             System.out.println(line);
             lastLine = line;
@@ -64,7 +64,7 @@ public final class ProgressDisplay implements AutoCloseable {
         bar.stepTo(done);
     }
 
-    /** Sets the message next to the bar; empty for none. */
+    /** Sets the message next to the bar. An empty string removes it. */
     public void setMessage(String message) {
         bar.setExtraMessage(message);
     }

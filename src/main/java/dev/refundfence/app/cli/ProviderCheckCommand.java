@@ -28,7 +28,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code provider check}: reads the provider's settings as the application would, and needs no running service. */
+/** Tests a provider with real refunds in a test account. It reads the application's settings, but needs no running application. */
 @Command(
         name = "check",
         mixinStandardHelpOptions = true,

@@ -91,13 +91,13 @@ final class SettlementCommand extends PrintingCommand {
         return statement.path("open").asLong() == 0 ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
     }
 
-    /** Runs before the upload, because the exit status of a usage error, 2, promises that nothing was stored. */
+    /** The options are checked before the upload, because a wrong one exits with status 2, which promises that nothing was stored. */
     private void checkOptions() {
         if (refundIdsToExplain.isEmpty() != (reason == null)) {
             throw new IllegalArgumentException("--explain and --reason go together");
         }
         try {
-            Optional.ofNullable(reason).ifPresent(Settlements::checkReason);
+            Optional.ofNullable(reason).ifPresent(Settlements::requireValidExplanation);
             Optional.ofNullable(since).ifPresent(Settlements::parseSince);
         } catch (ProblemException wrong) {
             throw new IllegalArgumentException("--" + wrong.problem().detail(), wrong);

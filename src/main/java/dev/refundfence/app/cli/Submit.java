@@ -34,7 +34,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Uploads a CSV file of refund requests as a batch, and polls the batch until it ends or needs an operator (docs/how-to/submit-files.md).
- * The service keeps all state, so an interrupted command can be run again.
+ * The server keeps all state, so an interrupted command can be run again.
  */
 @Command(
         name = "submit",
@@ -55,7 +55,7 @@ final class Submit implements Callable<Integer> {
     private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(2);
     private static final Duration MAX_TOLERATED_OUTAGE = Duration.ofMinutes(5);
     private static final int MAX_PREVIEW_LINES = 20;
-    private static final Set<String> NEEDS_OTHER_APPROVER_CODES = Set.of("own_batch", "role_missing");
+    private static final Set<String> PROBLEM_CODES_NEEDING_OTHER_APPROVER = Set.of("own_batch", "role_missing");
 
     @Spec
     private CommandSpec spec;
@@ -99,7 +99,7 @@ final class Submit implements Callable<Integer> {
             printPreview(api, batch);
             boolean mayStart = caller == null ? !batch.path("needs_approval").asBoolean() : !isNew;
             if (mayStart && isConfirmed(batch)) {
-                batch = start(api, batch);
+                batch = startUnlessApproverNeeded(api, batch);
             } else {
                 print(
                         mayStart
@@ -141,7 +141,7 @@ final class Submit implements Callable<Integer> {
     }
 
     /**
-     * Polls the batch while {@code condition} holds, also through a restart of the service, and returns its last state.
+     * Polls the batch while {@code condition} holds, also through a restart of the server, and returns its last state.
      * {@code done} gives the progress bar's position.
      */
     private static JsonNode pollWhile(
@@ -233,8 +233,8 @@ final class Submit implements Callable<Integer> {
         return batch.at("/preview/verdicts/looks_repeated").asLong() > 0;
     }
 
-    // --yes alone does not confirm lines whose payments already have a refund of that amount. Nobody reads a script's
-    // preview, and the same refunds, exported again under new idempotency keys, would be paid twice.
+    // If lines look like repeats of other refunds (same payment and amount), --yes also needs --pay-repeats. Nobody reads the preview when
+    // a script runs, so refunds that were exported again under new idempotency keys would be paid twice.
     private boolean isConfirmed(JsonNode batch) throws IOException {
         if (yes || !Ansi.AUTO.enabled() || file.equals("-")) {
             return yes && (payLikelyDuplicates || !hasLikelyDuplicates(batch));
@@ -245,10 +245,10 @@ final class Submit implements Callable<Integer> {
                         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine());
     }
 
-    private JsonNode start(ApiClient api, JsonNode batch) {
+    private JsonNode startUnlessApproverNeeded(ApiClient api, JsonNode batch) {
         Map<String, Object> body = Map.of("digest", batch.path("digest").asString());
         Reply reply = throwIfTemporaryError(api.send(HttpMethod.POST, "/batches/" + batch.path("id") + "/start", body));
-        if (NEEDS_OTHER_APPROVER_CODES.contains(reply.code())) {
+        if (PROBLEM_CODES_NEEDING_OTHER_APPROVER.contains(reply.code())) {
             print(approvalNeededText(batch));
             return batch;
         }

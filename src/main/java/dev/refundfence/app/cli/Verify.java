@@ -12,7 +12,8 @@ import picocli.CommandLine.Command;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Recomputes the values stored in our database from their underlying rows, and reports each difference. It reads the database directly, so
+ * Recomputes our database's derived values, such as sums, from their underlying rows, and reports each difference. It reads the database
+ * directly, so
  * that a restored backup can be checked before the application runs on it.
  */
 @Command(
@@ -34,12 +35,12 @@ final class Verify extends PrintingCommand {
                 findDatabaseLogin(System.getenv()),
                 audit -> new Findings(
                         audit.findInconsistencies(), audit.countOpenCases(), audit.providersWithWebhookGaps()));
-        return report(findings, out());
+        return printFindings(findings, out());
     }
 
     record Findings(List<Inconsistency> differences, int openCases, List<String> webhookGaps) {}
 
-    int report(Findings findings, PrintWriter out) {
+    int printFindings(Findings findings, PrintWriter out) {
         List<Inconsistency> differences = findings.differences();
         if (json) {
             out.println(JsonMapper.shared()

@@ -54,7 +54,7 @@ final class WebhookGapCommand extends PrintingCommand {
             @Option(names = "--evidence", required = true, description = "What you checked, such as a ticket.")
                     String evidence,
             @Option(names = "--reason", required = true, description = "The reason, for the record.") String reason) {
-        return post(
+        return postAndPrintStatus(
                 "/webhook-gaps/" + encode(provider) + "/accept",
                 Map.of("version", version, "evidence", evidence, "reason", reason));
     }
@@ -67,7 +67,7 @@ final class WebhookGapCommand extends PrintingCommand {
                             required = true,
                             description = "Its effect, as listed: 'accept gap 1 at adyen'.")
                     String effect) {
-        return post("/resolutions/" + proposal + "/approve", Map.of("effect", effect));
+        return postAndPrintStatus("/resolutions/" + proposal + "/approve", Map.of("effect", effect));
     }
 
     @Command(
@@ -77,10 +77,10 @@ final class WebhookGapCommand extends PrintingCommand {
     int reject(
             @Parameters(paramLabel = "ID", description = "The proposal's id.") long proposal,
             @Option(names = "--reason", required = true, description = "Why it is wrong.") String reason) {
-        return post("/resolutions/" + proposal + "/reject", Map.of("reason", reason));
+        return postAndPrintStatus("/resolutions/" + proposal + "/reject", Map.of("reason", reason));
     }
 
-    private int post(String path, Map<String, Object> body) {
+    private int postAndPrintStatus(String path, Map<String, Object> body) {
         JsonNode outcome = ApiClient.forOperator().post(path, body);
         return print(
                 outcome,

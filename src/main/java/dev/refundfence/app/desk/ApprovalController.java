@@ -36,7 +36,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /**
  * The Approvals pages, where a second operator approves or rejects refunds that may not be sent to the provider without an approval. Such a
- * refund is stored with a proposal to send it: a decision that takes effect only once {@link ReviewService} has approved it.
+ * refund is stored with a proposal to send it, and these pages approve or reject that proposal through {@link ReviewService}.
  */
 @Controller
 class ApprovalController {
@@ -69,7 +69,7 @@ class ApprovalController {
      *
      * @param reason the requester's free text; null if none
      * @param requestedBy the operator who requested the refund; null if a calling service did
-     * @param other the payment's other refunds, ours and those made elsewhere. The approver is warned that they may cover the same thing
+     * @param other the payment's other refunds, ours and those made elsewhere, shown as a warning that this one may be a duplicate
      */
     record HeldRefund(
             RefundDetails.Refund refund,
@@ -160,8 +160,8 @@ class ApprovalController {
 
     /** Null unless the refund is held for an approval. */
     private @Nullable HeldRefund findHeldRefund(RefundKey key) {
-        // Read before the details. If the refund changes in between, the form identifies its older state and is
-        // refused, so nobody approves facts that the page did not show.
+        // Read the proposal before the details that the page shows. If the refund changes in between, the form carries the outdated effect
+        // and the approval is refused, so nobody approves facts that the page did not show.
         ReviewState reviewState = resolutions.reviewState(new Subject.OfRefund(key));
         RefundDetails details = refunds.details(key);
         if (reviewState == null

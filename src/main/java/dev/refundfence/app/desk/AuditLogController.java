@@ -23,7 +23,7 @@ class AuditLogController {
     private static final int PAGE_SIZE = 40;
     private static final int EXPORT_PAGE_SIZE = 1_000;
     private static final List<String> FILTER_NAMES = List.of("who", "action", "key", "from", "to", "zone", "after");
-    private static final List<String> COLUMNS = List.of(
+    private static final List<String> CSV_COLUMNS = List.of(
             "at",
             "operator",
             "action",
@@ -58,9 +58,9 @@ class AuditLogController {
     String list(@RequestParam Map<String, String> parameters, CurrentUser user, Model model) {
         ListFilters given = ListFilters.of(parameters, FILTER_NAMES);
         DayRange days = DayRange.of(given, user.zone());
-        ListFilters query = days.applyTo(given).with("after", "");
+        ListFilters query = days.addToFilters(given).with("after", "");
         // One extra entry shows whether another page follows.
-        List<Entry> entries = log.page(filter(query, days), given.after(), PAGE_SIZE + 1);
+        List<Entry> entries = log.page(toLogFilter(query, days), given.after(), PAGE_SIZE + 1);
         model.addAttribute("query", query)
                 .addAttribute("days", days)
                 .addAttribute("actions", ACTIONS)
@@ -81,8 +81,8 @@ class AuditLogController {
             throws IOException {
         ListFilters query = ListFilters.of(parameters, FILTER_NAMES);
         DayRange days = DayRange.of(query, user.zone());
-        AuditLog.Filter filter = filter(query, days);
-        exports.export(user, "audit-log", query, response, COLUMNS, csv -> {
+        AuditLog.Filter filter = toLogFilter(query, days);
+        exports.export(user, "audit-log", query, response, CSV_COLUMNS, csv -> {
             List<Entry> batch = log.page(filter, null, EXPORT_PAGE_SIZE);
             while (!batch.isEmpty()) {
                 batch.forEach(entry -> writeRow(csv, entry, days.zone()));
@@ -106,7 +106,7 @@ class AuditLogController {
                 entry.paymentId());
     }
 
-    private static AuditLog.Filter filter(ListFilters query, DayRange days) {
+    private static AuditLog.Filter toLogFilter(ListFilters query, DayRange days) {
         String action = query.parse("action", word -> ACTIONS.contains(word) ? word : null, "filter.offered");
         return new AuditLog.Filter(query.get("who"), action, query.get("key"), days.start(), days.end());
     }

@@ -30,7 +30,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Lists batches, previews one until its approval, shows its progress afterwards, and carries out what operators decide about it. */
+/** The pages of batches (uploaded files of refunds): the list, the preview, the progress, and approve, pause, resume and cancel. */
 @Controller
 class BatchPagesController {
 
@@ -38,7 +38,7 @@ class BatchPagesController {
     private static final int PREVIEWED_LINES = 10;
     private static final int PLOT_STEPS = 80;
 
-    // Counting a batch's lines takes longer the more it has, so the page of a large batch polls less often.
+    // Counting a batch's lines takes longer the more it has, so its page waits one second more between polls for each 50,000 lines.
     private static final int MIN_POLL_SECONDS = 2;
     private static final int LINES_PER_POLL_SECOND = 50_000;
 
@@ -85,7 +85,7 @@ class BatchPagesController {
     /** Shows a batch. While it is being checked or paid the page refreshes itself, unless {@code still} is set. */
     @GetMapping("/desk/batch")
     ModelAndView show(@RequestParam long id, @RequestParam(defaultValue = "false") boolean still, CurrentUser user) {
-        Batch batch = find(id);
+        Batch batch = findOrThrow(id);
         if (batch.digest() != null && batch.startedAt() == null) {
             return previewPage(reports.preview(id));
         }
@@ -98,13 +98,13 @@ class BatchPagesController {
     }
 
     /**
-     * Answers the page's polling with only the figures, so that its forms keep what was typed. If the batch's state is
-     * no longer the one {@code seen}, the forms are outdated too, and htmx is told to reload the whole page.
+     * Answers the page's polling with only the figures, so that its forms keep what was typed. {@code seen} is the {@link #stateToken} from
+     * when the page was loaded. If the token has changed, the forms are outdated too, and htmx is told to reload the whole page.
      */
     @GetMapping("/desk/batch/progress")
     ModelAndView refresh(
             @RequestParam long id, @RequestParam String seen, CurrentUser user, HttpServletResponse response) {
-        Batch batch = find(id);
+        Batch batch = findOrThrow(id);
         if (!stateToken(batch).equals(seen)) {
             response.setHeader("HX-Refresh", "true");
         }
@@ -165,7 +165,7 @@ class BatchPagesController {
             @RequestParam @Nullable LineVerdict verdict,
             @RequestParam(defaultValue = "0") int after,
             Model model) {
-        Batch batch = find(id);
+        Batch batch = findOrThrow(id);
         List<LineResult> lines = reports.lines(id, verdict, after, PAGE_SIZE);
         model.addAttribute("batch", batch)
                 .addAttribute("verdict", verdict)
@@ -186,7 +186,7 @@ class BatchPagesController {
             CurrentUser user,
             RedirectAttributes redirect) {
         if (!repeatsMeant
-                && !reports.lines(find(id).id(), LineVerdict.LOOKS_REPEATED, 0, 1)
+                && !reports.lines(findOrThrow(id).id(), LineVerdict.LOOKS_REPEATED, 0, 1)
                         .isEmpty()) {
             Notice.flashRefusal(redirect, message("batch.repeats_unconfirmed"));
             return redirectToBatch(id);
@@ -206,7 +206,7 @@ class BatchPagesController {
      */
     @PostMapping("/desk/batch/resume")
     String resume(@RequestParam long id, @RequestParam Instant seen, CurrentUser user, RedirectAttributes redirect) {
-        Batch batch = find(id);
+        Batch batch = findOrThrow(id);
         if (batch.pause() != null && !batch.changedAt().equals(seen)) {
             Notice.flashRefusal(redirect, message("batch.paused_again"));
             return redirectToBatch(id);
@@ -221,7 +221,7 @@ class BatchPagesController {
             @RequestParam String reason,
             CurrentUser user,
             RedirectAttributes redirect) {
-        ProvidersPageController.runAndRedirect(
+        ProvidersPageController.runAndShowProviders(
                 message("low_balance.sending", Labels.provider(provider)),
                 () -> providers.reportTopUp(provider, reason, user.name()),
                 user,
@@ -231,7 +231,7 @@ class BatchPagesController {
 
     @GetMapping("/desk/batch/cancel")
     ModelAndView confirmCancel(@RequestParam long id, CurrentUser user) {
-        return progressPage("batch-cancel", find(id), user);
+        return progressPage("batch-cancel", findOrThrow(id), user);
     }
 
     /**
@@ -245,7 +245,7 @@ class BatchPagesController {
             @RequestParam String reason,
             CurrentUser user,
             RedirectAttributes redirect) {
-        if (!started && find(id).startedAt() != null) {
+        if (!started && findOrThrow(id).startedAt() != null) {
             Notice.flashRefusal(redirect, message("batch_cancel.started_meanwhile"));
             return "redirect:/desk/batch/cancel?id=" + id;
         }
@@ -267,7 +267,7 @@ class BatchPagesController {
         return "redirect:/desk/batch?id=" + id;
     }
 
-    private Batch find(long id) {
+    private Batch findOrThrow(long id) {
         return batches.find(id).orElseThrow(() -> DeskProblem.DESK_NOT_FOUND.exception("obstacle.not_found"));
     }
 }

@@ -118,9 +118,9 @@ final class BulkForms {
     /**
      * One entry of the list.
      *
-     * @param value the checkbox's value, which identifies the entry as it was shown; empty if the user cannot decide it
+     * @param value the checkbox's value: the entry's id, plus any version or effect that was shown; empty if the user cannot decide it
      * @param link the address of the entry's page; empty if it has none
-     * @param warning empty if there is none; a row with a warning is not ticked in advance
+     * @param warning what to check before deciding, or empty; a row with a warning is not ticked in advance
      */
     record Row(
             String value,
@@ -150,7 +150,7 @@ final class BulkForms {
             case OpenReview.PROPOSED -> user.hasRole("approver");
             case WaitingRefunds.RETURNED, UNMATCHED_REPORTS, UNDELIVERED_EVENTS ->
                 user.hasRole("reviewer") || user.hasRole("approver");
-            default -> user.hasRole("reviewer") && isReviewReason(cause);
+            default -> user.hasRole("reviewer") && isReviewReasonForBulk(cause);
         };
     }
 
@@ -185,23 +185,23 @@ final class BulkForms {
     }
 
     // Only refunds in manual review are decided together; questions about a payment's money are decided on its page.
-    // transfer_unapproved is excluded, because the inbox uses that word for both.
-    private static boolean isReviewReason(String cause) {
+    // transfer_unapproved is excluded, because that cause names both a reason for review and such a question.
+    private static boolean isReviewReasonForBulk(String cause) {
         return !cause.equals(CaseReason.TRANSFER_UNAPPROVED.word())
                 && Stream.of(ReviewReason.values())
                         .anyMatch(reason -> reason.word().equals(cause));
     }
 
     private BulkForm decisionForm(String cause, @Nullable Long batch, CurrentUser user) {
-        if (!isReviewReason(cause)) {
+        if (!isReviewReasonForBulk(cause)) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "these cannot be decided together");
         }
         Map<Subject, ReviewState> reviewStates = new HashMap<>();
         inboxEntries(cause, batch)
                 .forEach(item -> reviewStates.put(
                         item.subject(), views.reviewState(RefundViews.parseKey(item.caller(), Labels.itemName(item)))));
-        // The rows are read again after their versions. If a refund changes in between, its row carries the older
-        // version and is refused, so nobody decides on facts that the page did not show.
+        // The inbox entries are read a second time, after the refunds' versions. If a refund changes in between, its row carries the older
+        // version and the decision is refused, so nobody decides on facts that the page did not show.
         List<OpenReview> items = inboxEntries(cause, batch).stream()
                 .filter(item -> reviewStates.containsKey(item.subject()))
                 .toList();
@@ -258,8 +258,7 @@ final class BulkForms {
         if (CAUSES_WHERE_PROVIDER_SHOWS_A_REFUND.contains(item.reason())) {
             return message("many.provider_shows");
         }
-        // An entry about a whole payment always concerns money that has already left that payment, so it always gets
-        // the warning.
+        // An entry about a whole payment concerns money that has already left it, so it always gets the warning about other refunds.
         return item.subject() instanceof Subject.OfRefund(RefundKey key)
                 ? otherRefundsWarning(views.reviewState(key))
                 : message("many.other_refunds");

@@ -40,7 +40,7 @@ record DayRange(@Nullable LocalDate from, @Nullable LocalDate to, ZoneId zone) {
         return to == null ? null : to.plusDays(1).atStartOfDay(zone).toInstant();
     }
 
-    ListFilters applyTo(ListFilters query) {
+    ListFilters addToFilters(ListFilters query) {
         return query.with("from", Objects.toString(from, ""))
                 .with("to", Objects.toString(to, ""))
                 .with("zone", isUnbounded() ? "" : zone.getId());

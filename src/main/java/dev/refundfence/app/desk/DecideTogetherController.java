@@ -50,7 +50,7 @@ class DecideTogetherController {
     private static final Logger LOG = LoggerFactory.getLogger(DecideTogetherController.class);
 
     private static final Pattern CALLER_KEY_VERSION = Pattern.compile("([^/]{1,64})/([^/]{1,128})/([^/]{1,64})");
-    private static final Pattern PROPOSAL_ID_EFFECT = Pattern.compile("(\\d{1,18})/(.+)");
+    private static final Pattern PROPOSAL_ID_AND_EFFECT = Pattern.compile("(\\d{1,18})/(.+)");
     private static final Pattern ID = Pattern.compile("\\d{1,18}");
 
     private final BulkForms forms;
@@ -76,7 +76,7 @@ class DecideTogetherController {
     }
 
     /**
-     * What the form did to one refund.
+     * The outcome of the form's decision for one of the selected refunds.
      *
      * @param awaitsApproval whether the decision still needs a second operator's approval
      * @param explanation the outcome or the refusal in words; empty when the results page is only refreshed
@@ -146,7 +146,7 @@ class DecideTogetherController {
             }
             ResolutionBody.requireText("evidence", form.evidence());
             ResolutionBody.requireText("reason", form.reason());
-            return resultsWithSummary(refunds.stream()
+            return resultsPageWithSummary(refunds.stream()
                     .map(refund -> decideOne(refund, form, user))
                     .toList());
         });
@@ -167,9 +167,9 @@ class DecideTogetherController {
         Form form = Form.of(OpenReview.PROPOSED, fields);
         return runOrShowFormAgain(form, user, () -> {
             Map<Long, String> effects = new HashMap<>();
-            form.parseSelected(PROPOSAL_ID_EFFECT)
+            form.parseSelected(PROPOSAL_ID_AND_EFFECT)
                     .forEach(value -> effects.put(Long.valueOf(value.group(1)), value.group(2)));
-            return resultsWithSummary(reviews.proposals(List.copyOf(effects.keySet())).stream()
+            return resultsPageWithSummary(reviews.proposals(List.copyOf(effects.keySet())).stream()
                     .map(proposal -> tryDecision(
                             proposal.caller(),
                             Objects.requireNonNullElse(
@@ -242,7 +242,7 @@ class DecideTogetherController {
                 .toList());
     }
 
-    private ModelAndView resultsWithSummary(List<Result> results) {
+    private ModelAndView resultsPageWithSummary(List<Result> results) {
         long refused = results.stream().filter(result -> !result.saved()).count();
         String text = Messages.joinSentences(
                 message("many.saved", results.size() - refused, results.size()),

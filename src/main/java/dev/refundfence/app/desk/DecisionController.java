@@ -91,7 +91,7 @@ class DecisionController {
             CurrentUser user,
             RedirectAttributes redirect) {
         Runnable approve = () -> service.approve(id, effect, user.name());
-        boolean isDone = Notice.runAndReport(
+        boolean isDone = Notice.runAndFlashOutcome(
                 approve, message("decide.approved"), message("decide.not_approved"), user, redirect);
         return "redirect:" + LoginController.safeRedirectTarget(isDone || seen == null ? back : back + "&seen=" + seen);
     }
@@ -104,7 +104,7 @@ class DecisionController {
             CurrentUser user,
             RedirectAttributes redirect) {
         Runnable reject = () -> service.reject(id, rejection.strip(), user.name());
-        Notice.runAndReport(reject, message("decide.rejected"), message("decide.not_rejected"), user, redirect);
+        Notice.runAndFlashOutcome(reject, message("decide.rejected"), message("decide.not_rejected"), user, redirect);
         return "redirect:" + LoginController.safeRedirectTarget(back);
     }
 

@@ -25,8 +25,8 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
  * @param version the {@link ReviewState#version} of the facts that the page showed
  * @param amount in major units
  * @param lost the amount that a dispute took, in major units; empty if the dispute was won
- * @param selectedId the id of the payout, open question or dispute to which the resolution applies. Its HTML field is named after the
- *     resolution
+ * @param selectedId the id of the payout, open question or dispute to which the resolution applies. It is read from the HTML field whose
+ *     name is the chosen resolution
  */
 record DecisionForm(
         String resolution,
@@ -58,7 +58,8 @@ record DecisionForm(
 
     /**
      * The form as it is first shown, which is normally empty. A provider without idempotency keys shows only a payment's refunded total, so
-     * the operator has no amount and refund id to copy. For such a provider the form is prefilled with both.
+     * the operator has no amount and refund id to copy. For a refund in review there, the form is prefilled with both, unless the total is
+     * still pending.
      */
     static DecisionForm initial(RefundView view) {
         TotalsAroundSend totals = view.totalsAroundSend();
@@ -104,7 +105,7 @@ record DecisionForm(
                 chosen == Resolution.CLOSE_DISPUTE ? selectedId(".+") : null);
     }
 
-    /** The form to show after a refusal: the typed text stays, but the chosen resolution is cleared if the facts have changed. */
+    /** The form to show after a refusal: the typed text stays, but the chosen resolution is cleared if the version has changed. */
     DecisionForm afterRefusal(ReviewState now) {
         return version.equals(now.version())
                 ? this

@@ -100,11 +100,11 @@ final class DeskLogins {
                 .formLogin(form -> form.loginPage(LOGIN_PAGE)
                         .usernameParameter("name")
                         .authenticationDetailsSource(RequestSecurityChecks::remoteIp)
-                        .successHandler(this::passwordAccepted)
-                        .failureHandler(DeskLogins::passwordRefused))
+                        .successHandler(this::finishPasswordLogin)
+                        .failureHandler(DeskLogins::redirectAfterRefusedPassword))
                 .logout(logout -> logout.logoutUrl("/desk/logout")
-                        // A site on another port may have planted a second session cookie, so the sessions of all
-                        // cookies are deleted.
+                        // A site on another port may have planted a second session cookie, so every session that a cookie of the request
+                        // names is deleted.
                         .addLogoutHandler((request, response, operator) ->
                                 sessions.resolveSessionIds(request).forEach(sessions::deleteById))
                         .logoutSuccessUrl(LOGIN_PAGE + "?why=out"));
@@ -112,20 +112,20 @@ final class DeskLogins {
             http.addFilterBefore(this::guardSingleSignOn, OAuth2AuthorizationRequestRedirectFilter.class)
                     .oauth2Login(login -> sso.configure(login.loginPage(LOGIN_PAGE)
                             .authorizedClientRepository(authorizedClients)
-                            .successHandler(this::signOnAccepted)
+                            .successHandler(this::finishSingleSignOn)
                             .failureHandler((request, response, failure) -> {
                                 throw signOnProblem(failure);
                             })));
         }
     }
 
-    private void passwordAccepted(HttpServletRequest request, HttpServletResponse response, Authentication operator)
+    private void finishPasswordLogin(HttpServletRequest request, HttpServletResponse response, Authentication operator)
             throws IOException {
         startSession(request, operator.getName(), request.getParameter("name").trim(), null);
         response.sendRedirect(request.getContextPath() + pageAfterLogin(request));
     }
 
-    private static void passwordRefused(
+    private static void redirectAfterRefusedPassword(
             HttpServletRequest request, HttpServletResponse response, AuthenticationException refusal)
             throws IOException {
         String why = refusal instanceof PasswordAuthenticator.TooManyLoginsException ? "too_many" : "wrong";
@@ -137,8 +137,8 @@ final class DeskLogins {
         return LoginController.safeRedirectTarget(String.valueOf(request.getParameter(PAGE_AFTER_LOGIN)));
     }
 
-    // Limits how often one IP address may begin a single sign-on, because anybody can, and each stores a session and
-    // allows a request to the identity provider.
+    // Limits how often one IP address may begin a single sign-on, because it needs no login, yet each attempt stores a session and can make
+    // us call the identity provider.
     private void guardSingleSignOn(ServletRequest received, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) received;
@@ -156,18 +156,17 @@ final class DeskLogins {
             chain.doFilter(request, response);
         } catch (IllegalArgumentException | ClassCastException e) {
             // Spring Security throws these if the identity provider's answer is malformed.
-            throw path.equals(SingleSignOn.CALLBACK_PATH) ? SingleSignOn.failedLogin(e) : e;
+            throw path.equals(SingleSignOn.CALLBACK_PATH) ? SingleSignOn.logAndExplainFailedLogin(e) : e;
         }
     }
 
-    private void signOnAccepted(HttpServletRequest request, HttpServletResponse response, Authentication account)
+    private void finishSingleSignOn(HttpServletRequest request, HttpServletResponse response, Authentication account)
             throws IOException {
         OAuth2AuthorizedClient client =
                 authorizedClients.loadAuthorizedClient(SingleSignOn.REGISTRATION_ID, account, request);
         String next = LoginController.safeRedirectTarget(
                 String.valueOf(request.getSession().getAttribute(PAGE_AFTER_LOGIN)));
-        // The session holds the identity provider's tokens. It ends before the checks below, so a refused login keeps
-        // none.
+        // The session holds the identity provider's tokens. It ends before the role check, so a refused login leaves no tokens stored.
         request.getSession().invalidate();
         Grant grant =
                 sso.toGrant((OidcUser) Objects.requireNonNull(account.getPrincipal()), Objects.requireNonNull(client));
@@ -184,7 +183,7 @@ final class DeskLogins {
         return failure instanceof OAuth2AuthenticationException refusal
                         && refusal.getError().getErrorCode().equals("authorization_request_not_found")
                 ? DeskProblem.DESK_SIGN_ON.exception("login.sso_refused")
-                : SingleSignOn.failedLogin(failure);
+                : SingleSignOn.logAndExplainFailedLogin(failure);
     }
 
     /** Always starts a new session, so that a cookie which was planted before the login is useless (session fixation). */
@@ -205,7 +204,7 @@ final class DeskLogins {
      */
     private String fingerprint(HttpSession session, String name, @Nullable Grant grant) {
         String secret = grant == null
-                ? account(name).map(Operator::password).orElse("")
+                ? configuredAccount(name).map(Operator::password).orElse("")
                 : properties.sso().clientSecret();
         return Sha256.hex(session.getId() + secret);
     }
@@ -215,9 +214,9 @@ final class DeskLogins {
      * that operator's limit of concurrent requests.
      */
     @Nullable
-    AuthenticatedOperator operator(HttpServletRequest request) {
+    AuthenticatedOperator authenticateSession(HttpServletRequest request) {
         HttpSession session = request.getSession(false);
-        // Login and logout get no operator, because the role check would fail while the identity provider is down.
+        // The login and logout paths get null, so that they work while the identity provider, which confirms the roles, is down.
         if (session == null
                 || request.getServletPath().startsWith("/desk/log")
                 || !(session.getAttribute(LOGIN_ATTRIBUTE) instanceof StoredLogin stored)
@@ -228,8 +227,8 @@ final class DeskLogins {
         AuthenticatedOperator login = null;
         if (Instant.now().isBefore(end)) {
             login = stored.grant() == null
-                    ? AuthenticatedOperator.of(account(stored.name()).orElseThrow())
-                    : singleSignOnLogin(stored, session, request);
+                    ? AuthenticatedOperator.of(configuredAccount(stored.name()).orElseThrow())
+                    : operatorWithFreshRoles(stored, session, request);
         }
         if (login == null || login.roles().isEmpty()) {
             session.invalidate();
@@ -239,13 +238,13 @@ final class DeskLogins {
         return login;
     }
 
-    private Optional<Operator> account(String name) {
+    private Optional<Operator> configuredAccount(String name) {
         return properties.operators().stream()
                 .filter(account -> account.name().equalsIgnoreCase(name))
                 .findAny();
     }
 
-    private @Nullable AuthenticatedOperator singleSignOnLogin(
+    private @Nullable AuthenticatedOperator operatorWithFreshRoles(
             StoredLogin stored, HttpSession session, HttpServletRequest request) {
         // Limit the operator's concurrent requests first, because refreshing the roles takes a database connection.
         bulkhead.acquireForRequest(Bulkhead.Principal.operator(stored.name()), request);

@@ -60,7 +60,7 @@ class DeskSecurity {
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
                     + " connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
-    // htmx stops polling at this status.
+    // The HTTP status that tells htmx to stop polling.
     static final int STOP_POLLING = 286;
 
     private static final int MAX_LOGIN_FORM_BYTES = 8_192;
@@ -135,8 +135,8 @@ class DeskSecurity {
         sessionFilter.setHttpSessionIdResolver(sessions);
         logins.configure(http);
         return http.securityMatcher("/desk/**")
-                // Neither is needed: DeskLogins starts a new session at each login, and the login's URL carries the
-                // page to return to.
+                // Spring's session management and request cache are not needed: DeskLogins starts a new session at each login, and the
+                // login's URL carries the page to return to.
                 .sessionManagement(AbstractHttpConfigurer::disable)
                 .requestCache(AbstractHttpConfigurer::disable)
                 .headers(headers -> headers.contentSecurityPolicy(
@@ -150,7 +150,7 @@ class DeskSecurity {
                 .authorizeHttpRequests(DeskSecurity::requireRoles)
                 .exceptionHandling(refusals -> refusals.authenticationEntryPoint(
                                 (request, response, refused) -> askForLogin(request, response))
-                        .accessDeniedHandler(this::deny))
+                        .accessDeniedHandler(this::showAccessDenied))
                 .build();
     }
 
@@ -184,7 +184,7 @@ class DeskSecurity {
             }
         } catch (DatabaseFailedException | CommitUnknownException e) {
             LOG.warn("A session could not be checked: {}", e.getMessage());
-            failure = ErrorPages.ofDatabase(e);
+            failure = ErrorPages.databaseFailure(e);
         } catch (ProblemException refused) {
             Problem problem = refused.problem();
             failure = new ErrorPages.Failure(problem.status(), problem.code(), Message.of(problem));
@@ -221,7 +221,7 @@ class DeskSecurity {
     private void authenticate(ServletRequest received, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) received;
-        AuthenticatedOperator operator = logins.operator(request);
+        AuthenticatedOperator operator = logins.authenticateSession(request);
         if (operator != null) {
             request.setAttribute(
                     CurrentUser.ATTRIBUTE,
@@ -297,7 +297,7 @@ class DeskSecurity {
         return request.getQueryString() == null ? "" : "?" + request.getQueryString();
     }
 
-    private void deny(HttpServletRequest request, HttpServletResponse response, AccessDeniedException refused)
+    private void showAccessDenied(HttpServletRequest request, HttpServletResponse response, AccessDeniedException refused)
             throws ServletException {
         errors.write(
                 request,

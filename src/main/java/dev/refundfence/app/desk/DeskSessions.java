@@ -50,8 +50,8 @@ import org.springframework.web.context.request.ServletRequestAttributes;
  * Spring Session JDBC for the desk, with two changes. Methods throw {@link DatabaseFailedException}. Thread-safe.
  *
  * <ul>
- *   <li>The cookie and the attributes are encrypted with {@code refunds.desk.session-key}. So a made-up cookie costs no query, and
- *       the database's password yields no session, no refresh token and no way to have an object deserialized.
+ *   <li>The cookie and the attributes are encrypted with {@code refunds.desk.session-key}. So a made-up cookie costs no query, and access
+ *       to the database is not enough to take over a session, read a refresh token or plant an object for deserialization.
  *   <li>A session that has not changed is written at most once a minute, and never by a page's polling. So pages stay readable while
  *       writes fail, and an open page keeps no session alive.
  * </ul>
@@ -65,7 +65,7 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
     private static final SerializingConverter SERIALIZER = new SerializingConverter();
 
     // A session's owner is unknown until it is read, so all session queries share one quota of database connections.
-    private static final Bulkhead.Principal QUOTA_OWNER = new Bulkhead.Principal("the", "session store");
+    private static final Bulkhead.Principal SHARED_CONNECTION_QUOTA = new Bulkhead.Principal("the", "session store");
 
     private final BytesEncryptor cipher;
     private final Bulkhead bulkhead;
@@ -205,7 +205,7 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
 
     /**
      * Replaces an attribute with what {@code renewal} makes of its stored value, and returns the result; null if the session has ended.
-     * Concurrent renewals wait, on every instance, because an identity provider may accept a refresh token only once.
+     * A row lock makes renewals run one at a time across all instances, because an identity provider may accept a refresh token only once.
      */
     <T> @Nullable T updateAttributeUnderLock(String id, String attribute, UnaryOperator<T> renewal) {
         return inTransaction(Bulkhead.Work.ROLE_REFRESH, () -> {
@@ -229,7 +229,7 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
     }
 
     private <T> @Nullable T inTransaction(Bulkhead.Work kind, Supplier<@Nullable T> work) {
-        Bulkhead.Permit permit = bulkhead.acquire(QUOTA_OWNER, kind);
+        Bulkhead.Permit permit = bulkhead.acquire(SHARED_CONNECTION_QUOTA, kind);
         try (permit) {
             return (kind == Bulkhead.Work.READ ? readTransaction : writeTransaction).execute(transaction -> work.get());
         } catch (DataAccessException | TransactionException e) {

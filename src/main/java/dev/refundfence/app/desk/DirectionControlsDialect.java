@@ -16,7 +16,7 @@ import org.thymeleaf.templatemode.TemplateMode;
 @Component
 final class DirectionControlsDialect extends AbstractDialect implements IPostProcessorDialect {
 
-    private static final Pattern CONTROLS =
+    private static final Pattern DIRECTION_CONTROLS =
             Pattern.compile("[\\x{061C}\\x{200E}\\x{200F}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]");
 
     DirectionControlsDialect() {
@@ -38,7 +38,7 @@ final class DirectionControlsDialect extends AbstractDialect implements IPostPro
 
         @Override
         public void handleText(IText text) {
-            Matcher controls = CONTROLS.matcher(text.getText());
+            Matcher controls = DIRECTION_CONTROLS.matcher(text.getText());
             super.handleText(
                     controls.find() ? getContext().getModelFactory().createText(controls.replaceAll("\uFFFD")) : text);
         }

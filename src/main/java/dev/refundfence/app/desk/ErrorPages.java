@@ -39,7 +39,7 @@ class ErrorPages {
      * The content of an error page.
      *
      * @param name selects the messages {@code trouble.NAME}, the title, and {@code remedy.NAME}, the text
-     * @param explanation replaces that text; null to keep it
+     * @param explanation shown instead of {@code remedy.NAME}; null to show that message
      */
     record Failure(int status, String name, @Nullable Message explanation) {
 
@@ -90,10 +90,10 @@ class ErrorPages {
     @ExceptionHandler({DatabaseFailedException.class, CommitUnknownException.class})
     ModelAndView databaseUnavailable(RuntimeException failure) {
         LOG.warn("A page failed on the database: {}", failure.getMessage());
-        return page(ofDatabase(failure));
+        return page(databaseFailure(failure));
     }
 
-    static Failure ofDatabase(RuntimeException failure) {
+    static Failure databaseFailure(RuntimeException failure) {
         return failure instanceof StatementRefusedException ? STATEMENT_REFUSED : DATABASE_UNAVAILABLE;
     }
 

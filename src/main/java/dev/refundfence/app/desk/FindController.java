@@ -37,7 +37,7 @@ class FindController {
     private static final int PAGE_SIZE = 50;
     private static final List<String> FILTER_NAMES = List.of(
             "q", "state", "provider", "caller", "batch", "currency", "when", "from", "to", "zone", "after", "sums");
-    private static final List<String> COLUMNS = List.of(
+    private static final List<String> CSV_COLUMNS = List.of(
             "caller",
             "operation_key",
             "payment_id",
@@ -107,8 +107,8 @@ class FindController {
         ListFilters given = ListFilters.of(parameters, FILTER_NAMES);
         ModelMap model = new ModelMap();
         DayRange days = DayRange.of(given, user.zone());
-        ListFilters query = days.applyTo(given).with("after", "").with("sums", "");
-        RefundFilter filter = filter(query, days);
+        ListFilters query = days.addToFilters(given).with("after", "").with("sums", "");
+        RefundFilter filter = toRefundFilter(query, days);
         PageCursor after = given.after();
         RefundSearch.Page page = search.page(filter, after, PAGE_SIZE);
         PageCursor next = page.next();
@@ -132,10 +132,10 @@ class FindController {
                                 .toList())
                 .addAttribute("isFirst", after == null)
                 .addAttribute("older", next == null ? null : query.after(next).toUrl(PATH))
-                .addAttribute("searchedTo", next != null && page.items().size() < PAGE_SIZE ? next.since() : null);
+                .addAttribute("searchedTo", next != null && page.items().size() < PAGE_SIZE ? next.sortTime() : null);
         if (after == null) {
-            model.addAttribute("payments", filter.text() == null ? List.of() : search.paymentsLike(filter.text()));
-            model.addAttribute("totals", totals(search.sums(filter, given.get("sums") == null)));
+            model.addAttribute("payments", filter.text() == null ? List.of() : search.paymentsMatchingText(filter.text()));
+            model.addAttribute("totals", totalsByCurrency(search.sums(filter, given.get("sums") == null)));
         }
         return new ModelAndView("find", model);
     }
@@ -145,13 +145,13 @@ class FindController {
             throws IOException {
         ListFilters query = ListFilters.of(parameters, FILTER_NAMES);
         DayRange days = DayRange.of(query, user.zone());
-        RefundFilter filter = filter(query, days);
+        RefundFilter filter = toRefundFilter(query, days);
         exports.export(
                 user,
                 "refunds",
                 query,
                 response,
-                COLUMNS,
+                CSV_COLUMNS,
                 csv -> search.forEach(filter, found -> csv.row(csvCells(found, days.zone()))));
     }
 
@@ -179,7 +179,7 @@ class FindController {
         };
     }
 
-    private static RefundFilter filter(ListFilters query, DayRange days) {
+    private static RefundFilter toRefundFilter(ListFilters query, DayRange days) {
         Set<RefundState> states = query.parse(
                 "state",
                 word -> word.equals("on_its_way")
@@ -203,7 +203,7 @@ class FindController {
                 new Ids(null, null, null, query.parse("batch", Long::valueOf, "filter.batch")));
     }
 
-    private static @Nullable List<Total> totals(@Nullable List<Sum> sums) {
+    private static @Nullable List<Total> totalsByCurrency(@Nullable List<Sum> sums) {
         return sums == null
                 ? null
                 : sums.stream()
@@ -213,7 +213,10 @@ class FindController {
                         .toList();
     }
 
-    /** The links Today, Yesterday and so on. They have fixed dates, so a saved link shows the same day tomorrow. */
+    /**
+     * Links to the refunds paid today, yesterday, this month and last month. They have fixed dates, so a bookmark of Today keeps showing
+     * the day it was made.
+     */
     static Map<String, String> periodLinks(CurrentUser user) {
         LocalDate today = LocalDate.ofInstant(user.now(), user.zone());
         LocalDate first = today.withDayOfMonth(1);
@@ -227,7 +230,7 @@ class FindController {
 
     private static String paidRefundsUrl(LocalDate from, LocalDate to, CurrentUser user) {
         return new DayRange(from, to, user.zone())
-                .applyTo(new ListFilters(Map.of("when", "given_back")))
+                .addToFilters(new ListFilters(Map.of("when", "given_back")))
                 .toUrl(PATH);
     }
 }

@@ -122,7 +122,7 @@ class InboxController {
 
     /**
      * The address of the page on which this user can decide a cause's entries together; null if there is none.
-     * {@code batch} limits that page to one batch; null for all refunds.
+     * {@code batch}, unless it is null, limits a page of refunds in manual review to that batch.
      */
     static @Nullable String decideTogetherUrl(String cause, @Nullable Long batch, CurrentUser user) {
         if (cause.equals(Reviews.HELD_APPROVAL)) {

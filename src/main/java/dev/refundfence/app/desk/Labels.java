@@ -85,7 +85,7 @@ final class Labels {
         return Objects.requireNonNullElse(item.operationKey(), message("common.about_payment", item.paymentId()));
     }
 
-    /** Whether this is a placeholder that we made up, because the provider's id of the refund is unknown. */
+    /** Whether the id is a placeholder that we made up, because the provider's own id of the refund is unknown. */
     public static boolean isPlaceholderId(@Nullable String providerRefundId) {
         return providerRefundId != null && providerRefundId.startsWith(ParsedRefund.LOCAL_ID_PREFIX);
     }
@@ -131,7 +131,7 @@ final class Labels {
                 : message("batch_pause." + pause.word(), batch.changedBy());
     }
 
-    /** The line's first cell among these columns that is not empty, shortened for display; empty if there is none. */
+    /** The first non-empty cell that the CSV line has in these columns, shortened for display; empty if there is none. */
     public static String firstCell(Batch batch, LineResult line, String... columns) {
         return Stream.of(columns)
                 .filter(batch.header()::contains)

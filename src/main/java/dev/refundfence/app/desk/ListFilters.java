@@ -14,7 +14,7 @@ record ListFilters(Map<String, String> values) {
 
     private static final int MAX_VALUE_LENGTH = 255;
 
-    /** Refuses a parameter that is not {@code known}, because an ignored filter would show more than was asked for. */
+    /** Refuses a parameter whose name is not in {@code known}, because ignoring a misspelt filter would list too many rows. */
     static ListFilters of(Map<String, String> given, List<String> known) {
         Map<String, String> values = new LinkedHashMap<>();
         given.forEach((name, value) -> {

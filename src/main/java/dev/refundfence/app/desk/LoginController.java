@@ -47,11 +47,11 @@ class LoginController {
     @GetMapping("/desk/login")
     String form(
             @RequestParam(defaultValue = "") String next, @RequestParam(defaultValue = "") String why, Model model) {
-        model.addAttribute("next", safeRedirectTarget(next)).addAttribute(Notice.ATTRIBUTE, notice(why));
+        model.addAttribute("next", safeRedirectTarget(next)).addAttribute(Notice.ATTRIBUTE, noticeFor(why));
         return "login";
     }
 
-    private static @Nullable Notice notice(String why) {
+    private static @Nullable Notice noticeFor(String why) {
         return switch (why) {
             case "ended" -> new Notice(true, message("login.ended"));
             case "unsaved" -> Notice.refusal(message("login.unsaved"));

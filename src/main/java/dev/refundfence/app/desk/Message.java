@@ -43,7 +43,7 @@ record Message(String text, String english) implements Serializable {
                 : new Message(translatedSummary(problem.code()), problem.detail() + ".");
     }
 
-    /** Why a decision is refused. Common error codes have a translated message, and the others show their detail. */
+    /** Why an operator's action is refused. Common error codes have a translated message, and the others show their detail. */
     static Message refusal(ProblemException refused, CurrentUser user) {
         String code = refused.problem().code();
         Duration wait = Objects.requireNonNullElse(refused.retryAfter(), Duration.ZERO);

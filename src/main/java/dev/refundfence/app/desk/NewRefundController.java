@@ -169,12 +169,12 @@ class NewRefundController {
     }
 
     private List<StoredPayment> matchingPayments(Form form) {
-        List<StoredPayment> found = search.payments(form.payment()).stream()
+        List<StoredPayment> found = search.paymentsWithId(form.payment()).stream()
                 .filter(stored -> form.caller().isEmpty()
                         || stored.payment().caller().value().equals(form.caller()))
                 .toList();
-        // The typed id may be the caller's id of one payment and the provider's id of another. With a caller chosen,
-        // the caller's id wins, because that is what the preview's form sends back.
+        // The typed id may be the caller's id of one payment and the provider's id of another. If the form names a caller, the match by the
+        // caller's id wins, because the preview's form submits that id.
         List<StoredPayment> own = found.stream()
                 .filter(stored -> stored.payment().paymentId().equals(form.payment()))
                 .toList();
@@ -200,7 +200,7 @@ class NewRefundController {
                 payment.caller().value(), form.key(), payment.paymentId(), minor, currency, form.reason());
     }
 
-    // 60 random bits, short enough to read out. A collision pays nothing twice: the form would say "already sent".
+    // 60 random bits, short enough to read out. If a key is ever repeated, the form says "already sent" and nothing is paid.
     private static String newKey() {
         return "desk-" + UUID.randomUUID().toString().replace("-", "").substring(0, 16);
     }

@@ -23,8 +23,8 @@ record Notice(boolean success, List<Message> parts) implements Serializable {
         redirect.addFlashAttribute(ATTRIBUTE, refusal(text));
     }
 
-    /** Runs the command, and shows {@code done}, or else {@code notDone} with the reason. Returns whether it was carried out. */
-    static boolean runAndReport(
+    /** Runs the command. The next page shows {@code done}, or {@code notDone} and the reason. Returns false if it was refused. */
+    static boolean runAndFlashOutcome(
             Runnable command, String done, String notDone, CurrentUser user, RedirectAttributes redirect) {
         try {
             command.run();

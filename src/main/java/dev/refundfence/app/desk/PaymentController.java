@@ -84,7 +84,7 @@ class PaymentController {
             RedirectAttributes redirect) {
         Subject.OfPayment payment = paymentSubject(caller, id);
         DecisionForm form = DecisionForm.of(fields);
-        String currency = details(payment).stored().payment().captured().currency();
+        String currency = detailsOrThrow(payment).stored().payment().captured().currency();
         try {
             ReviewService.Outcome outcome = service.resolve(payment, form.toResolutionBody(currency), user.name());
             LOG.info("Resolution {} about payment {}/{}: {}", outcome.id(), caller, id, outcome.status());
@@ -96,13 +96,13 @@ class PaymentController {
     }
 
     private ModelAndView page(Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form) {
-        // Read before the details. If the payment changes in between, the form carries the older version and is
+        // The version is read before the details. If the payment changes in between, the form carries the older version and is
         // refused, so nobody decides on facts that the page did not show.
         ReviewState reviewState = resolutions.reviewState(payment);
         if (reviewState == null) {
             throw notFound();
         }
-        PaymentQueries.Details details = details(payment);
+        PaymentQueries.Details details = detailsOrThrow(payment);
         RefundSearch.Page ours =
                 refunds.page(RefundFilter.ofPayment(payment.caller(), payment.paymentId()), after, PAGE_SIZE);
         ListFilters query = new ListFilters(Map.of("caller", payment.caller().value())).with("id", payment.paymentId());
@@ -168,7 +168,7 @@ class PaymentController {
         return new Subject.OfPayment(new Caller(caller), id);
     }
 
-    private PaymentQueries.Details details(Subject.OfPayment payment) {
+    private PaymentQueries.Details detailsOrThrow(Subject.OfPayment payment) {
         PaymentQueries.Details details = payments.details(payment.caller().value(), payment.paymentId());
         if (details == null) {
             throw notFound();
@@ -191,7 +191,7 @@ class PaymentController {
                                 entry -> entry.outflow().kind().word(), OutflowEntry::countedMinor, Long::sum));
         // refundedMinor includes refunds that another system made, if the calling service told us of them with an
         // operation key. The bar shows those under "by others", not among our refunds.
-        long oldRefunds = reviewState.outflows().stream()
+        long declaredMinor = reviewState.outflows().stream()
                 .filter(entry -> entry.operationKey() != null)
                 .map(OutflowEntry::outflow)
                 .filter(outflow -> outflow.isHistory() && outflow.lowersBalance())
@@ -199,10 +199,10 @@ class PaymentController {
                 .sum();
         double minorPerPercent = (stored.payment().captured().minor() + stored.excessMinor()) / 100.0;
         List<BarPart> parts = new ArrayList<>();
-        addBarPart(parts, "common.given_back", "ours", stored.refundedMinor() - oldRefunds, minorPerPercent);
+        addBarPart(parts, "common.given_back", "ours", stored.refundedMinor() - declaredMinor, minorPerPercent);
         addBarPart(parts, "payment.on_its_way", "open", stored.reservedMinor(), minorPerPercent);
         addBarPart(
-                parts, "payment.by_others", "others", outside.getOrDefault("refund", 0L) + oldRefunds, minorPerPercent);
+                parts, "payment.by_others", "others", outside.getOrDefault("refund", 0L) + declaredMinor, minorPerPercent);
         if (outside.containsKey("transfer")) {
             addBarPart(parts, "payment.transferred", "transfer", outside.get("transfer"), minorPerPercent);
         }
@@ -222,7 +222,7 @@ class PaymentController {
                 label, style, minor, parts.stream().mapToDouble(BarPart::width).sum(), minor / minorPerPercent));
     }
 
-    /** The disputed amount. A dispute of an unknown amount or in another currency counts as the whole payment. */
+    /** The sum of the open disputes, capped at the captured amount. An unknown or foreign-currency amount counts as the whole payment. */
     private static long disputedMinor(ReviewState reviewState, Money captured) {
         long named = reviewState.openDisputes().stream()
                 .mapToLong(open ->

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param outflow the refund, chargeback or transfer that the decision is about; null if it names none
  * @param contradictsProof whether the decision confirms an outflow that the provider last reported as failed, or dismisses one that the
  *     provider last reported otherwise
- * @param mayBeCountedTwice whether it confirms money paid back that we know of from the calling service, such as a lost dispute, although
- *     another report contradicts it
+ * @param mayBeCountedTwice whether the decision confirms an outflow that the calling service reported, such as a lost dispute, although
+ *     another report contradicts that outflow
  * @param outdated whether the facts have changed since it was proposed, so that its approval would be refused
  */
 record ProposalView(

@@ -115,7 +115,7 @@ class ProvidersPageController {
         model.addAttribute("silentDays", SILENT_DISPUTE_AGE.toDays());
         model.addAttribute("most", BacklogCounts.MAX_COUNTED_JOBS);
         model.addAttribute("question", service.restoreQuestion());
-        model.addAttribute("gaps", webhookGaps.open());
+        model.addAttribute("gaps", webhookGaps.listOpen());
         return "providers";
     }
 
@@ -149,7 +149,7 @@ class ProvidersPageController {
     @PostMapping("/desk/providers/pause")
     String pause(
             @RequestParam String provider, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
-        return runAndRedirect(
+        return runAndShowProviders(
                 message("providers.now_paused", Labels.provider(provider)),
                 () -> service.pause(provider, reason, user.name()),
                 user,
@@ -164,7 +164,7 @@ class ProvidersPageController {
             @RequestParam Instant seen,
             CurrentUser user,
             RedirectAttributes redirect) {
-        return runAndRedirect(
+        return runAndShowProviders(
                 message("providers.now_resumed", Labels.provider(provider)),
                 () -> service.resume(provider, seen, reason, user.name()),
                 user,
@@ -172,13 +172,13 @@ class ProvidersPageController {
     }
 
     /**
-     * If all instances were down for long, a restore of the database could have gone unnoticed. No refund is then sent until an operator
-     * confirms here that there was none after {@code since}.
+     * If all instances were down for long, the database could have been restored from a backup unnoticed. No refund is then sent until an
+     * operator confirms here that it was not restored after {@code since}.
      */
     @PostMapping("/desk/providers/not-restored")
     String confirmNotRestored(
             @RequestParam Instant since, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
-        return runAndRedirect(
+        return runAndShowProviders(
                 message("restore.answered"),
                 () -> service.confirmNotRestored(since, reason, user.name()),
                 user,
@@ -188,14 +188,14 @@ class ProvidersPageController {
     @PostMapping("/desk/providers/topped-up")
     String reportTopUp(
             @RequestParam String provider, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
-        return runAndRedirect(
+        return runAndShowProviders(
                 message("low_balance.sending", Labels.provider(provider)),
                 () -> service.reportTopUp(provider, reason, user.name()),
                 user,
                 redirect);
     }
 
-    /** Proposes to carry on although a database failover may have lost the webhooks of a period. A second operator must approve. */
+    /** Proposes to accept a gap: a period whose webhooks a database failover may have lost. A second operator must approve. */
     @PostMapping("/desk/providers/gap/accept")
     String proposeToAcceptGap(
             @RequestParam String provider,
@@ -209,25 +209,25 @@ class ProvidersPageController {
                     ResolutionBody.requireText("evidence", evidence), ResolutionBody.requireText("reason", reason));
             ReviewService.outcomeOrThrow(webhookGaps.propose(provider, version, grounds, user.name()));
         };
-        return runAndRedirect(message("gap.now_proposed"), propose, user, redirect);
+        return runAndShowProviders(message("gap.now_proposed"), propose, user, redirect);
     }
 
     @PostMapping("/desk/providers/gap/approve")
     String approveGap(
             @RequestParam long id, @RequestParam String effect, CurrentUser user, RedirectAttributes redirect) {
-        return runAndRedirect(
+        return runAndShowProviders(
                 message("gap.now_accepted"), () -> reviews.approve(id, effect, user.name()), user, redirect);
     }
 
     @PostMapping("/desk/providers/gap/reject")
     String rejectGap(
             @RequestParam long id, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
-        return runAndRedirect(
+        return runAndShowProviders(
                 message("gap.now_rejected"), () -> reviews.reject(id, reason, user.name()), user, redirect);
     }
 
-    static String runAndRedirect(String successText, Runnable command, CurrentUser user, RedirectAttributes redirect) {
-        Notice.runAndReport(command, successText, message("providers.not_changed"), user, redirect);
+    static String runAndShowProviders(String successText, Runnable command, CurrentUser user, RedirectAttributes redirect) {
+        Notice.runAndFlashOutcome(command, successText, message("providers.not_changed"), user, redirect);
         return "redirect:/desk/providers";
     }
 }

@@ -58,7 +58,7 @@ class ReconciliationController {
      *
      * @param since the first day to compare, as typed; null or empty for the file's own period
      * @param kind the only kind of difference to list; null or empty for the first rows of each kind
-     * @param skip how many rows of that kind are on earlier pages; null for none
+     * @param skip how many rows of that kind are on earlier pages; null on the first page
      */
     record StatementParams(
             long id,

@@ -72,13 +72,13 @@ enum RefundStatus implements LowerCaseEnum {
         return switch (view.state()) {
             case READY, RUNNING, MANUAL_REVIEW -> ofOpen(view);
             case SUCCEEDED -> ofPaid(view, view.isDeclared() ? REFUNDED_EARLIER : REFUNDED);
-            case FAILED -> ofClosedUnpaid(view, FAILED);
-            case RETURNED -> ofClosedUnpaid(view, RETURNED);
-            case CANCELLED -> ofClosedUnpaid(view, CANCELLED);
+            case FAILED -> ofClosedWithoutSuccess(view, FAILED);
+            case RETURNED -> ofClosedWithoutSuccess(view, RETURNED);
+            case CANCELLED -> ofClosedWithoutSuccess(view, CANCELLED);
         };
     }
 
-    /** For a refund that our records show as paid: {@code recorded}, unless operators must check a later report that contradicts it. */
+    /** The status of a refund that is stored as paid: {@code recorded}, unless operators must check a report that contradicts it. */
     private static RefundStatus ofPaid(RefundView view, RefundStatus recorded) {
         if (view.hasOpenCase(CaseReason.NOT_PAID_AFTER_ALL) || view.hasOpenCase(CaseReason.HINT_UNPROVEN)) {
             return IN_REVIEW_UNKNOWN;
@@ -88,7 +88,7 @@ enum RefundStatus implements LowerCaseEnum {
         return differs && view.isPaidByProvider() ? REPORTED_PAID : recorded;
     }
 
-    private static RefundStatus ofClosedUnpaid(RefundView view, RefundStatus recorded) {
+    private static RefundStatus ofClosedWithoutSuccess(RefundView view, RefundStatus recorded) {
         if (TransitionCause.PAID_ANOTHER_WAY.word().equals(view.refund().failureCode())) {
             return ofPaid(view, view.hadTransition(TransitionCause.ALREADY_PAID) ? ALREADY_PAID : TRANSFERRED);
         }
@@ -146,7 +146,7 @@ enum RefundStatus implements LowerCaseEnum {
         String stop = view.details().stopReason();
         return switch (stop == null ? null : StopReason.of(stop)) {
             case null -> SCHEDULED;
-            // These reasons for not calling the provider are no delay: the pause has ended, or the wait is normal.
+            // Not shown as delayed: a pause that stopped the last attempt has ended (see above), and the other two waits are routine.
             case PAUSED, DAILY_BATCH, PAYMENT_UNREAD -> SCHEDULED;
             case NOT_APPROVED -> AWAITING_APPROVAL;
             case DISPUTED -> DISPUTED;

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * The view model of one refund. Templates call the public methods. An outflow is a refund, chargeback or bank transfer from the payment
  * to its customer. A send is our call that asks the provider to pay.
  *
- * @param standing the facts on which an operator's decision is based, with their version
+ * @param standing what an operator decides on: the refund's outflows, disputes, open questions and choices, with a version of them
  * @param inboxItem the refund's entry in the inbox; null if it waits for no operator
  * @param isPaused whether sends to its provider are paused
  * @param batchState null unless the refund belongs to a batch
@@ -75,7 +75,7 @@ record RefundView(
         return details.refund();
     }
 
-    /** A page sends this time back, so that the events after it can be shown as new. */
+    /** The time of the newest timeline event. An open page sends it back, so that later events can be marked as new. */
     public Instant newestEventAt() {
         return events.getLast().at();
     }
@@ -100,7 +100,7 @@ record RefundView(
         return inboxItem != null && inboxItem.reason().equals(WorkList.LOW_BALANCE);
     }
 
-    /** The provider's newest reply or webhook about a refusal, failure or error; null if none, or if the refund is paid or pending. */
+    /** The provider's newest report of a refusal, failure or error; null if there is none, or if the refund is paid or pending. */
     public @Nullable Observation refusal() {
         return state() == RefundState.SUCCEEDED || (isPending() && !state().isClosed())
                 ? null
@@ -217,12 +217,12 @@ record RefundView(
         return standing.cases().stream().anyMatch(stored -> !stored.accepted() && stored.reason() == reason);
     }
 
-    /** Whether money of this kind is recorded, even unverified, as paying this refund, and has not failed or been dismissed. */
+    /** Whether this refund has an outflow of this kind, even an unverified one, that has not failed or been dismissed. */
     boolean hasUnreversedOutflow(Outflow.Kind kind) {
-        return outflows(kind).findAny().isPresent();
+        return unreversedOutflows(kind).findAny().isPresent();
     }
 
-    private Stream<Outflow> outflows(Outflow.Kind kind) {
+    private Stream<Outflow> unreversedOutflows(Outflow.Kind kind) {
         return standing.outflows().stream()
                 .map(OutflowEntry::outflow)
                 .filter(own -> own.kind() == kind && own.lowersBalance());
@@ -230,7 +230,7 @@ record RefundView(
 
     /** This refund's payouts that the provider or two operators have confirmed as paid or pending, and that no later report contradicts. */
     private Stream<Outflow> verifiedPayouts() {
-        return outflows(Outflow.Kind.REFUND)
+        return unreversedOutflows(Outflow.Kind.REFUND)
                 .filter(own -> own.isConfirmed() && !own.status().hasContradictingHint());
     }
 
@@ -255,7 +255,7 @@ record RefundView(
     /** Whether the provider has accepted this refund and not finished it. */
     boolean isPending() {
         // A provider without idempotency keys reports "pending" for the whole payment, even for somebody else's refund.
-        // So that reply applies only if the provider gave this refund an id or answered our send with "pending".
+        // So a "pending" reply counts only if the provider gave this refund an id, or answered our send itself with "pending".
         boolean isOurs =
                 refund().providerRefundId() != null || sends().anyMatch(send -> "pending".equals(send.outcome()));
         return verifiedPayouts().anyMatch(Outflow::isPending)
@@ -365,7 +365,7 @@ record RefundView(
         return seen.amountMinor() != null && seen.currency() != null && Money.isCurrency(seen.currency());
     }
 
-    /** An operator's decision that awaits approval, even an outdated one; null if none. A new refund's approval has its own page. */
+    /** An operator's decision that awaits approval, even an outdated one; null if none. A proposal to send a new refund does not count. */
     public @Nullable ResolutionRow proposal() {
         Long id = standing.proposal() != null || inboxItem == null ? standing.proposal() : inboxItem.awaitingApproval();
         return details.resolutions().stream()

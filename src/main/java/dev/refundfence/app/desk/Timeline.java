@@ -147,7 +147,7 @@ final class Timeline {
     }
 
     private void addObservation(Observation seen, boolean withPayload) {
-        Long total = refundedTotalIn(seen);
+        Long total = refundedTotalInReply(seen);
         String outcome = total != null && Messages.exists("total." + seen.outcome())
                 ? message(
                         "total." + seen.outcome(),
@@ -181,10 +181,10 @@ final class Timeline {
     }
 
     /**
-     * The payment's refunded total that the provider gave in this reply to a status check. Only read at providers without idempotency keys;
-     * otherwise null.
+     * The payment's refunded total in minor units, if {@code seen} answers a status check at a provider without idempotency keys.
+     * Otherwise null.
      */
-    private @Nullable Long refundedTotalIn(Observation seen) {
+    private @Nullable Long refundedTotalInReply(Observation seen) {
         return details.claims().stream()
                 .filter(claim -> !claim.kind().equals("send") && Objects.equals(seen.attempt(), claim.attempt()))
                 .flatMap(claim -> Stream.ofNullable(claim.refundedMinor()))
@@ -203,13 +203,13 @@ final class Timeline {
         }
     }
 
-    /** The newest decisions about a refund or a payment, the oldest of them first. */
+    /** The events of operators' last {@link #MAX_DECISIONS} decisions about a refund or a payment, oldest first. */
     static List<Event> decisions(List<ResolutionRow> resolutions) {
         List<Event> events = new ArrayList<>();
         for (ResolutionRow decided :
                 resolutions.subList(Math.max(0, resolutions.size() - MAX_DECISIONS), resolutions.size())) {
             // A new refund that needs approval is stored as a proposal to send it. Only its approval gets an event
-            // here, because the proposal appears as the request, and a rejection as the cancellation.
+            // here, because the timeline already shows the refund's request, and shows a rejection with the refund's cancellation.
             if (decided.resolution().equals(Resolution.SEND_WORD)) {
                 if (decided.approvedAt() != null) {
                     events.add(new Event(

@@ -27,7 +27,7 @@ record TotalsAroundSend(
     /** One reading of the total. {@code pending} says that a refund of the payment was still on its way. */
     record Reading(long minor, Instant at, boolean pending) {}
 
-    /** Null unless a total was read before the latest send, and the provider may have carried that send out. */
+    /** Null if no total was read before any send, or if the latest such send was declined or never reached the provider. */
     static @Nullable TotalsAroundSend of(RefundDetails details) {
         Claim send = details.claims().reversed().stream()
                 .filter(claim ->

@@ -42,7 +42,7 @@ final class BatchThreads implements SmartLifecycle {
                         .start(() -> repeatUntilStopped(runner::advanceStartedBatches)));
     }
 
-    /** Waits briefly for the threads. Work on a batch that is cut off is repeated by the next instance that takes that batch. */
+    /** Waits briefly for the threads. If a step is cut off by the shutdown, the next instance that takes its batch repeats it. */
     @Override
     public void stop() {
         stopping.countDown();

@@ -121,12 +121,12 @@ public final class Dispatcher {
 
     private void dispatch(Admissions.Work work) {
         switch (work) {
-            case Admissions.AdmittedRefund refund -> startOrWake(refund);
+            case Admissions.AdmittedRefund refund -> startOrWakeWorkflow(refund);
             case Admissions.LookUp lookUp -> lookUp(lookUp);
         }
     }
 
-    private void startOrWake(Admissions.AdmittedRefund refund) {
+    private void startOrWakeWorkflow(Admissions.AdmittedRefund refund) {
         if (refund.previousAdmissionExpired()) {
             terminateIfStuck(refund);
         }
@@ -167,7 +167,7 @@ public final class Dispatcher {
     }
 
     private void lookUp(Admissions.LookUp lookUp) {
-        // If the look-up throws (say, the database fails), pause all look-ups at this provider, as after a refusal.
+        // If the look-up throws (say, the database fails), this provider's look-ups pause as long as if it had refused the call.
         Duration pause = OutflowCalls.PAUSE_AFTER_REFUSAL;
         String provider = lookUp.permits().provider();
         Long outflowId = lookUp.outflowId();

@@ -76,7 +76,7 @@ final class Sweep {
         }
     }
 
-    /** Starts a workflow run for each refund in manual review that has none, so that a search in Temporal's UI finds all reviews. */
+    /** For the next page of refunds in manual review, starts any missing workflow run, so that a search in Temporal's UI finds them. */
     // At a fixed rate, because all tasks with a fixed delay share one thread, which must not wait for Temporal.
     @Scheduled(
             fixedRateString = "${refunds.admission-timeout:15s}",

@@ -39,7 +39,7 @@ class BatchesController {
     /**
      * The request to start paying a batch.
      *
-     * @param digest The batch's {@code digest}, which came with its preview.
+     * @param digest The {@code digest} that came with the batch's preview. It confirms that you have seen what will be paid.
      */
     record StartBody(String digest) {}
 
@@ -98,7 +98,7 @@ class BatchesController {
      */
     @GetMapping("/{id}/lines")
     @Operation(operationId = "listBatchLines", summary = "List a batch's lines, for example the refused ones")
-    LinePage lines(
+    LinePage listLines(
             @RequestAttribute(CALLER) String caller,
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String verdict,
@@ -107,7 +107,7 @@ class BatchesController {
         return api.lines(actor(caller), id, verdict, limit, cursor);
     }
 
-    /** Starts to pay a checked batch. If it has {@code needs_approval}, only an approver can start it. */
+    /** Starts to pay a checked batch. If it has {@code needs_approval}, only an operator with the role approver can start it. */
     @PostMapping("/{id}/start")
     @Operation(operationId = "startBatch", summary = "Start to pay a checked batch")
     BatchResponse start(
@@ -145,7 +145,7 @@ class BatchesController {
             responseCode = "200",
             description = "OK",
             content = @Content(mediaType = "text/csv", schema = @Schema(type = "string", format = "binary")))
-    void result(@RequestAttribute(CALLER) String caller, @PathVariable String id, HttpServletResponse response)
+    void downloadResult(@RequestAttribute(CALLER) String caller, @PathVariable String id, HttpServletResponse response)
             throws IOException {
         api.sendResultFile(actor(caller), id, response);
     }

@@ -80,7 +80,7 @@ class CallersDocument {
         document.schema("RefundEventData", refundEventSchema(refund));
         document.schema("OutflowEventData", outflowEventSchema());
         document.schema("BatchEventData", batchEventSchema());
-        addEvent(
+        addWebhookEvent(
                 document,
                 "Refund",
                 Stream.of(
@@ -92,8 +92,8 @@ class CallersDocument {
                                 "paid_another_way",
                                 "cancelled")
                         .map(type -> "refund." + type));
-        addEvent(document, "Outflow", Stream.of("outside.booked", "outside.reversed"));
-        addEvent(document, "Batch", Stream.of("batch.finished"));
+        addWebhookEvent(document, "Outflow", Stream.of("outside.booked", "outside.reversed"));
+        addWebhookEvent(document, "Batch", Stream.of("batch.finished"));
     }
 
     private static Schema<?> refundEventSchema(Schema<?> refund) {
@@ -131,7 +131,7 @@ class CallersDocument {
         return data.required(texts);
     }
 
-    private static void addEvent(OpenAPI document, String eventSubject, Stream<String> types) {
+    private static void addWebhookEvent(OpenAPI document, String eventSubject, Stream<String> types) {
         Schema<?> event = new ObjectSchema();
         event.addProperty("type", stringEnum(types));
         event.addProperty("timestamp", new DateTimeSchema());

@@ -37,8 +37,8 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 class IntakeConfiguration implements WebMvcConfigurer {
 
     /**
-     * Always responds with JSON, whatever the Accept header says: Spring would send its 406 only after the refund was stored. Only the
-     * actuator negotiates the format.
+     * Always responds with JSON, whatever the Accept header says: otherwise Spring could answer 406 (Not Acceptable) to a request whose
+     * refund it has already stored. Only the actuator negotiates the format.
      */
     @Override
     public void configureContentNegotiation(ContentNegotiationConfigurer negotiation) {

@@ -83,8 +83,8 @@ enum IntakeProblem implements ProblemCode {
      */
     DAILY_LIMIT_EXCEEDED(422, "More than the caller may refund today"),
     /**
-     * Your payment id already names another payment, the provider's payment is registered under another id or by another caller, or it is
-     * too late for this correction. Read {@code detail}, and register each payment under one id only.
+     * Your payment id already names another payment, the provider's payment is registered under another id or by another caller, or
+     * the payment can no longer be corrected in this way. Read {@code detail}, and register each payment under one id only.
      */
     PAYMENT_CONFLICT(409, "Payment exists and differs"),
     /** Sending the refund to its provider has begun, so it cannot be cancelled. Wait for its outcome. */

@@ -70,7 +70,7 @@ class PaymentsController {
      * @param capturedMinor All that was captured so far. If our documentation of the provider allows it, omit this and the currency, and we
      *     ask the provider.
      * @param currency The ISO 4217 code, in upper case.
-     * @param earlierRefunds All refunds of the payment that were not made through this service, at most 500 (see docs/how-to/change-over.md).
+     * @param earlierRefunds All its refunds that were not made through this service, at most 500 (see docs/how-to/change-over.md).
      */
     @Schema(example = """
             {"provider":"ledger","provider_payment_id":"wallet-7/order-1001","captured_minor":4500,"currency":"TWD"}""")
@@ -167,9 +167,9 @@ class PaymentsController {
     }
 
     /**
-     * Replaces a registration that was wrong. The provider, its id and the currency can change until a refund is sent. The amount can
-     * always change, but not below what was already paid back. Unfinished refunds keep their amounts, so first cancel any that is wrong
-     * too.
+     * Replaces a registration that was wrong. The provider, the provider's id of the payment and the currency can change until a refund is
+     * sent. The amount can always change, but not below what was already paid back. Unfinished refunds keep their amounts, so first cancel
+     * any that is wrong too.
      */
     @PostMapping("/correction")
     @Operation(operationId = "correctPayment", summary = "Correct a payment that was registered wrongly")
@@ -201,7 +201,7 @@ class PaymentsController {
      */
     @PostMapping("/dispute")
     @Operation(operationId = "reportDispute", summary = "Set or clear a payment's dispute, or report one as lost")
-    PaymentResponse dispute(
+    PaymentResponse reportDispute(
             @RequestAttribute(CALLER) String callerName,
             @RequestBody(required = true) DisputeBody body,
             @PathVariable String paymentId) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     and an operator confirmed that.
  * @param movedCurrency The currency that was paid, if it is not the requested one.
  * @param currency The currency that was asked for.
- * @param reason The caller's reason, from the first request with this key.
+ * @param reason The caller's reason for the refund, from the first request with this key.
  * @param metadata The caller's labels, from the first request with this key. Like the reason, they are absent once they have expired or
  *     were erased.
  * @param bulk Whether the first request marked it as one of many that can wait, so that other refunds may overtake it.
@@ -33,16 +33,16 @@ import org.jspecify.annotations.Nullable;
  * @param state Where it stands (see docs/reference/state-machine.md).
  * @param nextAction What an open refund does next: {@code send} it to the provider, or {@code reconcile}: ask the provider what became of
  *     the send.
- * @param attempt How often a worker has claimed it for a step; 0 before the first.
+ * @param attempt How often a worker has claimed it, to send it or to ask the provider about it; 0 before the first claim.
  * @param pendingReason Why it waits.
- * @param reviewReason Why it went to review.
+ * @param reviewReason Why it went to manual review, in which an operator decides.
  * @param failureCode Why it failed. With {@code paid_another_way} the customer has the money, so do not ask again.
  * @param providerKey The idempotency key that we give the provider. It changes if a refused refund is sent again and the provider would
  *     answer the old key by replaying the refusal.
  * @param providerRefundId The provider's id of the refund.
  * @param bankReference The bank's reference, for cards the ARN, once the provider has reported it.
  * @param firstSentAt When its first send began.
- * @param nextRunAt When an open refund is due next.
+ * @param nextRunAt When an open refund's next action is due.
  * @param queuePosition Its place among your refunds that wait to be sent to this provider, with bulk and other refunds counted apart; 1 is
  *     next. Counting stops at 10,000. Only the GET of one refund has it.
  * @param expectedSendAt An estimate of when a queued refund is sent, from its place and the provider's rate limit.

@@ -146,7 +146,7 @@ class RefundsController {
 
     /**
      * Stores the refund, or returns the one already stored under its idempotency key. To save a commit, it first tries to store the
-     * signature's nonce in the refund's transaction. If that fails, the nonce is stored on its own.
+     * signature's nonce in the refund's transaction. If that stores nothing, the nonce is stored on its own, or refused as a replay.
      */
     private RefundResponse accept(RefundRequest refundRequest, @Nullable RequestNonce nonce) {
         var parsed = RefundRequestValidator.parse(refundRequest);
@@ -185,14 +185,14 @@ class RefundsController {
     /** Shows a refund's changes of state, its calls to the provider, and what the provider has reported. */
     @GetMapping("/{operationKey}/history")
     @Operation(operationId = "getRefundHistory", summary = "Get a refund's state changes, calls and evidence")
-    HistoryResponse history(@RequestAttribute(CALLER) String caller, @PathVariable String operationKey) {
+    HistoryResponse showHistory(@RequestAttribute(CALLER) String caller, @PathVariable String operationKey) {
         RefundDetails details = refunds.details(parseKey(caller, operationKey));
         return HistoryResponse.of(orNotFound(details, operationKey));
     }
 
     /**
-     * Binds by constructor only. Otherwise Spring treats {@code state[0]} as a property path and fails before the query
-     * is validated.
+     * Binds query parameters by constructor only. Otherwise Spring treats a parameter named {@code state[0]} as a property path, and fails
+     * before the query is validated.
      */
     @InitBinder
     void bindByConstructorOnly(WebDataBinder binder) {
@@ -280,7 +280,8 @@ class RefundsController {
      * @param providerRefundId Only the refund that has this id at its provider.
      * @param bankReference Only refunds with this bank reference.
      * @param batchId Only refunds of this batch.
-     * @param createdFrom Only refunds accepted at or after this time: a day in UTC such as 2026-06-14, or a time such as 2026-06-14T09:30:00Z.
+     * @param createdFrom Only refunds accepted at or after this time: a day in UTC such as 2026-06-14, or a time such as
+     *     2026-06-14T09:30:00Z.
      * @param createdBefore Only refunds accepted before this time, in the same form.
      * @param limit The size of the page, from 1 to 500. The default is 100.
      * @param cursor The {@code next_cursor} of the page before.
@@ -301,20 +302,20 @@ class RefundsController {
         private static final int MAX_PAGE_SIZE = 500;
 
         RefundFilter toFilter(String caller) {
-            RefundState only = parse(state, RefundState::of, "state must be one of " + stateNames());
+            RefundState only = parseOrThrow(state, RefundState::of, "state must be one of " + stateNames());
             var ids = new RefundFilter.Ids(
-                    validated(
+                    requireValid(
                             paymentId, OperationKey::isValid, "payment_id must be " + OperationKey.FORMAT_DESCRIPTION),
-                    validated(
+                    requireValid(
                             providerRefundId,
                             id -> id.matches("\\p{Graph}{1,255}"),
                             "provider_refund_id must be 1 to 255 printable characters without blanks"),
-                    validated(
+                    requireValid(
                             bankReference,
                             reference -> reference.matches("\\p{Print}{1,255}"),
                             "bank_reference must be 1 to 255 printable characters"),
-                    parse(batchId, Long::valueOf, "batch_id must be the id of a batch"));
-            String at = validated(provider, OperationKey::isValid, "provider must be a provider's name");
+                    parseOrThrow(batchId, Long::valueOf, "batch_id must be the id of a batch"));
+            String at = requireValid(provider, OperationKey::isValid, "provider must be a provider's name");
             Instant from = parseTime(createdFrom, "created_from");
             Instant before = parseTime(createdBefore, "created_before");
             return new RefundFilter(
@@ -324,21 +325,21 @@ class RefundsController {
         private static @Nullable Instant parseTime(@Nullable String text, String name) {
             String errorMessage = name + " must look like 2026-06-14 or 2026-06-14T09:30:00Z";
             // Only the years 1000 to 2999: Instant.parse also takes years that the database cannot compare.
-            String checked = validated(text, given -> given.matches("[12]\\d{3}-.*"), errorMessage);
-            return parse(
+            String checked = requireValid(text, given -> given.matches("[12]\\d{3}-.*"), errorMessage);
+            return parseOrThrow(
                     checked, given -> Instant.parse(given.contains("T") ? given : given + "T00:00:00Z"), errorMessage);
         }
 
         /** The parsed cursor; null for the first page. */
         @Nullable
         PageCursor parseCursor() {
-            return parse(
+            return parseOrThrow(
                     cursor, PageCursor::parse, "cursor must be the next_cursor of the page before, or be left out");
         }
 
         int pageSize() {
             String wrong = "limit must be from 1 to " + MAX_PAGE_SIZE;
-            Integer given = parse(limit, Integer::parseInt, wrong);
+            Integer given = parseOrThrow(limit, Integer::parseInt, wrong);
             if (given == null) {
                 return DEFAULT_PAGE_SIZE;
             }
@@ -348,7 +349,7 @@ class RefundsController {
             return given;
         }
 
-        private static @Nullable String validated(
+        private static @Nullable String requireValid(
                 @Nullable String text, Predicate<String> isValid, String errorMessage) {
             if (text != null && !isValid.test(text)) {
                 throw new ProblemException(RequestProblem.PARAMETER_INVALID, errorMessage);
@@ -360,7 +361,7 @@ class RefundsController {
             return Arrays.stream(RefundState.values()).map(RefundState::word).collect(Collectors.joining(", "));
         }
 
-        private static <T> @Nullable T parse(@Nullable String text, Function<String, T> parser, String errorMessage) {
+        private static <T> @Nullable T parseOrThrow(@Nullable String text, Function<String, T> parser, String errorMessage) {
             try {
                 return text == null ? null : parser.apply(text);
             } catch (IllegalArgumentException | DateTimeParseException unreadable) {

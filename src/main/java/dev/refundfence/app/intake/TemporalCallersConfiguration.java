@@ -18,12 +18,12 @@ class TemporalCallersConfiguration {
 
     @Bean
     StatusActivityImpl statusActivity(RequestVerifier verifier, RefundQueries refunds, JsonMapper json) {
-        return new StatusActivityImpl(verifier, (key, withText) -> {
+        return new StatusActivityImpl(verifier, (key, withReasonAndMetadata) -> {
             RefundQueries.RefundWithExtras found = refunds.find(key);
             if (found == null) {
                 return "";
             }
-            var shown = withText
+            var shown = withReasonAndMetadata
                     ? found
                     : new RefundQueries.RefundWithExtras(
                             found.refund(),
@@ -35,7 +35,7 @@ class TemporalCallersConfiguration {
 
     @Bean
     RefundServiceImpl refundService(
-            SignedRequestHandler callerSteps, PaymentActivityImpl payments, StatusActivityImpl statuses) {
-        return new RefundServiceImpl(callerSteps, payments, statuses);
+            SignedRequestHandler signedRequests, PaymentActivityImpl payments, StatusActivityImpl statuses) {
+        return new RefundServiceImpl(signedRequests, payments, statuses);
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Bulkhead implements ServletRequestListener {
 
-    /** When a refused request may be sent again. */
+    /** How long the sender of a refused request is told to wait before sending it again. */
     public static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     private static final String PERMIT_ATTRIBUTE = Permit.class.getName();
@@ -40,11 +40,11 @@ public final class Bulkhead implements ServletRequestListener {
         UPLOAD(1, "file");
 
         private final int limit;
-        private final String noun;
+        private final String nameInMessage;
 
-        Work(int limit, String noun) {
+        Work(int limit, String nameInMessage) {
             this.limit = limit;
-            this.noun = noun;
+            this.nameInMessage = nameInMessage;
         }
     }
 
@@ -83,10 +83,10 @@ public final class Bulkhead implements ServletRequestListener {
         }
     }
 
-    private record Key(Principal who, Work work) {}
+    private record SemaphoreKey(Principal who, Work work) {}
 
     private final Duration maxWait;
-    private final Map<Key, Semaphore> semaphores = new ConcurrentHashMap<>();
+    private final Map<SemaphoreKey, Semaphore> semaphores = new ConcurrentHashMap<>();
 
     /** The HTTP problem for a principal that already has its maximum of work in progress. */
     public enum Refusal implements ProblemCode {
@@ -136,15 +136,15 @@ public final class Bulkhead implements ServletRequestListener {
             throw new ProblemException(
                     Refusal.TOO_MANY_AT_ONCE,
                     "nothing was done, because " + who.kind() + " " + who.name() + " already has " + work.limit + " "
-                            + work.noun + " in progress; wait a moment, then send the same request again",
+                            + work.nameInMessage + " in progress; wait a moment, then send the same request again",
                     RETRY_AFTER);
         }
         return permit;
     }
 
-    /** Null if no permit comes free in time. */
+    /** Null if no permit comes free within {@code maxWait}, or the thread is interrupted. */
     private @Nullable Permit tryAcquire(Principal who, Work work) {
-        Semaphore semaphore = semaphores.computeIfAbsent(new Key(who, work), key -> new Semaphore(work.limit, true));
+        Semaphore semaphore = semaphores.computeIfAbsent(new SemaphoreKey(who, work), key -> new Semaphore(work.limit, true));
         try {
             return semaphore.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS) ? new Permit(semaphore) : null;
         } catch (InterruptedException stopping) {

@@ -75,7 +75,7 @@ class BacklogGauges {
     private void publish(Backlog open) {
         publish(
                 "refund.jobs.open",
-                open.jobs().stream().collect(Collectors.toMap(BacklogGauges::tags, JobCount::count)));
+                open.jobs().stream().collect(Collectors.toMap(BacklogGauges::providerAndStateTags, JobCount::count)));
         publish("refund.oldest.open.age", keyedByTag("provider", open.oldestAgeSeconds()));
         publish("refund.review.open", keyedByTag("reason", withEveryReason(open.reviews())));
         publish("refund.held", keyedByTag("reason", open.held()));
@@ -103,7 +103,7 @@ class BacklogGauges {
                 .register(registry);
     }
 
-    private static Tags tags(JobCount jobs) {
+    private static Tags providerAndStateTags(JobCount jobs) {
         return Tags.of("provider", jobs.provider(), "state", jobs.state().word());
     }
 
@@ -112,8 +112,8 @@ class BacklogGauges {
                 .collect(Collectors.toMap(count -> Tags.of(tag, count.getKey()), Map.Entry::getValue));
     }
 
-    // The sum of the refunds that wait for money in our balance at each provider. In major units, because alerts print
-    // it unconverted.
+    // By provider and currency, the sum of the refunds that wait because our balance there is too low. In major units (15.00, not 1500),
+    // because alerts print the value as it is.
     private static Map<Tags, BigDecimal> missingBalances(List<LowBalance> balances) {
         return balances.stream()
                 .collect(Collectors.toMap(

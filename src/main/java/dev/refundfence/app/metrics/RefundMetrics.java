@@ -59,17 +59,17 @@ class RefundMetrics implements Consumer<MetricEvent> {
             case MetricEvent.RefundRequested asked -> countRefundRequest(asked.answer());
             case MetricEvent.ClaimRequested claim ->
                 increment("refund.claims", "answer", claim.answer().result().word());
-            case MetricEvent.CallRequested call -> countCallIfRefused(call.answer());
-            case MetricEvent.WriteRequested write -> {
+            case MetricEvent.ProviderCallRequested call -> countCallIfRefused(call.answer());
+            case MetricEvent.ResultWriteRequested write -> {
                 if (write.answer().result() == WriteAnswer.Result.SUPERSEDED) {
                     increment("refund.stale.attempts.blocked", "cause", "write");
                 }
             }
             case MetricEvent.LateReply late -> increment("refund.stale.attempts.blocked", "cause", "call_result");
-            case MetricEvent.TakenOver taken -> increment("refund.takeovers");
+            case MetricEvent.ClaimTakenOver taken -> increment("refund.takeovers");
             case MetricEvent.EvidenceStored seen ->
                 increment("refund.observations", "kind", seen.kind(), "matched", String.valueOf(seen.matched()));
-            case MetricEvent.StateChanged moved -> onStateChanged(moved);
+            case MetricEvent.StateChanged moved -> recordStateChangeMetrics(moved);
             case MetricEvent.AdmissionExpired ranOut -> increment("refund.admissions.expired");
         }
     }
@@ -103,7 +103,7 @@ class RefundMetrics implements Consumer<MetricEvent> {
         }
     }
 
-    private void onStateChanged(MetricEvent.StateChanged moved) {
+    private void recordStateChangeMetrics(MetricEvent.StateChanged moved) {
         if (moved.state() == RefundState.RETURNED) {
             increment("refund.returned");
         } else if (moved.state().isClosed()) {

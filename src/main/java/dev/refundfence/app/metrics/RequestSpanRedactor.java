@@ -11,7 +11,7 @@ import org.springframework.boot.micrometer.tracing.autoconfigure.MicrometerTraci
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Replaces Spring Boot's handler for the tracing spans of HTTP requests, to keep the request's own text out of them. */
+/** Replaces Spring Boot's handler for the tracing spans of HTTP requests, to keep URLs and exception messages out of the spans. */
 @Component
 @Order(MicrometerTracingAutoConfiguration.RECEIVER_TRACING_OBSERVATION_HANDLER_ORDER)
 class RequestSpanRedactor extends PropagatingReceiverTracingObservationHandler<ReceiverContext<?>>

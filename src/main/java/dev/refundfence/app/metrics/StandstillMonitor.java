@@ -57,8 +57,8 @@ public final class StandstillMonitor {
             LOG.debug("cannot look for a standstill: {}", unavailable.getMessage());
             lastReport = Report.EMPTY;
         }
-        Stream<Tags> accounts = lastReport.standstills().stream().map(found -> tags(found.provider(), found.cause()));
-        Stream<Tags> batches = lastReport.stuckBatches().stream().map(id -> tags("", Cause.BATCH_STUCK));
+        Stream<Tags> accounts = lastReport.standstills().stream().map(found -> providerAndCauseTags(found.provider(), found.cause()));
+        Stream<Tags> batches = lastReport.stuckBatches().stream().map(id -> providerAndCauseTags("", Cause.BATCH_STUCK));
         standstillGauge.register(Stream.concat(accounts, batches)
                 .distinct()
                 .<Row<?>>map(tags -> Row.of(tags, 1))
@@ -73,7 +73,7 @@ public final class StandstillMonitor {
                 .toList());
     }
 
-    private static Tags tags(String provider, Cause cause) {
+    private static Tags providerAndCauseTags(String provider, Cause cause) {
         return Tags.of("provider", provider, "cause", cause.word());
     }
 
@@ -82,7 +82,7 @@ public final class StandstillMonitor {
         return lastReport.stuckBatches();
     }
 
-    /** The causes for which due refunds were not being sent at the last check. Reads only memory. */
+    /** The standstills that the last check found, grouped by their cause. Reads only memory. */
     public Map<Cause, List<Standstill>> byCause() {
         return lastReport.standstills().stream()
                 .collect(Collectors.groupingBy(Standstill::cause, TreeMap::new, Collectors.toList()));

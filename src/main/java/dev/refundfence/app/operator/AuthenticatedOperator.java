@@ -25,7 +25,7 @@ public record AuthenticatedOperator(String name, List<String> authorities) {
                 authorities(account.roles(), account.callers().isEmpty() ? null : account.callers()));
     }
 
-    /** The roles, and an authority for each visible caller. Null {@code callers} means all. Empty without a role. */
+    /** The roles, and an authority for each visible caller. Null {@code callers} means all. Returns an empty list if there is no role. */
     static List<String> authorities(List<String> roles, @Nullable List<String> callers) {
         Stream<String> visible =
                 callers == null ? Stream.of(ALL_CALLERS) : callers.stream().map(caller -> CALLER_PREFIX + caller);

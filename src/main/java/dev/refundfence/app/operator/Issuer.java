@@ -27,7 +27,7 @@ import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 /** The client registration and token decoders for the operators' OpenID Connect issuer, built from its discovery document. Thread-safe. */
 record Issuer(ClientRegistration registration, JwtDecoder idTokenDecoder, JwtDecoder accessTokenDecoder) {
 
-    static final Duration TIMEOUT = Duration.ofSeconds(10);
+    static final Duration HTTP_TIMEOUT = Duration.ofSeconds(10);
 
     private static final int MAX_KEY_SET_BYTES = 512 * 1024;
 
@@ -40,7 +40,7 @@ record Issuer(ClientRegistration registration, JwtDecoder idTokenDecoder, JwtDec
                 .scope(settings.scopes())
                 .redirectUri("{baseUrl}" + SingleSignOn.CALLBACK_PATH)
                 .build();
-        int millis = (int) TIMEOUT.toMillis();
+        int millis = (int) HTTP_TIMEOUT.toMillis();
         // This key source is rate-limited, so tokens with made-up key ids cannot flood the issuer with requests.
         JWKSource<SecurityContext> keys = JWKSourceBuilder.<SecurityContext>create(
                         URI.create(String.valueOf(

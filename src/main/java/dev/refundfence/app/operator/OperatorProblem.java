@@ -70,7 +70,7 @@ public enum OperatorProblem implements ProblemCode {
      */
     OUTFLOW_COUNTS(409, "Outflow counts"),
     /**
-     * Another refund, chargeback or transfer may already have paid the customer for the same thing. Wait until the provider has been asked
+     * Another refund, chargeback or transfer may already have paid the customer for the same thing. Wait until we have asked the provider
      * about it, or decide {@code already_paid} or {@code both_owed} first.
      */
     MAY_BE_PAID(409, "May be paid"),
@@ -153,7 +153,7 @@ public enum OperatorProblem implements ProblemCode {
     TOO_MANY_FILES(429, "Too many files"),
     /** The issuer of the single sign-on does not answer. Try again. */
     ISSUER_UNAVAILABLE(503, "Issuer unavailable"),
-    /** Temporal did not answer when a workflow run was to be replaced. Try again; that is safe. */
+    /** Temporal did not answer when a workflow was to be restarted, or a decision about the database checked. Try again; that is safe. */
     TEMPORAL_UNAVAILABLE(503, "Temporal unavailable");
 
     private final int status;

@@ -106,24 +106,24 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
     public Operator check(String typedName, String password, String address) {
         String name = typedName.toLowerCase(Locale.ROOT);
         Operator operator = operators.get(name);
-        String given = digest(PLAIN_TEXT_PREFIX + password);
+        String given = saltedDigest(PLAIN_TEXT_PREFIX + password);
         // A {noop} password is a generated secret and cannot be guessed. So a correct one bypasses the failed-login
         // limits, and an attacker's wrong guesses cannot lock its owner out.
-        if (given.equals(digest(operator == null ? "" : operator.password())) && operator != null) {
+        if (given.equals(saltedDigest(operator == null ? "" : operator.password())) && operator != null) {
             return operator;
         }
         String login = address + " " + name;
         Bucket byAddress = failureBucket(subscriberNetwork(address), MAX_FAILURES_PER_ADDRESS);
         Bucket byName;
         synchronized (this) {
-            // Count a failure now and undo it on success. Otherwise guesses against the cached password would be
-            // unlimited.
+            // Count a failure before comparing with verifiedPasswordDigests, and undo it on success. Otherwise an attacker could test
+            // guesses against that cache without limit.
             consumeOrThrow(byAddress);
             if (given.equals(verifiedPasswordDigests.getIfPresent(login)) && operator != null) {
                 byAddress.addTokens(1);
                 return operator;
             }
-            byName = failureBucket(digest(name), MAX_FAILURES_PER_NAME);
+            byName = failureBucket(saltedDigest(name), MAX_FAILURES_PER_NAME);
             consumeOrThrow(byName);
         }
         if (!matchesOnHashingThread(operator, password) || operator == null) {
@@ -163,7 +163,7 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
     private boolean matchesOnHashingThread(@Nullable Operator operator, String password) {
         try {
             return highestBcryptCost > 0
-                    && CompletableFuture.supplyAsync(() -> matches(operator, password), hashingExecutor)
+                    && CompletableFuture.supplyAsync(() -> matchesWithPaddedTime(operator, password), hashingExecutor)
                             .join();
         } catch (RejectedExecutionException queueIsFull) {
             throw new TooManyLoginsException();
@@ -174,7 +174,7 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
      * Tests the password. Every failure takes as long as the slowest configured bcrypt hash, so timing does not reveal whether the name
      * exists.
      */
-    private boolean matches(@Nullable Operator operator, String password) {
+    private boolean matchesWithPaddedTime(@Nullable Operator operator, String password) {
         if (operator == null || bcryptCost(operator) == 0) {
             dummyHash(password, highestBcryptCost);
             return false;
@@ -222,7 +222,7 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
     }
 
     /** A salted SHA-256, so that comparison timing reveals nothing about the text. */
-    private String digest(String text) {
+    private String saltedDigest(String text) {
         return Sha256.hex(salt + text);
     }
 

@@ -37,9 +37,9 @@ public final class ProviderService {
         changeControls(provider, new ControlsBody(true, null, null, null, null, null, reason), operator);
     }
 
-    /** Resumes sending. Refused if the pause has changed since the time {@code seen}, or if the database may have lost commits. */
-    public void resume(String provider, Instant seen, String reason, String operator) {
-        changeControls(provider, new ControlsBody(false, null, null, null, null, seen.toString(), reason), operator);
+    /** Resumes sending. Refused unless the pause last changed at {@code seenChangedAt}, or if the database may have lost commits. */
+    public void resume(String provider, Instant seenChangedAt, String reason, String operator) {
+        changeControls(provider, new ControlsBody(false, null, null, null, null, seenChangedAt.toString(), reason), operator);
     }
 
     /** Records that money was added to our balance at the provider. Refunds that waited for funds are then sent in the background. */
@@ -69,7 +69,7 @@ public final class ProviderService {
         return changed;
     }
 
-    /** The open question whether the database was restored from a backup, which stops all sends; null if none. */
+    /** The question to an operator whether the database was restored from a backup; null if none is open. Sends wait for the answer. */
     public @Nullable RestoreQuestion restoreQuestion() {
         return failoverMonitor.restoreQuestion();
     }
@@ -94,8 +94,8 @@ public final class ProviderService {
     }
 
     // Runs before a resume. As the body asks, accepts a database that may have lost commits, or confirms that it was
-    // not restored. If one is needed and the body has neither, refuses the resume, because no refund could be sent
-    // anyway.
+    // not restored. If the database awaits one of these decisions and the body has neither, refuses the resume, because no refund could
+    // be sent anyway.
     private void applyDatabaseDecision(ProviderControl before, ControlsBody body, ProviderControl.AuditInfo by) {
         Instant notRestoredSince = body.parseNotRestoredSince();
         // Check first that the operator saw the current pause, because both decisions below lift pauses irreversibly.

@@ -55,13 +55,13 @@ public final class RefundRequestService {
             case RefundRequestValidator.Refused wrong ->
                 refused(refund, wrong.code().word(), wrong.message());
             case RefundRequestValidator.Parsed(ValidRefundRequest request) ->
-                result(
+                toRequestResult(
                         refund,
                         dryRun ? requests.intake().preview(request, operator) : requests.accept(request, operator));
         };
     }
 
-    private static RequestResult result(OperatorRefund refund, AcceptAnswer answer) {
+    private static RequestResult toRequestResult(OperatorRefund refund, AcceptAnswer answer) {
         return switch (answer) {
             case AcceptAnswer.Accepted now ->
                 new RequestResult(refund.caller(), refund.operationKey(), "accepted", null, null);

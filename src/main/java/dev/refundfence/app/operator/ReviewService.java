@@ -32,7 +32,7 @@ public final class ReviewService {
         return new ReviewService(resolutions, Resolutions.DecisionMode.BULK);
     }
 
-    /** {@code status}: {@code applied}, {@code awaiting_approval} or {@code rejected}. */
+    /** A decision's id, and what became of it: {@code applied}, {@code awaiting_approval} or {@code rejected}. */
     public record Outcome(long id, String status) {}
 
     public ReviewState reviewStateOrThrow(Subject subject) {

@@ -85,7 +85,7 @@ public final class SingleSignOn {
     private volatile long nextDiscoveryNanos = System.nanoTime();
 
     /**
-     * What a session of the operators' web UI keeps of a login.
+     * The result of an operator's login at the issuer, which the web UI keeps in the session to refresh the roles later.
      *
      * @param receivedAt when the issuer answered, by this machine's clock
      */
@@ -105,9 +105,9 @@ public final class SingleSignOn {
         // Spring Security's own clients have no time-outs.
         var requests = new JdkClientHttpRequestFactory(HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(Issuer.TIMEOUT)
+                .connectTimeout(Issuer.HTTP_TIMEOUT)
                 .build());
-        requests.setReadTimeout(Issuer.TIMEOUT);
+        requests.setReadTimeout(Issuer.HTTP_TIMEOUT);
         tokenEndpoint = RestClient.builder()
                 .requestFactory(requests)
                 .configureMessageConverters(converters -> converters
@@ -128,9 +128,9 @@ public final class SingleSignOn {
                 && !(token.hasClaim(settings.groupsClaim()) && token.hasClaim(settings.personClaim()));
     }
 
-    /** Points {@code oauth2Login} at the issuer. It also needs a bean that returns {@link #idTokenDecoder}. */
+    /** Points {@code oauth2Login} at the issuer. Spring Security also needs a bean that returns {@link #idTokenDecoder}. */
     public void configure(OAuth2LoginConfigurer<HttpSecurity> login) {
-        ClientRegistrationRepository registrations = id -> id.equals(REGISTRATION_ID) ? issuer().registration() : null;
+        ClientRegistrationRepository registrations = id -> id.equals(REGISTRATION_ID) ? getOrDiscoverIssuer().registration() : null;
         var resolver = new DefaultOAuth2AuthorizationRequestResolver(registrations, AUTHORIZATION_PATH);
         resolver.setAuthorizationRequestCustomizer(request ->
                 request.additionalParameters(all -> settings.authorizationParameters().stream()
@@ -147,11 +147,11 @@ public final class SingleSignOn {
 
     /** This application's client registration at the issuer. The first call reads the issuer's discovery document. */
     public ClientRegistration registration() {
-        return issuer().registration();
+        return getOrDiscoverIssuer().registration();
     }
 
     public JwtDecoder idTokenDecoder() {
-        return issuer().idTokenDecoder();
+        return getOrDiscoverIssuer().idTokenDecoder();
     }
 
     public Grant toGrant(OidcUser user, OAuth2AuthorizedClient client) {
@@ -170,7 +170,7 @@ public final class SingleSignOn {
     }
 
     /** Logs why a login has failed, in the issuer's or Spring Security's words, and returns the problem to show. */
-    public static ProblemException failedLogin(RuntimeException failure) {
+    public static ProblemException logAndExplainFailedLogin(RuntimeException failure) {
         LOG.warn("login_failed: the single sign-on ended with {}", describe(failure));
         return credentialsInvalid(
                 "the single sign-on did not confirm this login; try again, and then ask your administrator to read the log");
@@ -181,7 +181,7 @@ public final class SingleSignOn {
         return Duration.between(grant.receivedAt(), Instant.now()).abs().compareTo(settings.maxAge()) > 0;
     }
 
-    /** Asks the issuer for the account's present roles. Throws {@code CREDENTIALS_INVALID} if the session must end. */
+    /** Asks the issuer for the account's present roles. Throws {@code CREDENTIALS_INVALID} if the issuer no longer confirms the login. */
     public Grant refresh(Grant old) {
         var tokens = new RestClientRefreshTokenTokenResponseClient();
         tokens.setRestClient(tokenEndpoint);
@@ -220,7 +220,7 @@ public final class SingleSignOn {
             throw credentialsInvalid(
                     "no token is accepted, because refunds.sso.audience is not set; give a name and a password");
         }
-        Jwt verified = decode(issuer().accessTokenDecoder(), token);
+        Jwt verified = decode(getOrDiscoverIssuer().accessTokenDecoder(), token);
         Instant issued = Objects.requireNonNull(verified.getIssuedAt());
         if (issued.plus(settings.maxAge()).isBefore(Instant.now())) {
             throw credentialsInvalid("this token is older than "
@@ -236,7 +236,7 @@ public final class SingleSignOn {
 
     /** The operator with these claims. Roles and visible callers that a newer token of the same account lacks are left out. */
     public AuthenticatedOperator toOperator(Claims claims) {
-        List<String> authorities = accounts.rolesStillHeld(claims);
+        List<String> authorities = accounts.recordClaimsAndGetRoles(claims);
         if (authorities == null) {
             throw credentialsInvalid(
                     "this account has worked here as another person; your administrator must release it (docs/how-to/single-sign-on.md)");
@@ -268,7 +268,7 @@ public final class SingleSignOn {
                 && issued.isBefore(Instant.now().plus(CLOCK_SKEW)))) {
             throw loggedCredentialsInvalid("the token needs the claims sub and iat, and iat must not be in the future");
         }
-        Collection<?> groups = groups(token);
+        Collection<?> groups = groupsOrThrow(token);
         return new Claims(
                 subject,
                 person.toLowerCase(Locale.ROOT),
@@ -278,7 +278,7 @@ public final class SingleSignOn {
 
     // An empty groups claim takes the account's roles away. A missing one says nothing about the roles, so the login is
     // refused.
-    private Collection<?> groups(Map<String, Object> token) {
+    private Collection<?> groupsOrThrow(Map<String, Object> token) {
         String claim = settings.groupsClaim();
         Object groups = token.get(claim);
         if (groups != null) {
@@ -306,7 +306,7 @@ public final class SingleSignOn {
         }
     }
 
-    private Issuer issuer() {
+    private Issuer getOrDiscoverIssuer() {
         Issuer known = issuer;
         if (known == null) {
             // Anybody can trigger a discovery by starting a login, so a failed one is not retried at once.

@@ -80,18 +80,18 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
             HttpSecurity http, RefundsProperties properties, Bulkhead bulkhead, SingleSignOn sso) {
         if (!properties.review().allowPlainHttp()) {
             // Runs before the login, so that a browser does not prompt for a password.
-            http.addFilterBefore(filterOf(RequestSecurityChecks::checkTls), LogoutFilter.class);
+            http.addFilterBefore(refusingFilter(RequestSecurityChecks::checkTls), LogoutFilter.class);
         }
         return http.securityMatcher("/operator/v1/**")
                 // CSRF tokens need a session. The two RequestSecurityChecks filters below protect against CSRF instead.
                 .csrf(CsrfConfigurer::disable)
-                .addFilterBefore(filterOf(RequestSecurityChecks::checkSameOrigin), LogoutFilter.class)
+                .addFilterBefore(refusingFilter(RequestSecurityChecks::checkSameOrigin), LogoutFilter.class)
                 .addFilterAfter(OperatorApiConfiguration::writeProblemResponses, LogoutFilter.class)
                 .oauth2ResourceServer(server -> server.authenticationEntryPoint(OperatorApiConfiguration::refuseLogin)
                         .jwt(jwt -> jwt.decoder(sso::decodeAccessToken)
                                 .jwtAuthenticationConverter(
                                         token -> sso.toOperator(token).toAuthentication())))
-                .addFilterAfter(filterOf(RequestSecurityChecks::checkContentType), AuthorizationFilter.class)
+                .addFilterAfter(refusingFilter(RequestSecurityChecks::checkContentType), AuthorizationFilter.class)
                 .addFilterAfter(perOperatorLimit(bulkhead), AuthorizationFilter.class)
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
                 .authorizeHttpRequests(requests -> requests.requestMatchers(
@@ -181,7 +181,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
         };
     }
 
-    private static Filter filterOf(Function<HttpServletRequest, @Nullable Problem> rule) {
+    private static Filter refusingFilter(Function<HttpServletRequest, @Nullable Problem> rule) {
         return (request, response, chain) -> {
             Problem problem = rule.apply((HttpServletRequest) request);
             if (problem == null) {

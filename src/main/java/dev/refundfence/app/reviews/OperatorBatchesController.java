@@ -37,7 +37,7 @@ class OperatorBatchesController {
     /**
      * The approval of a batch.
      *
-     * @param digest The batch's {@code digest}, which came with its preview.
+     * @param digest The {@code digest} that came with the batch's preview. It confirms that you have seen what will be paid.
      */
     record StartBody(String digest) {}
 
@@ -105,7 +105,7 @@ class OperatorBatchesController {
         return api.lines(actor(operator), id, verdict, limit, cursor);
     }
 
-    /** Approves a checked batch, which starts it. Its uploader cannot do so. */
+    /** Approves a checked batch, which starts it. The operator who uploaded it cannot approve it. */
     @PostMapping("/{id}/start")
     BatchResponse startBatch(
             @PathVariable String id, @RequestBody(required = true) StartBody body, Principal operator) {

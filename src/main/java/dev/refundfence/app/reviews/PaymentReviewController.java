@@ -10,7 +10,7 @@ import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.store.operations.PersonalContent;
-import dev.refundfence.store.operations.PersonalContent.Answer;
+import dev.refundfence.store.operations.PersonalContent.ErasureResult;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import dev.refundfence.store.query.PaymentQueries;
@@ -91,8 +91,8 @@ class PaymentReviewController {
     /** Shows a payment with its balance, and the operators' decisions about the payment itself. */
     @GetMapping
     PaymentResponse getPayment(@PathVariable String caller, @PathVariable String paymentId) {
-        // Read the version (which a decision must quote) before the details, so that it never covers a change the
-        // operator has not seen.
+        // A decision is refused unless it quotes the current version. So read the version first: one that is newer than the details
+        // would let an operator decide on a change that they have not seen.
         ReviewStateResponse reviewState =
                 ReviewStateResponse.of(service.reviewStateOrThrow(parsePaymentKey(caller, paymentId)));
         PaymentQueries.Details details =
@@ -136,10 +136,10 @@ class PaymentReviewController {
         Subject.OfPayment payment = parsePaymentKey(caller, paymentId);
         return switch (personalContent.erase(
                 payment.caller().value(), payment.paymentId(), operator.getName(), reason)) {
-            case Answer.Erased(int rows) -> new Erasure(rows);
-            case Answer.UnknownPayment() ->
+            case ErasureResult.Erased(int rows) -> new Erasure(rows);
+            case ErasureResult.UnknownPayment() ->
                 throw new ProblemException(RequestProblem.NOT_FOUND, "there is no payment of this name");
-            case Answer.InUse() ->
+            case ErasureResult.InUse() ->
                 throw new ProblemException(
                         OperatorProblem.PAYMENT_IN_USE,
                         "nothing was erased: the payment has an open refund, case, dispute or proposal, a returned refund that"

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The API of {@link RefundRequestService}. {@link OperatorApiConfiguration} has already authenticated the operator and checked the role. */
+/** The API of {@link RefundRequestService}. {@link OperatorApiConfiguration} has authenticated the operator and checked the role. */
 @RestController
 @RequestMapping(path = "/operator/v1", produces = MediaType.APPLICATION_JSON_VALUE)
 class RefundRequestsController {

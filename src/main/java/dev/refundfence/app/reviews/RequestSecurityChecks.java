@@ -23,10 +23,10 @@ public final class RequestSecurityChecks {
 
     private RequestSecurityChecks() {}
 
-    /** Passwords need TLS, unless they come from this machine. */
+    /** Refuses a request without TLS, because it carries a password or key, unless it comes directly from this machine. */
     public static @Nullable Problem checkTls(HttpServletRequest request) {
         InetAddress from = remoteAddress(request);
-        // Tomcat removes a trusted proxy's forwarding header, so one that is left shows an untrusted proxy.
+        // Tomcat removes a trusted proxy's forwarding header, so a remaining header means that an untrusted proxy sent the request.
         boolean isForwarded = request.getHeader("X-Forwarded-For") != null || request.getHeader("Forwarded") != null;
         return request.isSecure() || (from != null && from.isLoopbackAddress() && !isForwarded)
                 ? null

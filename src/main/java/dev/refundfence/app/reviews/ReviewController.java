@@ -85,8 +85,8 @@ class ReviewController {
             @RequestParam @Nullable String cursor) {
         int pageSize = OperatorPage.parseLimit(limit);
         PageCursor after = OperatorPage.parseCursor(cursor);
-        // A decision must quote its item's version. Read the list again after the versions, so that no version covers
-        // an unseen change.
+        // A decision is refused unless it quotes the item's current version. So read the versions first and the list again afterwards:
+        // a version newer than the listed facts would let an operator decide on a change that they have not seen.
         Map<Subject, String> versions = new HashMap<>();
         workList.awaitingDecision(reason, provider, after, pageSize)
                 .forEach(review -> versions.computeIfAbsent(review.subject(), this::currentVersion));
@@ -109,8 +109,8 @@ class ReviewController {
     @GetMapping("/refunds/{caller}/{operationKey}")
     RefundResponse getRefund(@PathVariable String caller, @PathVariable String operationKey) {
         RefundKey key = parseRefundKey(caller, operationKey);
-        // Read the version (which a decision must quote) before the details, so that it never covers a change the
-        // operator has not seen.
+        // A decision is refused unless it quotes the current version. So read the version first: one that is newer than the details
+        // would let an operator decide on a change that they have not seen.
         ReviewStateResponse reviewState = ReviewStateResponse.of(service.reviewStateOrThrow(new Subject.OfRefund(key)));
         RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
         return new RefundResponse(details, reviewState);

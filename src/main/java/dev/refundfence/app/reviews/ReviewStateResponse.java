@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param version A digest of these facts, and of the refund's state, attempt and evidence. A decision must quote it, and is refused if it
  *     has changed.
  * @param choices The decisions that apply, the safest first. Those that would be refused now have a code and a detail.
- * @param outflows The money paid back to the customer (refunds, chargebacks, transfers) for this refund, or for a payment all of it (see
+ * @param outflows The money paid back to the customer (refunds, chargebacks, transfers) for this refund, or all of a payment's (see
  *     docs/explanation/outflows.md).
  * @param suspects Other money paid back that may already have given the customer what this refund asks for.
  * @param laterRefunds The keys of other refunds that may pay the customer for the same thing.
  * @param disputed Whether the caller has marked the payment as disputed, or it has an open dispute.
  * @param openDisputes The disputes that the provider reports as open.
- * @param cases The questions for operators about this refund's money, or for a payment all of them.
+ * @param cases The questions for operators about this refund's money. A payment shows all of its questions.
  * @param proposal The id of the proposed decision that a second operator can approve now.
  * @param effect A text that says what the proposed decision does; the approval must quote it. For {@code send} it also names what else was
  *     paid back from the payment, and changes with that.

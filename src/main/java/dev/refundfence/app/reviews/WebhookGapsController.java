@@ -45,7 +45,7 @@ class WebhookGapsController {
     /** Lists the times from which a provider's webhooks may be missing (see docs/explanation/failover.md). */
     @GetMapping
     OperatorPage<Gap> listWebhookGaps() {
-        return new OperatorPage<>(gaps.open(), null);
+        return new OperatorPage<>(gaps.listOpen(), null);
     }
 
     /** Proposes to go on without the provider's possibly lost webhooks, for all its payments. A second operator must approve that. */

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param keyLife How long the provider remembers our idempotency key. With {@code 0s}, a refund whose reply was lost is never sent again.
  * @param visibilityDelay how long until a refund appears in look-ups
- * @param notFoundTimes how many empty look-ups are needed before a refund counts as absent
- * @param notFoundSpan The least time that must pass between the first and the last of those empty look-ups.
+ * @param notFoundTimes how many look-ups must find nothing before we believe that the provider does not have the refund
+ * @param notFoundSpan The least time that must pass between the first and the last of the look-ups that find nothing.
  * @param maxRequestsPerLookup how many requests one look-up may make
  * @param polling The delays between look-ups of a pending refund, such as {@code 1s,5s,1m}. The last one repeats.
  * @param pollingWithWebhooks The delays that replace {@code polling} while {@code webhook-secrets} is set, when a look-up is needed only if

@@ -20,7 +20,7 @@ import org.springframework.boot.context.properties.bind.Name;
  * The settings under {@code refunds.providers.<name>}. The provider's contract is our list of its guarantees and limits, and the ledger is
  * our own reference provider. Immutable. Call the other methods only if {@link #validate} finds no error.
  *
- * @param type One of the types in the next table, or one that you have added. The default is the provider's name.
+ * @param type The adapter to use: a built-in type such as {@code stripe}, or one that you have added. The default is the provider's name.
  * @param enabled Whether this instance calls the provider. A disabled provider needs no other setting.
  * @param baseUrl The address of its API. The default is {@code http://127.0.0.1:8090} for the ledger, the test address
  *     for Adyen, and the live address for the others.

@@ -304,8 +304,8 @@ public record RefundsProperties(
     /**
      * The rules for operators' decisions on refunds in manual review.
      *
-     * @param fourEyesAbove The largest amount, in minor units, up to which one operator may make certain low-risk decisions alone. A
-     *     currency that is not listed always needs a second operator.
+     * @param fourEyesAbove The largest amount, in minor units, up to which one operator may confirm alone that a refund was paid or not
+     *     paid, in the clear cases that docs/how-to/reviews.md lists. A currency that is not listed always needs a second operator.
      * @param allowPlainHttp Whether passwords are accepted from other machines without TLS. Set it only on a network
      *     that is already encrypted.
      */
@@ -344,18 +344,18 @@ public record RefundsProperties(
     public record EventReceiver(
             @DefaultValue("") String url, @DefaultValue("") String secret) {
 
-        /** An empty environment variable counts as not set. */
+        /** Whether a URL or a secret is given. A blank value, as from an empty environment variable, does not count. */
         boolean isSet() {
             return !url.isBlank() || !secret.isBlank();
         }
 
-        public Optional<Webhook> receiver() {
+        public Optional<Webhook> toWebhook() {
             return isSet()
                     ? Optional.of(Webhook.of(Webhook.parseAddress(url), WebhookSecret.decode(secret)))
                     : Optional.empty();
         }
 
-        /** Omits the secret and the URL, which may contain one. */
+        /** Omits the secret, and also the URL, which may contain a secret too. */
         @Override
         public String toString() {
             return isSet() ? "EventReceiver[set]" : "EventReceiver[not set]";

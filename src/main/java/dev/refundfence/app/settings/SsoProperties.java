@@ -83,7 +83,7 @@ public record SsoProperties(
                 .toList();
     }
 
-    /** The callers that a member of these groups may see; null for all. */
+    /** The callers whose refunds a member of these groups may see. Returns null if the member may see every caller's. */
     public @Nullable List<String> callersOf(Collection<?> groups) {
         if ((callers.isEmpty() && allCallers.isEmpty()) || !Collections.disjoint(allCallers, groups)) {
             return null;

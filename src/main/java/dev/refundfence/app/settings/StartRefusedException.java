@@ -17,7 +17,7 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
 
     private static final int EXIT_PORT_TAKEN = 1;
     private static final int EXIT_WRONG_CONFIGURATION = 2;
-    public static final int EXIT_SERVICE_MISSING = 3;
+    public static final int EXIT_SERVICE_UNUSABLE = 3;
 
     private final int exitCode;
 
@@ -55,8 +55,8 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
     }
 
     /** A required service is unavailable or misconfigured. {@code what} names the service, its address and the fix. */
-    public static StartRefusedException serviceMissing(String what, @Nullable Throwable cause) {
-        return new StartRefusedException(EXIT_SERVICE_MISSING, what, cause);
+    public static StartRefusedException serviceUnusable(String what, @Nullable Throwable cause) {
+        return new StartRefusedException(EXIT_SERVICE_UNUSABLE, what, cause);
     }
 
     @Override

@@ -38,7 +38,7 @@ public record SettlementAccount(String provider, String account, ReportFormat fo
         return found;
     }
 
-    /** Opens the file for one pass. The account's suffix after "/" (mode or region) is dropped, because reports do not have it. */
+    /** Opens the file to be read once. It is checked against our account without the "/mode" or "/region" suffix, which reports lack. */
     Report open(CsvFile csv) {
         return formatOf(csv)
                 .open(csv, account.equals(ProviderSettings.NO_ACCOUNT) ? "" : account.replaceFirst("/.*", ""));

@@ -23,7 +23,7 @@ final class SettlementFileCheck {
 
     private static final int MAX_LINES = 1_000_000;
 
-    // A refund may have several lines: paid, returned, paid again. Limited because all are loaded at once.
+    // A refund may have several lines: paid, returned, paid again. Limited because a refund's lines are loaded together.
     private static final int MAX_LINES_PER_REFUND = 10;
 
     // Limits the sum of all lines, so that no total that is computed from the file overflows a long.
@@ -47,7 +47,7 @@ final class SettlementFileCheck {
         format = account.formatOf(csv);
         report = account.open(csv);
         LineErrors errors = report.readAll(this::addLine);
-        reportRepeats(errors);
+        addErrorsForRepeats(errors);
         if (errors.count() > 0) {
             throw new IllegalArgumentException(errors.count() + " of " + report.rowCount() + " lines are wrong:\n  "
                     + String.join("\n  ", errors.firstErrors()));
@@ -55,7 +55,7 @@ final class SettlementFileCheck {
         warning = report.warning();
     }
 
-    Content toContent(String sha256, String name, @Nullable String ignoredWarning) {
+    Content toFileDescription(String sha256, String name, @Nullable String ignoredWarning) {
         return new Content(
                 account.provider(),
                 account.account(),
@@ -66,10 +66,10 @@ final class SettlementFileCheck {
                 report.periodStart(),
                 report.periodEnd(),
                 ignoredWarning,
-                report.skippedRows());
+                report.skippedRowsSummary());
     }
 
-    /** How many refunds the file has, not counting lines for refunds that came back. */
+    /** How many lines report a paid refund. Lines for money that bounced back are not counted. */
     long refundCount() {
         return refundCount;
     }
@@ -100,7 +100,7 @@ final class SettlementFileCheck {
         lineHashes.add(hash(line.providerRefundId() + " " + line.status() + " " + line.bookingId()));
     }
 
-    private void reportRepeats(LineErrors errors) {
+    private void addErrorsForRepeats(LineErrors errors) {
         long[] rows = lineNumbers.build().toArray();
         reportRepeats(
                 rows,

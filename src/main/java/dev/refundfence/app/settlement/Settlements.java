@@ -52,8 +52,8 @@ public final class Settlements {
     // How long an upload waits for the result. A typical day's file is done by then, so the operator need not poll.
     private static final Duration UPLOAD_WAIT = Duration.ofSeconds(3);
 
-    // From this size on, a file with no refund that we know is taken for another account's. A smaller one may hold only
-    // the refunds of other systems that share the account.
+    // A file with at least this many lines, none of which matches our records, probably belongs to another merchant account. A shorter one
+    // may just hold the refunds of other systems that share our account.
     private static final int MIN_LINES_FOR_ACCOUNT_WARNING = 20;
 
     private static final long MAX_BYTES = 1L << 30;
@@ -65,7 +65,7 @@ public final class Settlements {
     private final Statements statements;
     private final Bulkhead bulkhead;
     private final Semaphore uploadSlots = new Semaphore(MAX_CONCURRENT_FILES);
-    private final Set<Long> filesInProgress = ConcurrentHashMap.newKeySet();
+    private final Set<Long> fileIdsInProgress = ConcurrentHashMap.newKeySet();
 
     Settlements(RefundsProperties properties, Transactions transactions, Bulkhead bulkhead) {
         List<SettlementAccount> enabled = new ArrayList<>();
@@ -109,7 +109,7 @@ public final class Settlements {
             String sha256 = upload.receive(bytes, MAX_BYTES);
             SettlementFile known = files.find(provider, account.account(), sha256);
             boolean needsNoStoring = known != null
-                    && (known.state().equals(SettlementFile.DONE) || filesInProgress.contains(known.id()));
+                    && (known.state().equals(SettlementFile.DONE) || fileIdsInProgress.contains(known.id()));
             if (known != null && needsNoStoring && options.expectedRefunds() == null) {
                 return known;
             }
@@ -123,13 +123,13 @@ public final class Settlements {
                 throw new ProblemException(OperatorProblem.FILE_DOUBTFUL, "nothing was stored, because " + warning);
             }
             SettlementFile file = files.beginUpload(
-                    check.toContent(sha256, Truncate.text(options.name(), MAX_NAME_LENGTH), warning), operator);
+                    check.toFileDescription(sha256, Truncate.text(options.name(), MAX_NAME_LENGTH), warning), operator);
             LOG.info(
                     "Settlement file {} of {} has {} refund lines",
                     file.id(),
                     provider,
                     file.content().refundLines());
-            // A separate thread also uses the workers' connection pool, whose time-outs are longer than a request's.
+            // Outside the request's thread, queries use the workers' connection pool, whose time-outs are longer.
             Runnable releaseSlotWhenDone = releaseSlot;
             storing = Thread.ofPlatform()
                     .daemon()
@@ -174,16 +174,16 @@ public final class Settlements {
     }
 
     /**
-     * Compares the file with our present records. {@code since}: the start of the period, a day in UTC or a time with its offset, in ISO
-     * 8601; null for the default.
+     * Compares the file with our present records. Anything older than {@code since} (ISO 8601: a day in UTC, or a time with its offset) is
+     * left out; if that is null, the file's own dates decide the period.
      */
     public Statement statement(long id, @Nullable String since) {
-        SettlementFile file = requireDone(id);
+        SettlementFile file = comparedFileOrThrow(id);
         return statements.build(
                 file, accountOrThrow(file.content().provider()).delay(), since == null ? null : parseSince(since));
     }
 
-    public static void checkReason(String reason) {
+    public static void requireValidExplanation(String reason) {
         if (reason.isBlank() || reason.length() > MAX_REASON_LENGTH) {
             throw new ProblemException(
                     RequestProblem.BODY_INVALID,
@@ -192,12 +192,12 @@ public final class Settlements {
     }
 
     /**
-     * Records the operator's explanation, which closes the difference between file and records that was shown with this {@code digest}.
-     * Idempotent.
+     * Closes a difference between the file and our records with the operator's explanation. {@code digest} identifies the difference as the
+     * statement showed it; one that has changed since is refused. Idempotent.
      */
     public void explain(long id, String providerRefundId, String digest, String reason, String operator) {
-        checkReason(reason);
-        SettlementFile file = requireDone(id);
+        requireValidExplanation(reason);
+        SettlementFile file = comparedFileOrThrow(id);
         if (!statements.explain(
                 file,
                 accountOrThrow(file.content().provider()).delay(),
@@ -215,11 +215,11 @@ public final class Settlements {
     @Scheduled(fixedRate = 1, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
     public void resumeInterruptedComparison() {
         SettlementFile interrupted = files.findInterruptedComparison();
-        if (interrupted != null && filesInProgress.add(interrupted.id())) {
+        if (interrupted != null && fileIdsInProgress.add(interrupted.id())) {
             try {
-                files.compare(interrupted);
+                files.compareAndStoreEvidence(interrupted);
             } finally {
-                filesInProgress.remove(interrupted.id());
+                fileIdsInProgress.remove(interrupted.id());
             }
         }
     }
@@ -251,16 +251,16 @@ public final class Settlements {
 
     private void storeAndCompare(
             SettlementFile file, UploadedFile upload, SettlementAccount account, Runnable releaseSlot) {
-        filesInProgress.add(file.id());
+        fileIdsInProgress.add(file.id());
         try (upload) {
             if (file.state().equals(SettlementFile.STORING)) {
                 storeLines(file, upload, account);
             }
-            files.compare(file);
+            files.compareAndStoreEvidence(file);
         } catch (IOException | RuntimeException e) {
             LOG.error("Settlement file {} is not done; upload it again", file.id(), e);
         } finally {
-            filesInProgress.remove(file.id());
+            fileIdsInProgress.remove(file.id());
             releaseSlot.run();
         }
     }
@@ -291,7 +291,7 @@ public final class Settlements {
         }
     }
 
-    private SettlementFile requireDone(long id) {
+    private SettlementFile comparedFileOrThrow(long id) {
         SettlementFile file = fileOrThrow(id);
         if (!file.state().equals(SettlementFile.DONE)) {
             throw new ProblemException(

@@ -67,7 +67,7 @@ public final class DatabaseStartup {
     }
 
     /**
-     * Migrates the schema and grants the application user its rights. Never called in the serving process.
+     * Migrates the schema and grants the application user its rights. Only a separate command calls this, never the running server.
      *
      * @throws StartRefusedException if the database is unreachable or a migration fails
      */
@@ -160,7 +160,7 @@ public final class DatabaseStartup {
                     .orElse("");
             String where = RefundsProperties.Db.redactedUrl(url);
             String cause = String.valueOf(causes.getFirst().getMessage()).replace(url, where);
-            return StartRefusedException.serviceMissing(
+            return StartRefusedException.serviceUnusable(
                     "The database at " + where + " cannot be used: " + cause + "\n" + fix, failure);
         }
 

@@ -43,8 +43,8 @@ final class NamespaceGuard implements AutoCloseable {
 
     /**
      * Records this database as the namespace's owner if it has none, and waits for as long as Temporal is slow or unreachable. If the
-     * database may have lost commits, this runs up to {@link #CHECKS_PER_LEASE} more checks: if instances on another database server show
-     * activity meanwhile, this database is only a copy of theirs.
+     * database may have lost commits (after a restore or failover), checks up to {@link #CHECKS_PER_LEASE} more times, to see whether
+     * instances still write to the original server. If they do, this database is only a copy, and the start is refused.
      *
      * @throws StartRefusedException if another database owns the namespace, Temporal denies access, or the database takes no writes
      */
@@ -59,14 +59,14 @@ final class NamespaceGuard implements AutoCloseable {
         int databaseFailures = 0;
         while (true) {
             try {
-                return check();
+                return checkDatabaseAndPauseSendsIfUnsafe();
             } catch (DatabaseFailedException | CommitUnknownException e) {
                 if (++databaseFailures == CHECKS_PER_LEASE) {
-                    throw StartRefusedException.serviceMissing("The database takes no heartbeat: " + e.getMessage(), e);
+                    throw StartRefusedException.serviceUnusable("The database takes no heartbeat: " + e.getMessage(), e);
                 }
             } catch (NamespaceBinding.UnavailableException e) {
                 if (ACCESS_DENIED_CODES.contains(Status.fromThrowable(e).getCode())) {
-                    throw StartRefusedException.serviceMissing(
+                    throw StartRefusedException.serviceUnusable(
                             "Temporal denies access to the record of which database uses namespace '" + namespace
                                     + "': " + e.getMessage()
                                     + "\nAllow this client to start, describe and terminate workflows there.",
@@ -78,7 +78,7 @@ final class NamespaceGuard implements AutoCloseable {
         }
     }
 
-    private State check() {
+    private State checkDatabaseAndPauseSendsIfUnsafe() {
         State state;
         try {
             state = throwIfOtherDatabaseOwnsNamespace(failoverMonitor.check());
@@ -100,17 +100,17 @@ final class NamespaceGuard implements AutoCloseable {
         try {
             if (!mayStillOwnNamespace()) {
                 // A graceful shutdown would keep taking workflow tasks of the other database. A crash loses nothing.
-                Runtime.getRuntime().halt(StartRefusedException.EXIT_SERVICE_MISSING);
+                Runtime.getRuntime().halt(StartRefusedException.EXIT_SERVICE_UNUSABLE);
             }
         } finally {
             checkLock.release();
         }
     }
 
-    /** False only if another database is known to own the namespace. */
+    /** Runs one check, which may pause sends. Returns false only if another database is known to own the namespace. */
     boolean mayStillOwnNamespace() {
         try {
-            check();
+            checkDatabaseAndPauseSendsIfUnsafe();
         } catch (NamespaceBinding.UnavailableException | DatabaseFailedException | CommitUnknownException e) {
             LOG.warn(
                     "the database could not be checked against Temporal; sends stop if that lasts: {}", e.getMessage());
@@ -121,7 +121,7 @@ final class NamespaceGuard implements AutoCloseable {
         return true;
     }
 
-    /** Spring calls this once the workers and the web server have stopped. */
+    /** Records that this instance has stopped. Spring calls this after stopping the workers and the web server. */
     @Override
     public void close() {
         checkLock.acquireUninterruptibly();
@@ -170,7 +170,7 @@ final class NamespaceGuard implements AutoCloseable {
         if (advice == null) {
             return found.state();
         }
-        throw StartRefusedException.serviceMissing(
+        throw StartRefusedException.serviceUnusable(
                 "Temporal's namespace '" + namespace + "' belongs to another database."
                         + "\n  its database: "
                         + Objects.requireNonNull(found.owner()).database()

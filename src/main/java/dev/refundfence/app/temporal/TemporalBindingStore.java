@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
  * Starting, describing and terminating a workflow need no task queue and no administrator's rights, and retention never removes an open
  * run. Thread-safe.
  *
- * <p>A write terminates the run that was read, and then starts the next. Only one writer can do either, and a terminated run can still be
- * read. But a writer that stalls between its two calls could start its run between the two calls of a much later writer. Its stale record
- * must not undo an "adoption": an operator's acceptance of a restored or failed-over database, which raises the record's epoch. So each
- * adoption is also kept in a second workflow, which the routine periodic writes never touch.
+ * <p>A write is two calls: terminate the run that was read, then start a run with the new record. Of concurrent writers only one succeeds,
+ * and a terminated run can still be read. But writer A may stall after terminating, and start its run just after a much later writer B has
+ * terminated another. A's stale record must not undo an "adoption": an operator's acceptance of a restored or failed-over database, which
+ * raises the record's epoch. So each adoption is also kept in a second workflow, which the periodic writes never touch.
  */
 final class TemporalBindingStore implements NamespaceBinding.BindingStore {
 
@@ -57,7 +57,7 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
     private final String adoptionWorkflowId;
     private final Duration timeout;
 
-    private record Run(WorkflowExecution execution, boolean isOpen, NamespaceBinding owner) {}
+    private record BindingRun(WorkflowExecution execution, boolean isOpen, NamespaceBinding owner) {}
 
     /** {@code id} is the id of the workflow that holds the record. {@code timeout} applies to each request to Temporal. */
     TemporalBindingStore(WorkflowServiceStubs stubs, String namespace, String id, Duration timeout) {
@@ -70,11 +70,11 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
 
     @Override
     public NamespaceBinding.VersionedBinding read() {
-        Run run = findRun(id);
+        BindingRun run = findRun(id);
         if (run == null) {
             return new NamespaceBinding.VersionedBinding(null, null);
         }
-        Run adoption = findRun(adoptionWorkflowId);
+        BindingRun adoption = findRun(adoptionWorkflowId);
         if (adoption != null
                 && adoption.owner.tables().equals(run.owner.tables())
                 && adoption.owner.epoch() > run.owner.epoch()) {
@@ -87,15 +87,15 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
     public boolean replace(NamespaceBinding.VersionedBinding read, NamespaceBinding owner) {
         boolean isAdoption =
                 owner.epoch() > (read.owner() == null ? 0 : read.owner().epoch());
-        return replace(id, (Run) read.version(), owner)
+        return replace(id, (BindingRun) read.version(), owner)
                 && (!isAdoption || replace(adoptionWorkflowId, findRun(adoptionWorkflowId), owner))
                 && owner.equals(read().owner());
     }
 
-    private boolean replace(String workflowId, @Nullable Run old, NamespaceBinding owner) {
+    private boolean replace(String workflowId, @Nullable BindingRun old, NamespaceBinding owner) {
         try {
             if (old != null && old.isOpen) {
-                var unused = service()
+                var unused = stubWithTimeout()
                         .terminateWorkflowExecution(TerminateWorkflowExecutionRequest.newBuilder()
                                 .setNamespace(namespace)
                                 .setWorkflowExecution(old.execution)
@@ -124,7 +124,7 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
                         .putFields(MEMO_KEY, JSON.toPayload(owner).orElseThrow()))
                 .setRequestId(UUID.randomUUID().toString());
         try {
-            var unused = service()
+            var unused = stubWithTimeout()
                     .startWorkflowExecution(
                             request.setSearchAttributes(HIDDEN_FROM_LISTS).build());
         } catch (StatusRuntimeException e) {
@@ -133,21 +133,21 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
             }
             // Start without the attribute that hides the workflow: Temporal does not promise that clients may set it,
             // and no refund is sent without this record.
-            var unused = service()
+            var unused = stubWithTimeout()
                     .startWorkflowExecution(request.clearSearchAttributes().build());
         }
     }
 
-    private @Nullable Run findRun(String workflowId) {
+    private @Nullable BindingRun findRun(String workflowId) {
         try {
-            WorkflowExecutionInfo run = service()
+            WorkflowExecutionInfo run = stubWithTimeout()
                     .describeWorkflowExecution(DescribeWorkflowExecutionRequest.newBuilder()
                             .setNamespace(namespace)
                             .setExecution(WorkflowExecution.newBuilder().setWorkflowId(workflowId))
                             .build())
                     .getWorkflowExecutionInfo();
             Payload memo = run.getMemo().getFieldsOrDefault(MEMO_KEY, Payload.getDefaultInstance());
-            return new Run(
+            return new BindingRun(
                     run.getExecution(),
                     run.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING,
                     JSON.fromPayload(memo, NamespaceBinding.class, NamespaceBinding.class));
@@ -162,7 +162,7 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
         }
     }
 
-    private WorkflowServiceBlockingStub service() {
+    private WorkflowServiceBlockingStub stubWithTimeout() {
         return stubs.blockingStub().withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 

@@ -56,11 +56,11 @@ public class TemporalCheck {
         this.namespace = namespace;
     }
 
-    void requireUsable() {
+    void prepareNamespaceOrRefuseStart() {
         try {
             awaitNamespace(MAX_WAIT_AT_START);
         } catch (StatusRuntimeException e) {
-            throw StartRefusedException.serviceMissing(
+            throw StartRefusedException.serviceUnusable(
                     namespaceAndAddress() + " cannot be used: " + describe(e) + "\n" + adviceFor(e), e);
         }
         try {
@@ -181,7 +181,7 @@ public class TemporalCheck {
             return;
         }
         if (!commands.isEmpty()) {
-            throw StartRefusedException.serviceMissing(
+            throw StartRefusedException.serviceUnusable(
                     namespaceAndAddress() + " lacks search attributes, and we cannot add them: " + describe(refused)
                             + "\nLet an administrator add them (on Temporal Cloud in the namespace's settings):"
                             + commands,
@@ -226,7 +226,7 @@ public class TemporalCheck {
                 .forEach((name, found) -> {
                     IndexedValueType needed = missing.remove(name);
                     if (needed != null && needed != found) {
-                        throw StartRefusedException.serviceMissing(
+                        throw StartRefusedException.serviceUnusable(
                                 namespaceAndAddress() + " has the search attribute " + name + " as " + typeName(found)
                                         + ".\nRemove it and create it as " + typeName(needed)
                                         + ", or use another namespace.",

@@ -49,8 +49,8 @@ import org.springframework.core.NestedExceptionUtils;
 @Configuration(proxyBeanMethods = false)
 class TemporalConfiguration {
 
-    // Few pollers suffice, because nearly all workflow steps are local activities, which are not polled for. The main
-    // exception claims a refund right after a client has requested it by a workflow update.
+    // Few pollers suffice, because nearly all workflow steps are local activities, which are not polled for. The main regular activity is
+    // the step that claims a refund after a client has requested it by a workflow update.
     private static final int ACTIVITY_POLLERS = 4;
 
     // With the SDK's default of 5 pollers, the slowest requests of 32 concurrent clients take seconds.
@@ -136,7 +136,7 @@ class TemporalConfiguration {
             RefundsProperties properties)
             throws InterruptedException {
         // Check Temporal first, because this check has the better message for an unreachable server.
-        check.requireUsable();
+        check.prepareNamespaceOrRefuseStart();
         var guard =
                 new NamespaceGuard(failoverMonitor, client.getOptions().getNamespace(), Set.copyOf(providers.names()));
         guard.bindNamespaceOrRefuseStart(properties.db().checkEvery());
@@ -177,8 +177,8 @@ class TemporalConfiguration {
     }
 
     /**
-     * The number of workflow task slots. A provider call occupies one, so each provider adds as many as its calls can fill. An unresponsive
-     * provider then cannot starve the others.
+     * The number of workflow task slots. A call to a provider occupies one until it ends, so the count includes the most calls that each
+     * provider can have in flight. An unresponsive provider then cannot starve the others.
      */
     record WorkflowTaskSlots(int count) {}
 

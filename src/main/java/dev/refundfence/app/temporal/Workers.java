@@ -13,10 +13,11 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Starts the workers and the dispatcher last and stops them first.
+ * Starts Temporal's workers and the dispatcher (the loop that wakes due refunds) after all other beans, and stops them first.
  *
- * <p>On stop, the dispatcher ends, and this instance claims no more refunds. Those that it has claimed are finished, because no other
- * worker may take them before the claim expires. Calls in flight end before the connection pool closes, because their replies must be
+ * <p>On stop, the dispatcher ends, and this instance claims (takes for a provider call) no more refunds. It finishes those that it has
+ * claimed, because no other worker may take them before the claim expires. Calls in flight end before the connection pool closes, because
+ * their replies must be
  * stored.
  */
 class Workers implements SmartLifecycle {
@@ -59,7 +60,7 @@ class Workers implements SmartLifecycle {
     public void stop() {
         long started = System.nanoTime();
         stopDispatcher();
-        int left = awaitEndOfClaims(started);
+        int left = drainAndCountOpenClaims(started);
         factory.shutdown();
         factory.awaitTermination(STOP_TIMEOUT.toNanos() - (System.nanoTime() - started), TimeUnit.NANOSECONDS);
         while (calls.unstoredResultCount() > 0 && System.nanoTime() - started < STOP_TIMEOUT.toNanos()) {
@@ -89,7 +90,7 @@ class Workers implements SmartLifecycle {
         }
     }
 
-    private int awaitEndOfClaims(long started) {
+    private int drainAndCountOpenClaims(long started) {
         try {
             int left = claims.countOpenClaims();
             while (left > 0 && System.nanoTime() - started < DRAIN_TIMEOUT.toNanos()) {

@@ -29,7 +29,7 @@ class RelayConfiguration {
         WebhookSender sender = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.TIMEOUT);
         return new Relays(
                 properties.callers().entrySet().stream()
-                        .flatMap(caller -> caller.getValue().events().receiver().stream()
+                        .flatMap(caller -> caller.getValue().events().toWebhook().stream()
                                 .map(receiver -> new Relay(
                                         caller.getKey(),
                                         receiver,

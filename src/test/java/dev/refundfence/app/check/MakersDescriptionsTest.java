@@ -160,7 +160,7 @@ class MakersDescriptionsTest {
                         sample(200, "chargeback-list", ""))) {
             var account =
                     new TestAccount(InstalledProviders.types().get("mollie"), samples.address(), mollie.settings());
-            SendRequest send = account.sendRequest("tr_7UhSN1zuXS", new Money(595, "EUR"));
+            SendRequest send = account.newSendRequest("tr_7UhSN1zuXS", new Money(595, "EUR"));
 
             assertThat(account.gateway().send(send).outcome()).isEqualTo(new Pending("re_1", "pending"));
             assertThat(account.gateway().send(send).outcome()).isInstanceOf(Declined.class);
@@ -186,12 +186,12 @@ class MakersDescriptionsTest {
 
     /** Makes every request that the adapter has, and meets every error of the fake. */
     private void exercise(String name, FakeProvider fake, List<JsonNode> descriptions) {
-        fake.observe((request, reply) -> validate(descriptions, request, reply));
+        fake.observeRequestsAndReplies((request, reply) -> validate(descriptions, request, reply));
         TestAccount account = account(name, fake);
         String payment = fake.paymentId(1);
         fake.capture(payment, 1_500, "EUR");
-        SendRequest send = account.sendRequest(payment, TEN);
-        account.read(send);
+        SendRequest send = account.newSendRequest(payment, TEN);
+        account.readPayment(send);
         fake.injectFaults(
                 payment,
                 FakeProvider.Fault.KEY_IN_USE,
@@ -201,8 +201,8 @@ class MakersDescriptionsTest {
         account.gateway().find(account.gateway().send(send).outcome().namedRefundId());
         account.gateway().find("UNKNOWN");
         account.gateway().lookUp(send, LookupWay.LIST_BY_PAYMENT);
-        account.gateway().send(account.sendRequest(payment, TEN));
-        account.gateway().send(account.sendRequest(fake.paymentId(2), TEN));
+        account.gateway().send(account.newSendRequest(payment, TEN));
+        account.gateway().send(account.newSendRequest(fake.paymentId(2), TEN));
         fake.returnRefunds(payment);
     }
 

@@ -126,10 +126,10 @@ class ProviderCheckTest {
             var account =
                     new TestAccount(InstalledProviders.types().get("paypal"), paypal.address(), paypal.settings());
             paypal.capture(paypal.paymentId(1), 10_000, "EUR");
-            paypal.subscribe("PAYMENT.CAPTURE.REFUNDED");
+            paypal.setSubscribedEventTypes("PAYMENT.CAPTURE.REFUNDED");
 
             Finding finding =
-                    Prerequisites.check(account.gateway(), account.read(paypal.paymentId(1), new Money(10_000, "EUR")));
+                    Prerequisites.check(account.gateway(), account.readPayment(paypal.paymentId(1), new Money(10_000, "EUR")));
 
             assertThat(finding.verdict()).isEqualTo(Verdict.BROKEN);
             assertThat(finding.text()).contains("PAYMENT.SALE.REFUNDED").doesNotContain("PAYMENT.CAPTURE.REFUNDED");
@@ -145,7 +145,7 @@ class ProviderCheckTest {
 
             assertThat(Stream.of(fake.paymentId(1), fake.paymentId(2))
                             .map(id -> Prerequisites.check(
-                                    account.gateway(), account.read(id, new Money(150_000, "TWD")))))
+                                    account.gateway(), account.readPayment(id, new Money(150_000, "TWD")))))
                     .extracting(Finding::verdict)
                     .containsExactly(Verdict.NOT_CHECKABLE, Verdict.BROKEN);
         }

@@ -58,9 +58,9 @@ class MainTest {
     void verify_names_each_difference_and_fails_only_if_there_is_one() {
         var differences = List.of(new Inconsistency("reserved_minor", "payment shop/p", 15, 1));
 
-        assertThat(new Verify().report(new Verify.Findings(List.of(), 3, List.of()), new PrintWriter(out)))
+        assertThat(new Verify().printFindings(new Verify.Findings(List.of(), 3, List.of()), new PrintWriter(out)))
                 .isEqualTo(ExitStatus.SUCCESS);
-        assertThat(new Verify().report(new Verify.Findings(differences, 0, List.of()), new PrintWriter(out)))
+        assertThat(new Verify().printFindings(new Verify.Findings(differences, 0, List.of()), new PrintWriter(out)))
                 .isEqualTo(ExitStatus.FAILURE);
         assertThat(out.toString())
                 .contains(

@@ -10,7 +10,7 @@ import org.springframework.boot.web.server.PortInUseException;
 class StartFailureTest {
     @Test
     void missing_service_keeps_its_status_under_whatever_spring_wraps_around_it() {
-        Throwable wrapped = wrap(StartRefusedException.serviceMissing("no database at db:3306", null));
+        Throwable wrapped = wrap(StartRefusedException.serviceUnusable("no database at db:3306", null));
 
         assertThat(StartRefusedException.findIn(wrapped))
                 .get()

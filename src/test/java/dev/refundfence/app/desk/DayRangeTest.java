@@ -29,7 +29,7 @@ class DayRangeTest {
     void address_keeps_its_zone_for_a_reader_elsewhere() {
         DayRange days = days(Map.of("from", "2026-03-02", "to", "2026-03-01", "zone", "Asia/Taipei"));
         assertThat(days.start()).isEqualTo("2026-02-28T16:00:00Z");
-        assertThat(days.applyTo(new ListFilters(Map.of())).toUrl("/x"))
+        assertThat(days.addToFilters(new ListFilters(Map.of())).toUrl("/x"))
                 .isEqualTo("/x?from=2026-03-01&to=2026-03-02&zone=Asia%2FTaipei");
     }
 

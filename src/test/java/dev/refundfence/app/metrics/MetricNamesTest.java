@@ -52,10 +52,10 @@ class MetricNamesTest {
     private static final List<MetricEvent> EVERYTHING = List.of(
             new MetricEvent.RefundRequested(new AcceptAnswer.Conflict("a", "b")),
             new MetricEvent.ClaimRequested(new ClaimAnswer(ClaimAnswer.Result.NOT_FOUND, null, null, null)),
-            new MetricEvent.CallRequested(new BeginAnswer.Refused(StopReason.KEY_TOO_OLD)),
-            new MetricEvent.WriteRequested(WriteAnswer.SUPERSEDED),
+            new MetricEvent.ProviderCallRequested(new BeginAnswer.Refused(StopReason.KEY_TOO_OLD)),
+            new MetricEvent.ResultWriteRequested(WriteAnswer.SUPERSEDED),
             new MetricEvent.LateReply(),
-            new MetricEvent.TakenOver(),
+            new MetricEvent.ClaimTakenOver(),
             new MetricEvent.EvidenceStored("event", true),
             new MetricEvent.StateChanged(RefundState.SUCCEEDED, null, Duration.ofSeconds(2)),
             new MetricEvent.AdmissionExpired());

@@ -97,9 +97,9 @@ class BacklogFailoverIT {
                 + names.stream().map(name -> row.replace("#", name)).collect(Collectors.joining(", ")));
         names.forEach(name -> scene.stripe.capture("pi_" + name, 3 * AMOUNT, "eur"));
         scene.stripe.beforeRefunding(payment -> sends.incrementAndGet());
-        scene.stripe.observe((request, reply) -> {
+        scene.stripe.observeRequestsAndReplies((request, reply) -> {
             calls.add(System.nanoTime());
-            scene.stripe.forgetKeys();
+            scene.stripe.forgetIdempotencyKeys();
         });
         scene.control("\"requests_per_second\":" + LIMIT);
         instances.forEach(Instance::awaitReady);

@@ -59,7 +59,7 @@ class CrashIT {
                         .with("REFUNDS_PROVIDERS_LEDGER_REQUESTS_PER_SECOND", "" + REQUESTS_PER_SECOND)
                         .with(ProcessLogs.SETTING, "debug")
                         .with(ObservedApplication.PORT, observer.port())
-                        .withProgram(PausePointServer.program()),
+                        .withJavaArguments(PausePointServer.program()),
                 DatabaseStartup::migrate);
         shop = Shop.at(stack, stack.caller().caller());
         watch = new RefundProbe(stack);

@@ -65,7 +65,7 @@ class DeskScaleIT {
     @Timeout(1_800)
     static void fill() throws Exception {
         // The sweep would start a workflow for each refund in review.
-        StackPlan plan = StackPlan.temporary(Folders.temporary("desk-scale"))
+        StackPlan plan = StackPlan.temporary(Folders.createTemporary("desk-scale"))
                 .with("REFUNDS_SWEEP_EVERY", "1h")
                 .with("REFUNDS_ADMISSION_TIMEOUT", "1h");
         stack = Stack.start(Progress.printingTo(System.out), plan, DatabaseStartup::migrate);

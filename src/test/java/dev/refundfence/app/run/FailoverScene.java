@@ -80,11 +80,11 @@ final class FailoverScene implements AutoCloseable {
         balancer = temporal == null ? null : new Router(temporal.port(0), Duration.ZERO);
         schema = primary.createSchema("refunds", router.port());
         schema.migrate(DatabaseStartup::migrate);
-        primary.run(grants);
-        stripe.observe((request, reply) -> stripe.forgetKeys());
+        primary.executeSql(grants);
+        stripe.observeRequestsAndReplies((request, reply) -> stripe.forgetIdempotencyKeys());
         stack = Stack.start(
                 Progress.printingTo(System.out),
-                StripeAccount.at(stripe, StackPlan.temporary(Folders.temporary("refunds-failover")))
+                StripeAccount.at(stripe, StackPlan.temporary(Folders.createTemporary("refunds-failover")))
                         .with(balancer == null ? Map.of() : Map.of("TEMPORAL_ADDRESS", "127.0.0.1:" + balancer.port()))
                         .with("REFUNDS_DB_URL", schema.url())
                         .with("REFUNDS_DB_USER", schema.user())
@@ -158,7 +158,7 @@ final class FailoverScene implements AutoCloseable {
 
     /** The first value of the query, on the server that the router leads to. */
     String query(String sql) {
-        return Objects.toString(primary.run("USE refunds", sql));
+        return Objects.toString(primary.executeSql("USE refunds", sql));
     }
 
     void awaitState(List<String> names, String state) {

@@ -97,8 +97,8 @@ class GroupFailoverIT {
     @Order(1)
     void switchover_needs_no_person_and_the_old_primary_is_not_ready() throws Throwable {
         refundsAround("switchover", () -> {
-            String next = group.others(scene.primary()).getFirst().run("SELECT @@server_uuid");
-            scene.primary().run("SELECT group_replication_set_as_primary('" + next + "')");
+            String next = group.others(scene.primary()).getFirst().executeSql("SELECT @@server_uuid");
+            scene.primary().executeSql("SELECT group_replication_set_as_primary('" + next + "')");
             assertThat(health(scene.stack.application(), "readiness")).contains("the database is read-only");
             group.followElection(scene);
         });
@@ -189,9 +189,9 @@ class GroupFailoverIT {
         MysqlNode primary = scene.primary();
         MysqlNode other = group.others(primary).getFirst();
         // The member has every commit, so only the group's new id can tell.
-        primary.run("SET GLOBAL super_read_only = ON");
-        other.run(
-                "SELECT WAIT_FOR_EXECUTED_GTID_SET('" + primary.run("SELECT @@gtid_executed") + "')",
+        primary.executeSql("SET GLOBAL super_read_only = ON");
+        other.executeSql(
+                "SELECT WAIT_FOR_EXECUTED_GTID_SET('" + primary.executeSql("SELECT @@gtid_executed") + "')",
                 "STOP GROUP_REPLICATION");
         primary.close();
         MysqlGroup.join(other, true);
@@ -203,11 +203,11 @@ class GroupFailoverIT {
     @Test
     @Order(10)
     void start_up_says_why_a_group_cannot_vouch_for_its_elections() {
-        scene.primary().run(MysqlGroup.GRANT.replace("GRANT", "REVOKE").replace(" TO ", " FROM "));
+        scene.primary().executeSql(MysqlGroup.GRANT.replace("GRANT", "REVOKE").replace(" TO ", " FROM "));
         assertThat(warnings()).contains("GRANT SELECT ON performance_schema");
-        scene.primary().run("SET GLOBAL group_replication_consistency = 'EVENTUAL'");
+        scene.primary().executeSql("SET GLOBAL group_replication_consistency = 'EVENTUAL'");
         assertThat(warnings()).contains("set group_replication_consistency");
-        scene.primary().run("SELECT group_replication_switch_to_multi_primary_mode()");
+        scene.primary().executeSql("SELECT group_replication_switch_to_multi_primary_mode()");
         assertThat(warnings()).contains("set group_replication_single_primary_mode");
     }
 

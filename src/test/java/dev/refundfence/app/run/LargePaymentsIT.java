@@ -24,7 +24,7 @@ class LargePaymentsIT {
 
     @AfterEach
     void stopObserving() {
-        STRIPE.observe((request, reply) -> {});
+        STRIPE.observeRequestsAndReplies((request, reply) -> {});
     }
 
     @Test
@@ -35,7 +35,7 @@ class LargePaymentsIT {
         Purchase small = withDashboardRefunds(1);
         var calls = new AtomicInteger();
         var callsBeforeSmall = new AtomicInteger(-1);
-        STRIPE.observe((request, reply) -> {
+        STRIPE.observeRequestsAndReplies((request, reply) -> {
             if (small.isSubjectOf(request)) {
                 callsBeforeSmall.compareAndSet(-1, calls.get());
             } else if (large.stream().anyMatch(purchase -> purchase.isSubjectOf(request))) {

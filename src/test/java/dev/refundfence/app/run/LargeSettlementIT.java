@@ -34,7 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
 class LargeSettlementIT {
 
     private static final int REFUNDS = Integer.getInteger("settlement.refunds", 100_000);
-    private static final Path FOLDER = Folders.temporary("refunds-settlement");
+    private static final Path FOLDER = Folders.createTemporary("refunds-settlement");
     private static final String ACCOUNT = "Shop";
 
     private static Stack stack;

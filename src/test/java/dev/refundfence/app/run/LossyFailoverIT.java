@@ -46,7 +46,7 @@ class LossyFailoverIT {
         replica = source.copy();
         source.start();
         replica.start();
-        replica.run(
+        replica.executeSql(
                 "CHANGE REPLICATION SOURCE TO SOURCE_HOST = '127.0.0.1', SOURCE_PORT = %d, SOURCE_AUTO_POSITION = 1, GET_SOURCE_PUBLIC_KEY = 1"
                         .formatted(source.port()),
                 "START REPLICA USER = '%s' PASSWORD = '%s'".formatted(MysqlNode.USER, source.password()));
@@ -66,8 +66,8 @@ class LossyFailoverIT {
     @Order(1)
     void replica_that_is_promoted_with_lost_commits_and_adopted_at_once_pays_nothing_twice() {
         Lost lost = waitingRefunds("promoted");
-        replica.run(
-                "SELECT WAIT_FOR_EXECUTED_GTID_SET('" + source.run("SELECT @@gtid_executed") + "')",
+        replica.executeSql(
+                "SELECT WAIT_FOR_EXECUTED_GTID_SET('" + source.executeSql("SELECT @@gtid_executed") + "')",
                 "STOP REPLICA",
                 "RESET REPLICA ALL");
         goOn(lost);
@@ -83,8 +83,8 @@ class LossyFailoverIT {
     void old_primary_that_comes_back_stops_its_instance_and_lets_none_start() {
         Instance instance = scene.stack.application();
         source.start();
-        source.run("UPDATE refunds.provider_controls SET sends_paused = FALSE");
-        source.run(
+        source.executeSql("UPDATE refunds.provider_controls SET sends_paused = FALSE");
+        source.executeSql(
                 "UPDATE refunds.refund_jobs SET state = 'ready', next_action = 'send', next_run_at = UTC_TIMESTAMP(6),"
                         + " waits_for = 'provider', waiting_since = created_at,"
                         + " provider_refund_id = NULL, closed_at = NULL WHERE state = 'cancelled'");

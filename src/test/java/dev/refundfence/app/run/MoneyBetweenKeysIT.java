@@ -151,7 +151,7 @@ class MoneyBetweenKeysIT {
     void a_pause_whose_reason_reads_like_a_code_fails_no_refund() {
         PaymentScene payment = captured("pausedas", 10_000, "EUR");
         // After the claim, so that begin-call is what refuses the send.
-        STRIPE.afterReading(payment.atStripe(), () -> {
+        STRIPE.duringNextPaymentRead(payment.atStripe(), () -> {
             SHOP.allowSendsTo("stripe", false);
             setPauseReason("dispute_lost");
         });
@@ -231,7 +231,7 @@ class MoneyBetweenKeysIT {
         boolean disputed = code.equals("charge_disputed");
         STRIPE.refuseNext(payment.atStripe(), "\"code\":\"" + code + "\"");
         // After the read, so that only the refusal tells of it.
-        STRIPE.afterReading(
+        STRIPE.duringNextPaymentRead(
                 payment.atStripe(),
                 disputed
                         ? () -> STRIPE.dispute(payment.atStripe(), "lost")

@@ -104,7 +104,7 @@ final class MovingShop implements AutoCloseable {
                             .put("captured_minor", 10_000)
                             .put("currency", "EUR"));
         }
-        fake.observe((request, reply) -> callNanos.add(System.nanoTime()));
+        fake.observeRequestsAndReplies((request, reply) -> callNanos.add(System.nanoTime()));
     }
 
     /** Steps 1 and 2 of the guide. */
@@ -319,7 +319,7 @@ final class MovingShop implements AutoCloseable {
 
     @Override
     public void close() {
-        fake.observe((request, reply) -> {});
+        fake.observeRequestsAndReplies((request, reply) -> {});
         webhooks.close();
     }
 }

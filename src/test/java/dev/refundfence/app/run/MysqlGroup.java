@@ -39,7 +39,7 @@ record MysqlGroup(List<MysqlNode> members) implements AutoCloseable {
     }
 
     static void join(MysqlNode member, boolean bootstraps) {
-        member.run(
+        member.executeSql(
                 "SET GLOBAL group_replication_bootstrap_group = " + (bootstraps ? "ON" : "OFF"),
                 "START GROUP_REPLICATION USER = '%s', PASSWORD = '%s'".formatted(MysqlNode.USER, member.password()),
                 "SET GLOBAL group_replication_bootstrap_group = OFF");
@@ -67,7 +67,7 @@ record MysqlGroup(List<MysqlNode> members) implements AutoCloseable {
     }
 
     private static boolean takesWrites(MysqlNode member) {
-        return "0".equals(member.run("SELECT @@read_only"));
+        return "0".equals(member.executeSql("SELECT @@read_only"));
     }
 
     @Override

@@ -46,7 +46,7 @@ class NoNeedlessDecisionIT {
     @AfterEach
     void removeListeners() {
         STRIPE.beforeRefunding(payment -> {});
-        STRIPE.observe((request, reply) -> {});
+        STRIPE.observeRequestsAndReplies((request, reply) -> {});
     }
 
     /**
@@ -217,7 +217,7 @@ class NoNeedlessDecisionIT {
         PaymentRows.ageTable("provider_controls", OVER_A_DAY.multipliedBy(3));
         // Stripe answers every request. But three times the worker freezes for a day before it has used the answer.
         var stallsLeft = new AtomicInteger(3);
-        STRIPE.observe((request, reply) -> {
+        STRIPE.observeRequestsAndReplies((request, reply) -> {
             if (request.method().equals("GET") && purchase.isSubjectOf(request) && stallsLeft.getAndDecrement() > 0) {
                 purchase.rows().ageAtOnce(OVER_A_DAY);
             }

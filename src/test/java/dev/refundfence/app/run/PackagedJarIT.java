@@ -45,7 +45,7 @@ class PackagedJarIT {
     @BeforeAll
     static void start() throws IOException {
         receiver = Receiver.open();
-        Path folder = Folders.temporary("refunds-packaged");
+        Path folder = Folders.createTemporary("refunds-packaged");
         StackPlan plan = PAPER.install(folder, StackPlan.temporary(folder.resolve("stack")))
                 .with("REFUNDS_CALLERS_SHOP_EVENTS_URL", "" + receiver.address())
                 .with("REFUNDS_CALLERS_SHOP_EVENTS_SECRET", Receiver.SECRET);

@@ -18,7 +18,7 @@ class ProvidersWordCountsIT {
 
     @AfterEach
     void stopObserving() {
-        SharedStack.STRIPE.observe((request, reply) -> {});
+        SharedStack.STRIPE.observeRequestsAndReplies((request, reply) -> {});
     }
 
     @Test
@@ -31,7 +31,7 @@ class ProvidersWordCountsIT {
         purchase.rows().awaitNothingScheduled();
 
         var lookedUp = new AtomicBoolean();
-        stripe.observe((request, reply) -> lookedUp.compareAndSet(false, purchase.isSubjectOf(request)));
+        stripe.observeRequestsAndReplies((request, reply) -> lookedUp.compareAndSet(false, purchase.isSubjectOf(request)));
         stripe.setInitialStatus(purchase.id(), "succeeded");
         stripe.setStatus(purchase.id(), "succeeded");
         purchase.deliver(purchase.lastEvent());

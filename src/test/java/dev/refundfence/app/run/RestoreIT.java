@@ -59,7 +59,7 @@ class RestoreIT {
         spare = first.copy();
         first.start();
         scene = FailoverScene.withDevelopmentTemporal(first);
-        guide = scene.guide(Folders.temporary("refunds-restore"), mysqldump.getParent());
+        guide = scene.guide(Folders.createTemporary("refunds-restore"), mysqldump.getParent());
         // The real launcher would run Maven first.
         Path jar = Jars.unpack(Folders.home().resolve("src/target/refunds-exec.jar"), guide.folder());
         Files.setPosixFilePermissions(
@@ -180,12 +180,12 @@ class RestoreIT {
 
     /** The copy of the binary log gets all commits so far, and then loses its connection. */
     private static void interruptOnceUpToDate(Process copying) throws InterruptedException {
-        String[] end = first.run("SELECT CONCAT(LOCAL->>'$.binary_log_file', ' ', LOCAL->>'$.binary_log_position')"
+        String[] end = first.executeSql("SELECT CONCAT(LOCAL->>'$.binary_log_file', ' ', LOCAL->>'$.binary_log_position')"
                         + " FROM performance_schema.log_status")
                 .split(" ", -1);
         Path file = guide.folder().resolve("binlog").resolve(end[0]);
         scene.await("the copy of " + file, () -> file.toFile().length() >= Long.parseLong(end[1]));
-        first.run("KILL " + first.run("SELECT id FROM performance_schema.processlist WHERE user = 'refunds_backup'"));
+        first.executeSql("KILL " + first.executeSql("SELECT id FROM performance_schema.processlist WHERE user = 'refunds_backup'"));
         copying.waitFor();
     }
 

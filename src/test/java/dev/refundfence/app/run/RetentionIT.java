@@ -33,7 +33,7 @@ class RetentionIT {
 
     @AfterEach
     void stopObserving() {
-        STRIPE.observe((request, reply) -> {});
+        STRIPE.observeRequestsAndReplies((request, reply) -> {});
     }
 
     @Test
@@ -66,7 +66,7 @@ class RetentionIT {
     void unsent_refund_is_not_erased_and_reaches_the_provider_with_its_reason() {
         PaymentScene payment = registered("unsent");
         List<String> sent = new CopyOnWriteArrayList<>();
-        STRIPE.observe((request, reply) -> {
+        STRIPE.observeRequestsAndReplies((request, reply) -> {
             if (request.method().equals("POST") && request.body().contains(payment.atStripe())) {
                 sent.add(request.body());
             }

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 final class SharedStack {
     /** Where commands look for {@code .cache/stack}. */
-    static final Path HOME = Folders.temporary("refunds-stack");
+    static final Path HOME = Folders.createTemporary("refunds-stack");
 
     static final Path FOLDER = HOME.resolve(".cache/stack");
 

@@ -60,7 +60,7 @@ class SilentProviderIT {
                 Progress.printingTo(System.out),
                 StripeAccount.at(stripe, StackPlan.temporary(folder))
                         .with(ObservedApplication.PORT, observer.port())
-                        .withProgram(PausePointServer.program()),
+                        .withJavaArguments(PausePointServer.program()),
                 DatabaseStartup::migrate);
         shop = Shop.at(stack, stack.caller().caller());
     }

@@ -60,7 +60,7 @@ class SoakIT {
                         .with("REFUNDS_PROVIDERS_LEDGER_CONTRACT_MAX_IN_FLIGHT", "45s")
                         .with(ProcessLogs.SETTING, "debug")
                         .with(ObservedApplication.PORT, observer.port())
-                        .withProgram(PausePointServer.program()),
+                        .withJavaArguments(PausePointServer.program()),
                 DatabaseStartup::migrate);
         shop = Shop.at(stack, stack.caller().caller());
         List<Instance> killed = List.of(stack.application(), stack.addApplication());

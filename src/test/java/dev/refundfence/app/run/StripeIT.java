@@ -118,7 +118,7 @@ class StripeIT {
 
     // Otherwise the read before the resend would find the refund.
     private void forgetsKeyAndTotal(String payment) {
-        stripe.forgetKeys();
+        stripe.forgetIdempotencyKeys();
         stripe.hideAmountRefunded(payment);
     }
 
@@ -128,7 +128,7 @@ class StripeIT {
         takes("reread", 3 * AMOUNT);
         stripe.injectFaults("pi_reread", Fault.REPLY_IS_LOST);
         stripe.hideRefunds("pi_reread", 1);
-        stripe.beforeAnswering("pi_reread", stripe::forgetKeys);
+        stripe.beforeAnswering("pi_reread", stripe::forgetIdempotencyKeys);
         asks("reread");
 
         assertThat(end("reread")).isEqualTo(PAID_ONCE);
@@ -141,7 +141,7 @@ class StripeIT {
         asks("lost");
         assertThat(end("lost")).isEqualTo(PAID_ONCE);
         lost.deleteRefund(caller, "lost");
-        stripe.forgetKeys();
+        stripe.forgetIdempotencyKeys();
         lost.adopt();
 
         // Over HTTP, because through Temporal the caller would get the remembered result.

@@ -52,7 +52,7 @@ class UpgradeIT {
     private static final String NEW = "refund-fence-new.jar";
     private static final Progress PROGRESS = Progress.printingTo(System.out);
 
-    private final Path folder = Folders.temporary("refunds-upgrade");
+    private final Path folder = Folders.createTemporary("refunds-upgrade");
     private final Path log = folder.resolve("instances.log");
     private final List<Instance> instances = new ArrayList<>();
 
@@ -218,7 +218,7 @@ class UpgradeIT {
     }
 
     private String addColumnToEveryTable() {
-        String tables = database.run(
+        String tables = database.executeSql(
                 "SET group_concat_max_len = 100000",
                 "SELECT GROUP_CONCAT(table_name) FROM information_schema.tables WHERE table_schema = 'refunds'"
                         + " AND table_type = 'BASE TABLE' AND table_name <> 'flyway_schema_history'");

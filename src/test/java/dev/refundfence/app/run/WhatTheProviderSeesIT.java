@@ -42,7 +42,7 @@ class WhatTheProviderSeesIT {
 
     @AfterEach
     void stopObserving() {
-        fake.observe((request, reply) -> {});
+        fake.observeRequestsAndReplies((request, reply) -> {});
     }
 
     @ParameterizedTest
@@ -112,7 +112,7 @@ class WhatTheProviderSeesIT {
     }
 
     private void observe(String payment) {
-        fake.observe((request, reply) -> {
+        fake.observeRequestsAndReplies((request, reply) -> {
             if (request.method().equals("POST") && (request.path() + request.body()).contains(payment)) {
                 requests.add(request.body());
             }

@@ -247,7 +247,7 @@ class RefundsPropertiesTest {
 
     private static Optional<Webhook> receiver(Map<String, String> changes) {
         assertThat(faults(ofShop(changes))).isEmpty();
-        return bind(ofShop(changes)).callers().get("shop").events().receiver();
+        return bind(ofShop(changes)).callers().get("shop").events().toWebhook();
     }
 
     private static Map<String, String> ofShop(Map<String, String> changes) {

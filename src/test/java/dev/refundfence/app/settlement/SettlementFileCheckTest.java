@@ -189,7 +189,7 @@ class SettlementFileCheckTest {
             SampleFormat format, String known, String other, String named) throws IOException {
         SettlementFileCheck check = check(format, FILES.get(format).replace(known, other));
 
-        assertThat(check.toContent("", "", null).skippedRows()).isEqualTo(named);
+        assertThat(check.toFileDescription("", "", null).skippedRows()).isEqualTo(named);
     }
 
     @ParameterizedTest
@@ -309,7 +309,7 @@ class SettlementFileCheckTest {
     }
 
     private static String period(SettlementFileCheck check) {
-        return check.toContent("", "", null).periodFrom() + " "
-                + check.toContent("", "", null).periodUntil();
+        return check.toFileDescription("", "", null).periodFrom() + " "
+                + check.toFileDescription("", "", null).periodUntil();
     }
 }

@@ -39,7 +39,7 @@ class TemporalCheckTest {
                     .setChannel(server.getChannel())
                     .build());
 
-            assertThatCode(() -> new TemporalCheck(stubs, "default").requireUsable())
+            assertThatCode(() -> new TemporalCheck(stubs, "default").prepareNamespaceOrRefuseStart())
                     .doesNotThrowAnyException();
             stubs.shutdownNow();
         }
@@ -57,7 +57,7 @@ class TemporalCheckTest {
             // Loads the classes, so that the two calls that are compared follow each other at once.
             assertThatThrownBy(check::describeNamespace).hasMessageContaining("NOT_FOUND");
 
-            assertThatThrownBy(check::requireUsable).hasMessageContaining("NOT_FOUND");
+            assertThatThrownBy(check::prepareNamespaceOrRefuseStart).hasMessageContaining("NOT_FOUND");
             assertThatThrownBy(check::describeNamespace).hasMessageContaining("NOT_FOUND");
             stubs.shutdownNow();
 
@@ -78,14 +78,14 @@ class TemporalCheckTest {
             TemporalCheck check = new TemporalCheck(stubs, "default");
 
             failures.add(Status.DEADLINE_EXCEEDED);
-            check.requireUsable();
+            check.prepareNamespaceOrRefuseStart();
             assertThat(failures).isEmpty();
 
             failures.add(Status.UNAVAILABLE);
             assertThatThrownBy(() -> check.awaitNamespace(Duration.ZERO)).hasMessageContaining("UNAVAILABLE");
 
             failures.add(Status.UNAVAILABLE.withCause(new ConnectException("Connection refused")));
-            assertThatThrownBy(check::requireUsable).hasMessageContaining("correct TEMPORAL_ADDRESS");
+            assertThatThrownBy(check::prepareNamespaceOrRefuseStart).hasMessageContaining("correct TEMPORAL_ADDRESS");
             stubs.shutdownNow();
         }
     }
@@ -138,10 +138,10 @@ class TemporalCheckTest {
                 .setChannelInitializer(channel -> channel.intercept(new NoOperatorService(refusal)))
                 .build());
 
-        new TemporalCheck(stubs, server.namespace()).requireUsable();
-        assertThatThrownBy(new TemporalCheck(stubs, newNamespace(stubs))::requireUsable)
+        new TemporalCheck(stubs, server.namespace()).prepareNamespaceOrRefuseStart();
+        assertThatThrownBy(new TemporalCheck(stubs, newNamespace(stubs))::prepareNamespaceOrRefuseStart)
                 .hasMessageContainingAll("--name RefundState --type Keyword", "--name RefundAttempt --type Int");
-        assertThatThrownBy(new TemporalCheck(stubs, "misspelt")::requireUsable)
+        assertThatThrownBy(new TemporalCheck(stubs, "misspelt")::prepareNamespaceOrRefuseStart)
                 .hasMessageContaining("namespace create");
         stubs.shutdownNow();
     }

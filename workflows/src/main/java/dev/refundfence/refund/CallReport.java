@@ -1,8 +1,8 @@
 package dev.refundfence.refund;
 
 /**
- * What a provider call (a send or a look-up) returns to the workflow. The verdict only selects under which name the next activity appears
- * in Temporal; that activity decides again from the database.
+ * What a provider call (a send or a look-up) returns to the workflow. The verdict picks the next activity, but only as a label for
+ * Temporal's UI: all of them decide the refund's next state from the database.
  *
  * @param outcome the call's outcome as text, for operators
  */
@@ -18,7 +18,7 @@ public record CallReport(Verdict verdict, String outcome) {
         FAIL,
         /** Let an operator decide. */
         MANUAL_REVIEW,
-        /** Write nothing, because the refund has been claimed again since this call's claim. */
+        /** Run no next activity: this worker's right to call the provider (its claim) has been replaced by a newer one. */
         SUPERSEDED
     }
 }

@@ -18,14 +18,15 @@ public record ClaimAnswer(
 
     public enum Result implements LowerCaseEnum {
         CLAIMED,
-        /** This is a retry of a claim that has already ended, and its claim id cannot be used again. */
+        /** The request repeats the id of a claim that has already ended. An id is good for one claim only. */
         SPENT,
         /** Another claim holds the refund. */
         BUSY,
         /** The next call is not due yet. */
         NOT_DUE,
         /**
-         * Sends to the provider are paused, it has locked our account out for a while, or this process is configured for another account.
+         * Sends to the provider are paused, the provider has locked us out for a while, or this process lacks the refund's merchant
+         * account.
          */
         PAUSED,
         /** A call is due, but waits for the provider's rate limit. The dispatcher wakes the workflow when the limit has room. */

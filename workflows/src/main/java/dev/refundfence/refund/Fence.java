@@ -3,8 +3,8 @@ package dev.refundfence.refund;
 import java.util.UUID;
 
 /**
- * Identifies one worker's claim on a refund. A provider call or a write is refused unless all three fields match the
- * refund's row, so a worker that was replaced can change nothing.
+ * Identifies one worker's claim on a refund: its right to make one provider call and write the result. Both are refused unless all three
+ * fields match the refund's row, so a worker that was replaced can change nothing.
  *
  * @param jobId the id of the refund's row
  * @param attempt the fencing token that this claim was given

@@ -5,15 +5,15 @@ import java.util.Locale;
 
 /** The state of a refund. {@code RefundTransitions} lists every change between the states. */
 public enum RefundState implements LowerCaseEnum {
-    /** Waits for its next send or look-up. Left when a worker claims the refund, or by a cancel. */
+    /** Waits for its next send or look-up. Lasts until a worker claims the refund, or it is cancelled. */
     READY,
-    /** A worker has claimed it for one provider call. Left when it writes the result, or another worker takes the expired claim over. */
+    /** A worker has claimed it for one provider call. Lasts until the result is written, or another worker takes the expired claim. */
     RUNNING,
-    /** The provider has paid, as a worker or an operator found. Left if the money bounces back, or by an operator's correction. */
+    /** The provider has paid, as a worker or an operator found. Changes only if the money bounces back, or an operator corrects it. */
     SUCCEEDED,
     /** The provider has not paid and never will, or the request was refused. Only operators can change this. */
     FAILED,
-    /** An operator must decide what happens to it. Left by that decision, by a new report from the provider, or by a cancel. */
+    /** An operator must decide what happens to it. Lasts until that decision, a new report from the provider, or a cancel. */
     MANUAL_REVIEW,
     /** It had succeeded, and the money came back. Only operators can change this. */
     RETURNED,

@@ -33,7 +33,7 @@ public enum RefusalCode implements LowerCaseEnum {
     PAYMENT_DISPUTED,
     /** The amount is more than is left to refund of the payment. */
     EXCEEDS_REFUNDABLE,
-    /** The amount is too much only because of another refund that awaits approval, or that the provider has reported but not confirmed. */
+    /** The amount exceeds what is left of the payment only because of another refund that awaits approval or is not yet confirmed. */
     BALANCE_UNDECIDED,
     /** The amount is more than the caller may still refund today (UTC) in this currency. */
     DAILY_LIMIT_EXCEEDED;

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key the caller and its idempotency key (operation key) for this refund
  * @param paymentId the payment to be refunded, by the caller's own id; same form as an operation key
- * @param extras fields outside {@link #hash}; the first request's values are kept
- * @param payment the payment as the request carries it, to be registered first; null if it carries none. Once that is done,
- *     {@code paymentId} is the id under which the payment is stored
+ * @param extras fields that a repeated request may change without a conflict; the first request's values are kept
+ * @param payment a payment to register before the refund is stored; null if it is registered already. After registering it, {@code
+ *     paymentId} is the id under which the payment is stored
  */
 public record ValidRefundRequest(
         RefundKey key,

@@ -86,7 +86,7 @@ public final class ClientResults {
                 : !(answer instanceof AcceptAnswer.Conflict);
     }
 
-    /** The refund that was accepted, now or before; else null. */
+    /** The refund that this or an earlier request stored; null after a refusal or a conflict. */
     static @Nullable RefundStatus acceptedRefund(AcceptAnswer answer) {
         if (answer instanceof AcceptAnswer.Accepted now) {
             return now.refund();

@@ -24,7 +24,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the Temporal UI and the query {@code status} show of this run. Temporal's "current details" add no history
+ * What the Temporal UI and the query {@code status} show of a refund's workflow run. Temporal's "current details" add no history
  * events, but can be read only while a worker runs. Search attributes and the memo add history events, so they are
  * written only when the refund waits or ends.
  */
@@ -36,7 +36,7 @@ final class OperatorView {
     private @Nullable RefundView viewInSearchAttributes;
 
     private String title;
-    private boolean cancelRefused;
+    private boolean workflowCancelRefused;
     private String lastCall = NOTHING_YET;
     private String lastOutcome = NOTHING_YET;
     private String lastDecision = NOTHING_YET;
@@ -53,7 +53,7 @@ final class OperatorView {
     void showAccepted(AcceptAnswer answer) {
         RefundStatus accepted = ClientResults.acceptedRefund(answer);
         if (accepted != null && refund == null) {
-            update(accepted, "claim");
+            showStatus(accepted, "claim");
         }
     }
 
@@ -67,7 +67,7 @@ final class OperatorView {
                         : "");
         lastOutcome = "no answer yet";
         lastDecision = "nothing yet";
-        update(claimed, "write, when the answer is there or its time is over");
+        showStatus(claimed, "write, when the answer is there or its time is over");
         return lastCall;
     }
 
@@ -81,7 +81,7 @@ final class OperatorView {
     void showDecision(WriteAnswer written) {
         lastDecision = written.decision();
         if (written.refund() != null) {
-            update(written.refund(), "claim");
+            showStatus(written.refund(), "claim");
         }
     }
 
@@ -89,7 +89,7 @@ final class OperatorView {
         Duration due = status.dueIn();
         if (due == null) {
             boolean held = status.state() == RefundState.READY;
-            updateIncludingAttributes(
+            showAndUpsertAttributes(
                     status, held ? "send, when it is no longer held" : "a person's resolution, or new evidence");
             return;
         }
@@ -102,11 +102,11 @@ final class OperatorView {
         String when = due.isZero()
                 ? "when the dispatcher admits it"
                 : "at " + at + " (in " + OperatorText.formatDuration(due) + ")";
-        updateIncludingAttributes(status, nextStep + ", " + when);
+        showAndUpsertAttributes(status, nextStep + ", " + when);
     }
 
-    private void updateIncludingAttributes(RefundStatus status, String nextStep) {
-        update(status, nextStep);
+    private void showAndUpsertAttributes(RefundStatus status, String nextStep) {
+        showStatus(status, nextStep);
         upsertAttributesAndMemo();
     }
 
@@ -115,7 +115,7 @@ final class OperatorView {
         if (status == null) {
             return showRefusal(new RefundResult(RefundResult.NOT_FOUND, null, RefundResult.NOT_FOUND));
         }
-        updateIncludingAttributes(status, "nothing: it is closed");
+        showAndUpsertAttributes(status, "nothing: it is closed");
         return ClientResults.toResult(status);
     }
 
@@ -127,8 +127,8 @@ final class OperatorView {
         return result;
     }
 
-    void showCancelRefused() {
-        cancelRefused = true;
+    void showWorkflowCancelRefused() {
+        workflowCancelRefused = true;
         setCurrentDetails();
         upsertAttributesAndMemo();
     }
@@ -137,10 +137,10 @@ final class OperatorView {
     Map<String, Object> memo() {
         String line = current.state() + ", attempt " + current.attempt() + "; asked: " + lastCall + "; heard: "
                 + lastOutcome + "; decided: " + lastDecision + "; next: " + nextStepText;
-        return RefundStarts.memo(title, cancelRefused ? RefundStarts.CANCEL_REFUSED_MESSAGE + " Now " + line : line);
+        return RefundStarts.memo(title, workflowCancelRefused ? RefundStarts.CANCEL_REFUSED_MESSAGE + " Now " + line : line);
     }
 
-    void update(RefundStatus status, String nextStep) {
+    void showStatus(RefundStatus status, String nextStep) {
         refund = status;
         nextStepText = nextStep;
         title = "REFUND " + status.amount() + " of " + status.paymentId();
@@ -151,7 +151,7 @@ final class OperatorView {
     private void setCurrentDetails() {
         Workflow.setCurrentDetails(String.join(
                 "\n",
-                cancelRefused ? "**" + RefundStarts.CANCEL_REFUSED_MESSAGE + "**\n\n" + title : title,
+                workflowCancelRefused ? "**" + RefundStarts.CANCEL_REFUSED_MESSAGE + "**\n\n" + title : title,
                 "",
                 "**" + current.state() + "**, attempt " + current.attempt()
                         + (refund == null ? "" : ", " + refund.provider()),

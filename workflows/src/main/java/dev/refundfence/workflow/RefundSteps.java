@@ -41,7 +41,7 @@ final class RefundSteps {
         return Workflow.newLocalActivityStub(RefundActivities.class, localStepOptions(summary));
     }
 
-    /** Like {@link #localStep}, with the long time-out. A dead worker is still noticed by the workflow task's time-out. */
+    /** Like {@link #localStep}, with {@link #PAYMENT_READ_TIMEOUT}. A dead worker is noticed sooner, by the workflow task's time-out. */
     static RefundActivities acceptStep(String summary) {
         return Workflow.newLocalActivityStub(
                 RefundActivities.class, localOptions(summary, PAYMENT_READ_TIMEOUT, RETRY_FOREVER));

@@ -48,7 +48,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
 
     private final OperatorView view;
     private final RunMessages messages;
-    private final Promise<String> cancelRequest = CancellationScope.current().getCancellationRequest();
+    private final Promise<String> workflowCancelRequest = CancellationScope.current().getCancellationRequest();
     private Promise<Void> recheckTimer = Workflow.newPromise(null);
 
     /** Temporal calls this with the run's input before any update handler, so the handlers find the fields set. */
@@ -128,8 +128,8 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     public RefundResult run(RefundRequest request) {
         // Ignore Temporal's cancellation of the workflow, and only show it: any user of the namespace can request it,
         // without the caller's signature.
-        cancelRequest.thenApply(reason -> {
-            view.showCancelRefused();
+        workflowCancelRequest.thenApply(reason -> {
+            view.showWorkflowCancelRefused();
             return reason;
         });
         CompletablePromise<RefundResult> result = Workflow.newPromise();
@@ -184,9 +184,9 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
 
     private void prepareToEndRun() {
         Workflow.await(Workflow::isEveryHandlerFinished);
-        if (cancelRequest.isCompleted()) {
+        if (workflowCancelRequest.isCompleted()) {
             // After a cancel request the SDK closes a run as "Canceled", whatever it returns. That would look like a
-            // cancelled refund, so replace the run instead.
+            // cancelled refund, so terminate this run and start another.
             regularStep("cancel refused: go on in a new run").replaceRun();
         }
     }

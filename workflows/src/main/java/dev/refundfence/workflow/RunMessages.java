@@ -56,8 +56,8 @@ final class RunMessages {
             return null;
         }
         inputAcceptance.complete(store(input));
-        // Even if this run's request was refused, go on when an update or an HTTP request has stored another request
-        // under this key meanwhile.
+        // Storing a request under this key sets woken. So even if the run's own request was refused, the run goes on if an update or an
+        // HTTP request has stored another one meanwhile.
         return isUnchangedSinceClaim() || RefundRequestValidator.keyIfKeyOnly(keyOnlyRequest()) == null
                 ? ClientResults.resultWithoutProcessing(inputAcceptance.get())
                 : null;
@@ -106,7 +106,7 @@ final class RunMessages {
         CancelAnswer answer = localStep("cancel " + RefundRequestValidator.describe(keyOnlyRequest()))
                 .cancel(keyOnlyRequest().signed(signature));
         if (answer instanceof CancelAnswer.Cancelled done) {
-            view.update(done.status(), "claim");
+            view.showStatus(done.status(), "claim");
             woken = true;
         }
         callerAwaitsResponse = ClientResults.providerCallMayFollow(answer);
@@ -128,8 +128,8 @@ final class RunMessages {
     }
 
     /**
-     * Waits for all updates to finish, so that the claim sees their effects. Returns whether a caller's response is waiting for
-     * the end of this workflow task.
+     * Waits for all updates to finish, so that the claim sees their effects, and clears the wake-up flag. Returns whether a caller awaits
+     * an update's response, which Temporal delivers only when this workflow task ends.
      */
     boolean prepareClaim() {
         Workflow.await(Workflow::isEveryHandlerFinished);

@@ -62,7 +62,7 @@ public record Batch(
         PAUSED,
         /** Every line has a final outcome: paid, failed, refused or skipped. */
         FINISHED,
-        /** No further refund is sent. Those that were already sent go on to their end. */
+        /** No further refund is sent. Those that were already sent are still followed until they succeed or fail. */
         CANCELLED
     }
 
@@ -91,7 +91,7 @@ public record Batch(
                 new Caller(row.getCaller()),
                 row.getName(),
                 row.getUploadedBy(),
-                List.of(BatchRows.parse(row.getHeader(), String[].class)),
+                List.of(BatchRows.parseJson(row.getHeader(), String[].class)),
                 row.getFormat(),
                 BatchRows.state(row),
                 BatchRows.pauseReason(row),

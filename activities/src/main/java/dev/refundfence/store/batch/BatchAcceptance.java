@@ -45,7 +45,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
         List<CheckedLine> lines = transactions.read(sql -> readChunk(sql, batch));
         List<CheckedLine> payable =
                 lines.stream().filter(line -> line.verdict().isPayable()).toList();
-        Map<String, RegisterAnswer.Refused> unregistered = new PaymentIntake(transactions)
+        Map<String, RegisterAnswer.Refused> registrationRefusals = new PaymentIntake(transactions)
                 .registerAll(
                         batch.getCaller(),
                         payable.stream()
@@ -53,7 +53,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                                 .map(line -> CheckedLine.paymentToRegister(batch.getCaller(), line.checked()))
                                 .toList());
         if (batch.getUploadedBy() == null) {
-            recordRefusedRequests(batch.getCaller(), lines);
+            noteRefusalsOnPayments(batch.getCaller(), lines);
         }
         List<RefundIntake.BatchRequest> requests =
                 payable.stream().map(line -> toRefundRequest(batch, line)).toList();
@@ -75,7 +75,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
             int done = answers.size() - (overLimit == null ? 0 : 1);
             for (int i = 0; i < done; i++) {
                 BatchVerdictsRecord checked = payable.get(i).checked();
-                storeRejection(sql, checked, answers.get(i), unregistered.get(checked.getPaymentId()));
+                storeVerdictUnlessAccepted(sql, checked, answers.get(i), registrationRefusals.get(checked.getPaymentId()));
             }
             int cursor = done == payable.size()
                     ? lines.getLast().checked().getLine()
@@ -85,7 +85,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                 row.setTrialUntil(row.getOnTrial() ? DatabaseClock.read(sql) : null);
             }
             row.setAcceptedLines(cursor);
-            saveWithDailyLimitPause(sql, row, overLimit);
+            saveAndPauseOrResumeForLimit(sql, row, overLimit);
             boolean moved = cursor > batch.getAcceptedLines();
             return moved || !row.getState().equals(batch.getState())
                     ? TransactionResult.commit(moved)
@@ -96,7 +96,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
     private static List<CheckedLine> readChunk(DSLContext sql, BatchesRecord batch) {
         // While the daily limit pauses the batch, trying one line is enough to learn whether there is room again.
         int limit = BatchRows.pauseReason(batch) == Batch.PauseReason.DAILY_LIMIT ? 1 : LINES_PER_CHUNK;
-        List<CheckedLine> lines = CheckedLine.page(sql, batch.getId(), null, batch.getAcceptedLines(), limit);
+        List<CheckedLine> lines = CheckedLine.readPage(sql, batch.getId(), null, batch.getAcceptedLines(), limit);
         int end = 0;
         for (int payable = 0;
                 end < lines.size() && !(isTrialNotStarted(batch) && payable == BatchRows.TRIAL_LINES);
@@ -112,11 +112,11 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
     }
 
     /**
-     * Records the refusal on the payment of each refused line, as the API does. Staff may pay that customer in another way before the
-     * caller asks again, so later payouts are checked as possible double payments. The same goes for a line whose key names an unpaid
-     * refund that an operator requested, because operators may still reject that refund.
+     * Marks the payment of each refused line as having a refused request, as the API does. Staff may pay that customer in another way
+     * before the caller asks again, so later payouts are checked as possible double payments. A payment is also marked if the line's key
+     * names an unpaid refund that an operator requested, because operators may still reject that refund.
      */
-    private void recordRefusedRequests(String caller, List<CheckedLine> lines) {
+    private void noteRefusalsOnPayments(String caller, List<CheckedLine> lines) {
         List<String> knownKeys = lines.stream()
                 .filter(line -> line.verdict() == LineVerdict.KNOWN)
                 .flatMap(line -> Stream.ofNullable(line.key()))
@@ -145,7 +145,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
     }
 
     private static RefundIntake.BatchRequest toRefundRequest(BatchesRecord batch, CheckedLine line) {
-        BatchLine.Request asked = BatchRows.parse(line.uploaded().getRequest(), BatchLine.Request.class);
+        BatchLine.Request asked = BatchRows.parseJson(line.uploaded().getRequest(), BatchLine.Request.class);
         BatchVerdictsRecord checked = line.checked();
         var request = new ValidRefundRequest(
                 new RefundKey(new Caller(batch.getCaller()), asked.key()),
@@ -157,7 +157,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
     }
 
     /** Stores why a line has not become a new refund. {@code registrationRefusal} is null unless its payment could not be registered. */
-    private static void storeRejection(
+    private static void storeVerdictUnlessAccepted(
             DSLContext sql,
             BatchVerdictsRecord checked,
             AcceptAnswer answer,
@@ -169,13 +169,13 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
             }
             case AcceptAnswer.AlreadyAccepted known -> change.setVerdict(LineVerdict.KNOWN.word());
             case AcceptAnswer.Conflict conflict ->
-                CheckedLine.refuse(change, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
+                CheckedLine.markRefused(change, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
             case AcceptAnswer.Refused refused
             when registrationRefusal == null ->
-                CheckedLine.refuse(change, refused.code().word(), refused.message());
+                CheckedLine.markRefused(change, refused.code().word(), refused.message());
             case AcceptAnswer.Refused refused -> {
                 RegisterAnswer.Refused cause = Objects.requireNonNull(registrationRefusal);
-                CheckedLine.refuse(change, cause.code().word(), cause.message());
+                CheckedLine.markRefused(change, cause.code().word(), cause.message());
             }
         }
         sql.update(BATCH_VERDICTS)
@@ -184,7 +184,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                 .execute();
     }
 
-    private static void saveWithDailyLimitPause(
+    private static void saveAndPauseOrResumeForLimit(
             DSLContext sql, BatchesRecord row, AcceptAnswer.@Nullable Refused overLimit) {
         if (overLimit != null && BatchRows.state(row) == Batch.State.RUNNING) {
             BatchRows.changeToPaused(sql, row, Batch.PauseReason.DAILY_LIMIT, Transitions.SYSTEM_ACTOR, null);

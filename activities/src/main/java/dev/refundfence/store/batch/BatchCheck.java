@@ -15,7 +15,7 @@ import dev.refundfence.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.schema.tables.records.BatchesRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.store.batch.CheckedPayments.Entry;
+import dev.refundfence.store.batch.CheckedPayments.ProjectedPayment;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.intake.RefundIntake;
@@ -60,8 +60,9 @@ final class BatchCheck {
     private final Caller caller;
     private final CheckedPayments payments;
     private final Map<List<String>, BatchReports.Total> totals = new LinkedHashMap<>();
+    // Lines with the same operation key but different values are variants. This has the first line number of each.
     private Map<String, List<Integer>> variantStartLinesByKey = Map.of();
-    private Map<String, RefundJobsRecord> refundsByKey = Map.of();
+    private Map<String, RefundJobsRecord> existingRefundsByKey = Map.of();
     private boolean needsApproval;
 
     BatchCheck(Transactions transactions, RefundIntake intake, ProviderAccess providers, BatchesRecord batch) {
@@ -77,14 +78,14 @@ final class BatchCheck {
                         totals.put(List.of(total.provider(), total.amount().currency()), total));
     }
 
-    /** Returns whether any line was checked; false while the next line needs a provider that does not answer. */
+    /** Returns whether any verdict was stored; false, for example, while the next line needs a provider that does not answer. */
     boolean checkChunk() {
-        List<BatchLinesRecord> lines = transactions.read(this::readChunk);
+        List<BatchLinesRecord> lines = transactions.read(this::readChunkAndLoadKeys);
         Map<Integer, BatchLine.Request> requests = lines.stream()
                 .filter(line -> line.getRequest() != null)
                 .collect(Collectors.toMap(
                         BatchLinesRecord::getLine,
-                        line -> BatchRows.parse(line.getRequest(), BatchLine.Request.class)));
+                        line -> BatchRows.parseJson(line.getRequest(), BatchLine.Request.class)));
         payments.load(
                 requests.values().stream().map(BatchLine.Request::paymentId).toList(),
                 requests.values().stream()
@@ -117,7 +118,7 @@ final class BatchCheck {
         return !verdicts.isEmpty() && storeVerdicts(verdicts);
     }
 
-    private List<BatchLinesRecord> readChunk(DSLContext sql) {
+    private List<BatchLinesRecord> readChunkAndLoadKeys(DSLContext sql) {
         List<BatchLinesRecord> lines = sql.selectFrom(BATCH_LINES.forceIndex("PRIMARY"))
                 .where(BATCH_LINES.BATCH_ID.eq(batch.getId()), BATCH_LINES.LINE.gt(batch.getCheckedLines()))
                 .orderBy(BATCH_LINES.LINE)
@@ -132,16 +133,16 @@ final class BatchCheck {
                 .where(BATCH_LINES.BATCH_ID.eq(batch.getId()), BATCH_LINES.OPERATION_KEY.in(keys))
                 .groupBy(BATCH_LINES.BATCH_ID, BATCH_LINES.OPERATION_KEY, BATCH_LINES.FINGERPRINT)
                 .fetchGroups(BATCH_LINES.OPERATION_KEY, first);
-        refundsByKey = Jobs.findAll(sql, batch.getCaller(), keys);
+        existingRefundsByKey = Jobs.findAll(sql, batch.getCaller(), keys);
         return lines;
     }
 
     private void checkLine(BatchLinesRecord line, BatchLine.@Nullable Request request, BatchVerdictsRecord verdict) {
         List<Integer> firstLineOfEachVariant = variantStartLinesByKey.getOrDefault(line.getOperationKey(), List.of());
         if (request == null) {
-            CheckedLine.refuse(verdict, line.getErrorCode(), line.getErrorMessage());
+            CheckedLine.markRefused(verdict, line.getErrorCode(), line.getErrorMessage());
         } else if (firstLineOfEachVariant.size() > 1) {
-            CheckedLine.refuse(
+            CheckedLine.markRefused(
                     verdict,
                     LineResult.KEY_REPEATED,
                     "operation_key: another line has this key with other values; give each refund its own key, or delete the wrong line");
@@ -166,26 +167,26 @@ final class BatchCheck {
             case RegisterAnswer.Registered(StoredPayment payment) -> Optional.of(payment);
             case RegisterAnswer.AlreadyRegistered(StoredPayment payment) -> Optional.of(payment);
             case RegisterAnswer.Refused(RefusalCode code, String message) -> {
-                CheckedLine.refuse(verdict, code.word(), message);
+                CheckedLine.markRefused(verdict, code.word(), message);
                 yield Optional.empty();
             }
         };
     }
 
-    private Entry paymentAsLineRegistersIt(Payment linePayment, BatchVerdictsRecord verdict) {
-        Entry known = payments.entry(linePayment.paymentId());
+    private ProjectedPayment paymentAsLineRegistersIt(Payment linePayment, BatchVerdictsRecord verdict) {
+        ProjectedPayment known = payments.entry(linePayment.paymentId());
         long captured = linePayment.captured().minor();
         if (known != null && known.row.getCapturedMinor() >= captured) {
             return known;
         }
         verdict.setCapturedMinor(captured);
-        return known == null ? new Entry(PaymentTables.newRow(linePayment), null) : known.withCapturedAtLeast(captured);
+        return known == null ? new ProjectedPayment(PaymentTables.newRow(linePayment), null) : known.withCapturedAtLeast(captured);
     }
 
-    private void checkRefund(BatchLine.Request line, @Nullable Entry payment, BatchVerdictsRecord verdict) {
+    private void checkRefund(BatchLine.Request line, @Nullable ProjectedPayment payment, BatchVerdictsRecord verdict) {
         var key = new RefundKey(caller, line.key());
         if (payment == null) {
-            CheckedLine.refuse(
+            CheckedLine.markRefused(
                     verdict,
                     RefusalCode.PAYMENT_UNKNOWN.word(),
                     "payment_id: no such payment is registered; correct the id, or add provider and provider_payment_id");
@@ -198,7 +199,7 @@ final class BatchCheck {
         verdict.setProviderPaymentId(row.getProviderPaymentId());
         verdict.setCurrency(Objects.requireNonNullElse(line.currency(), row.getCurrency()));
         verdict.setNewestChecked(payment.newestRefundId());
-        RefundJobsRecord stored = refundsByKey.get(line.key().value());
+        RefundJobsRecord stored = existingRefundsByKey.get(line.key().value());
         Long amountMinor = line.amountMinor();
         if (amountMinor == null) {
             amountMinor = stored == null ? resolveAmountAll(payment, verdict) : stored.getAmountMinor();
@@ -214,12 +215,12 @@ final class BatchCheck {
         } else if (stored.getRequestHash().equals(request.hash())) {
             verdict.setVerdict(LineVerdict.KNOWN.word());
         } else {
-            CheckedLine.refuse(verdict, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
+            CheckedLine.markRefused(verdict, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
         }
     }
 
     /** Resolves the amount "all" to minor units. If that fails, marks {@code verdict} as refused and returns null. */
-    private @Nullable Long resolveAmountAll(Entry payment, BatchVerdictsRecord verdict) {
+    private @Nullable Long resolveAmountAll(ProjectedPayment payment, BatchVerdictsRecord verdict) {
         if (payment.books == null) {
             Optional<StoredPayment> shown =
                     paymentOrRefuse(providers.previewRefundedAmount(PaymentTables.toPayment(payment.row)), verdict);
@@ -230,7 +231,7 @@ final class BatchCheck {
         }
         long left = StoredPayment.of(payment.row).refundableMinor() - payment.earlierLinesMinor;
         if (left <= 0) {
-            CheckedLine.refuse(
+            CheckedLine.markRefused(
                     verdict,
                     RefusalCode.EXCEEDS_REFUNDABLE.word(),
                     "amount: nothing is left of the payment; delete the line");
@@ -239,10 +240,10 @@ final class BatchCheck {
         return left;
     }
 
-    private void checkNewRefund(ValidRefundRequest request, Entry payment, BatchVerdictsRecord verdict) {
+    private void checkNewRefund(ValidRefundRequest request, ProjectedPayment payment, BatchVerdictsRecord verdict) {
         AcceptAnswer.Refused refused = intake.previewLineRefusal(request, payment.row, payment.earlierLinesMinor);
         if (refused != null) {
-            CheckedLine.refuse(verdict, refused.code().word(), refused.message());
+            CheckedLine.markRefused(verdict, refused.code().word(), refused.message());
             return;
         }
         long minor = request.amount().minor();
@@ -250,7 +251,7 @@ final class BatchCheck {
         BatchReports.Total total = totals.get(group);
         long sum = minor + (total == null ? 0 : total.amount().minor());
         if (sum > Money.MAX_MINOR) {
-            CheckedLine.refuse(
+            CheckedLine.markRefused(
                     verdict, RefusalCode.AMOUNT_INVALID.word(), "amount: the file's sum is too large; split the file");
             return;
         }
@@ -269,7 +270,7 @@ final class BatchCheck {
         int checked = verdicts.getLast().getLine();
         boolean isComplete = checked == batch.getLineCount();
         List<BatchReports.Total> sums = totals.values().stream()
-                .map(total -> isComplete ? withBalanceAndDuration(total) : total)
+                .map(total -> isComplete ? withBalanceAndSendingTime(total) : total)
                 .toList();
         return transactions.writeHousekeeping(sql -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
@@ -280,10 +281,10 @@ final class BatchCheck {
             PlainSql.insertAll(sql, verdicts);
             row.setCheckedLines(checked);
             row.setNote(null);
-            row.setTotals(BatchRows.json(sums));
+            row.setTotals(BatchRows.toJson(sums));
             row.setNeedsApproval(needsApproval);
             if (isComplete) {
-                row.setDigest(Sha256.hex(BatchRows.json(List.of(
+                row.setDigest(Sha256.hex(BatchRows.toJson(List.of(
                         row.getCaller(),
                         row.getSha256(),
                         sums,
@@ -297,7 +298,7 @@ final class BatchCheck {
         });
     }
 
-    private BatchReports.Total withBalanceAndDuration(BatchReports.Total total) {
+    private BatchReports.Total withBalanceAndSendingTime(BatchReports.Total total) {
         String provider = total.provider();
         return new BatchReports.Total(
                 provider,

@@ -19,7 +19,7 @@ public sealed interface BatchLine {
     /**
      * A line with a validation error. Only this line is refused, not its file.
      *
-     * @param key null unless the key itself is valid. Another line with the same key is refused too
+     * @param key the line's operation key; null if that is invalid too. Any other line with the same key is also refused
      * @param code a stable word of at most 32 characters, by which the operators' web pages translate the error
      * @param message names the column and the fix
      */

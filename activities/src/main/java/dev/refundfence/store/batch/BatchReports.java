@@ -54,7 +54,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
      * The payable lines of one provider and currency, as they were checked.
      *
      * @param balanceMinor the merchant's balance at that provider when the check ended; null if the provider does not show that
-     * @param seconds how long sending them takes if they get the provider's whole rate limit
+     * @param seconds how long sending these lines takes if they get the provider's whole rate limit
      */
     public record Total(
             String provider,
@@ -66,7 +66,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     /**
      * What the validation of the lines has found; incomplete while the batch is being checked.
      *
-     * @param lines how many lines have each verdict; has every verdict
+     * @param lines how many lines have each verdict, including counts of zero
      * @param duration the least time that sending takes at the providers' rate limits
      * @param dailyLimitLeft by currency, the minor units that the caller could still refund today if the batch started now; negative if the
      *     batch exceeds the limit. Filled only if the caller has a limit and the batch waits for its start
@@ -81,7 +81,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     /**
      * How far a batch has come.
      *
-     * @param lines how many lines have each outcome; has every outcome, and sums to the batch's lines
+     * @param lines how many lines have each outcome, including counts of zero; the sum is the batch's number of lines
      * @param needsPerson the lines of {@code NEEDS_PERSON} by cause, the most frequent first
      * @param expectedEnd when no line will be waiting, at the last minute's pace; null unless the batch is running and lines wait
      */
@@ -99,7 +99,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
 
     public Preview preview(long id) {
         return transactions.read(sql -> {
-            BatchesRecord row = row(sql, id);
+            BatchesRecord row = fetchBatchRow(sql, id);
             Map<LineVerdict, Integer> lines = countByVerdict(sql, id);
             return new Preview(
                     Batch.of(row), BatchRows.totals(row), lines, minSendingTime(row), dailyLimitLeft(sql, row));
@@ -121,7 +121,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     }
 
     public Progress progress(long id) {
-        return transactions.read(sql -> progress(sql, row(sql, id)));
+        return transactions.read(sql -> progress(sql, fetchBatchRow(sql, id)));
     }
 
     static Progress progress(DSLContext sql, BatchesRecord row) {
@@ -135,7 +135,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         groups.forEach(group -> lines.merge(LineResult.Outcome.of(group.cause()), group.lines(), Integer::sum));
         countByVerdict(sql, row.getId()).forEach((verdict, count) -> {
             if (!verdict.isPayable()) {
-                lines.merge(outcome(verdict), count, Integer::sum);
+                lines.merge(outcomeOfUnpayable(verdict), count, Integer::sum);
             }
         });
         int unaccepted = row.getLineCount()
@@ -172,7 +172,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
      */
     public List<ChartPoint> chartPoints(long id, int steps) {
         return transactions.read(sql -> {
-            BatchesRecord row = row(sql, id);
+            BatchesRecord row = fetchBatchRow(sql, id);
             Instant start = row.getStartedAt();
             if (start == null) {
                 return List.of();
@@ -204,7 +204,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     }
 
     /**
-     * The batches that have background work left, but that no {@link BatchRunner} has advanced since that time: a step keeps failing, a
+     * The batches that have background work left, but that no {@link BatchRunner} has advanced after {@code since}: a step keeps failing, a
      * thread has died, or a provider does not answer. A batch that waits for a person or for its refunds is not stuck.
      */
     public static List<Long> stuckBatchIds(DSLContext sql, Instant since) {
@@ -250,13 +250,13 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     /**
      * At most {@code limit} checked lines, in the file's order.
      *
-     * @param verdict null for all
+     * @param verdict selects only lines with this verdict; null selects all
      * @param afterLine the {@link LineResult#line} of the previous page's last line; 0 for the first page
      */
     public List<LineResult> lines(long id, @Nullable LineVerdict verdict, int afterLine, int limit) {
         return transactions.read(sql -> {
-            BatchesRecord batch = row(sql, id);
-            List<CheckedLine> lines = CheckedLine.page(sql, id, verdict, afterLine, limit);
+            BatchesRecord batch = fetchBatchRow(sql, id);
+            List<CheckedLine> lines = CheckedLine.readPage(sql, id, verdict, afterLine, limit);
             Map<String, RefundJobsRecord> refunds = Jobs.findAll(
                     sql,
                     batch.getCaller(),
@@ -274,7 +274,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         BatchVerdictsRecord checked = line.checked();
         LineResult.Outcome outcome;
         if (!line.verdict().isPayable()) {
-            outcome = outcome(line.verdict());
+            outcome = outcomeOfUnpayable(line.verdict());
         } else if (refund != null && batch.getId().equals(refund.getBatchId())) {
             outcome = LineResult.Outcome.of(refund.getBatchStatus());
         } else {
@@ -312,14 +312,14 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     /** The line's uploaded cells. After its personal content was erased, all but the operation key are empty. */
     private static List<String> cells(BatchesRecord batch, CheckedLine line) {
         if (line.uploaded().getContentSince() != null) {
-            return List.of(BatchRows.parse(line.uploaded().getCells(), String[].class));
+            return List.of(BatchRows.parseJson(line.uploaded().getCells(), String[].class));
         }
-        return Stream.of(BatchRows.parse(batch.getHeader(), String[].class))
+        return Stream.of(BatchRows.parseJson(batch.getHeader(), String[].class))
                 .map(column -> column.equals("operation_key") ? Objects.requireNonNullElse(line.key(), "") : "")
                 .toList();
     }
 
-    private static LineResult.Outcome outcome(LineVerdict unpayable) {
+    private static LineResult.Outcome outcomeOfUnpayable(LineVerdict unpayable) {
         return unpayable == LineVerdict.REFUSED ? LineResult.Outcome.REFUSED : LineResult.Outcome.SKIPPED;
     }
 
@@ -354,7 +354,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return Duration.ofSeconds((long) Math.ceil(seconds));
     }
 
-    private static BatchesRecord row(DSLContext sql, long id) {
+    private static BatchesRecord fetchBatchRow(DSLContext sql, long id) {
         return sql.fetchSingle(BATCHES, BATCHES.ID.eq(id));
     }
 }

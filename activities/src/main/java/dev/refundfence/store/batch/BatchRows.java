@@ -36,7 +36,7 @@ final class BatchRows {
         return row.getPause() == null ? null : LowerCaseEnum.parse(Batch.PauseReason.class, row.getPause());
     }
 
-    /** Whether the batch's refunds may be sent. The daily limit stops only the acceptance of further lines. */
+    /** Whether the batch's refunds may be sent. A pause for the daily limit only keeps further lines from becoming refunds. */
     static boolean maySend(BatchesRecord row) {
         return state(row) == Batch.State.RUNNING || pauseReason(row) == Batch.PauseReason.DAILY_LIMIT;
     }
@@ -70,14 +70,14 @@ final class BatchRows {
     }
 
     static List<BatchReports.Total> totals(BatchesRecord row) {
-        return List.of(parse(row.getTotals(), BatchReports.Total[].class));
+        return List.of(parseJson(row.getTotals(), BatchReports.Total[].class));
     }
 
-    static String json(Object value) {
+    static String toJson(Object value) {
         return JSON.valueToTree(value).toString();
     }
 
-    static <T> T parse(String json, Class<T> type) {
+    static <T> T parseJson(String json, Class<T> type) {
         try {
             return JSON.readValue(json, type);
         } catch (JsonProcessingException e) {
@@ -87,7 +87,7 @@ final class BatchRows {
     }
 
     /**
-     * Whether a failover may have lost the batch's start, or sends of its lines. {@code database} is null before any instance checked it.
+     * Whether a failover may have lost the batch's start, or sends of its lines. {@code database} is null if that row does not exist yet.
      */
     static boolean mayHaveRunUnrecorded(BatchesRecord row, @Nullable DatabaseIdentityRecord database) {
         return database != null

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BatchRunner {
     private static final Logger LOG = LoggerFactory.getLogger(BatchRunner.class);
-    private static final int CANCEL_CHUNK = 100;
+    private static final int LINES_PER_CANCEL_CHUNK = 100;
 
     private final Transactions transactions;
     private final RefundIntake intake;
@@ -38,7 +38,7 @@ public final class BatchRunner {
     private final Duration lease;
     private final String runnerId = UUID.randomUUID().toString();
 
-    /** Other runners leave a batch alone for {@code lease} after this one has advanced it, which only avoids duplicate work. */
+    /** Other runners leave a batch alone for {@code lease} after this one has advanced it. That saves work; safety does not need it. */
     public BatchRunner(Transactions transactions, RefundIntake intake, ProviderAccess providers, Duration lease) {
         this.transactions = transactions;
         this.intake = intake;
@@ -59,7 +59,7 @@ public final class BatchRunner {
                         : new BatchUploads(transactions).deleteIfAbandoned(batch.getId()));
     }
 
-    /** Changes each batch's state if due, or else accepts or cancels a chunk of lines. Calls no provider. Returns whether any advanced. */
+    /** Gives each started batch a due state change, or accepts or cancels a chunk. Calls no provider. True if any batch made progress. */
     public boolean advanceStartedBatches() {
         return stepEachBatch(
                 List.of(Batch.State.RUNNING, Batch.State.PAUSED, Batch.State.CANCELLED), this::advanceStartedBatch);
@@ -125,7 +125,7 @@ public final class BatchRunner {
      */
     private boolean cancelChunk(BatchesRecord batch) {
         int from = batch.getCancelledLines();
-        int until = Math.min(from + CANCEL_CHUNK, batch.getAcceptedLines());
+        int until = Math.min(from + LINES_PER_CANCEL_CHUNK, batch.getAcceptedLines());
         List<Long> unsent = transactions.read(sql -> sql.selectDistinct(REFUND_JOBS.ID)
                 .from(BATCH_LINES.forceIndex("PRIMARY"))
                 .straightJoin(REFUND_JOBS.forceIndex("uk_refund_jobs_caller_operation_key"))

@@ -65,11 +65,11 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         if (!BatchRows.maySend(row)) {
             return false;
         }
-        // Only sends refused for a low balance since the batch's last state change matter. Older ones would pause a
-        // resumed batch at once.
+        // Count only the sends that were refused for a low balance after the batch's last state change. Older refusals
+        // would pause a resumed batch at once.
         String providerLackingBalance = LowBalances.providerLackingBalance(sql, row.getId(), row.getChangedAt());
         return providerLackingBalance == null
-                ? row.getTrialUntil() != null && evaluateTrial()
+                ? row.getTrialUntil() != null && endTrialIfDecided()
                 : pause(Batch.PauseReason.LOW_BALANCE, providerLackingBalance);
     }
 
@@ -78,7 +78,7 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
      * captured less than the file says: the batch pauses. Once no single cause can account for six failures, the batch's other refunds may
      * be sent. Refunds that are retried during an outage do not count as failed.
      */
-    private boolean evaluateTrial() {
+    private boolean endTrialIfDecided() {
         Instant until = row.getTrialUntil();
         List<RefundJobsRecord> trialRefunds = sql.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_batch_created"))
                 .where(REFUND_JOBS.BATCH_ID.eq(row.getId()), REFUND_JOBS.CREATED_AT.le(until))

@@ -31,7 +31,7 @@ public record BatchUploads(Transactions transactions) {
     /** The most lines that a file may have, without its header. */
     public static final int MAX_LINES = 1_000_000;
 
-    /** In characters, of all the line's cells together. */
+    /** The most characters that all cells of one line may have together. */
     public static final int MAX_LINE_LENGTH = 8_000;
 
     private static final int LINES_PER_CHUNK = 500;
@@ -47,7 +47,7 @@ public record BatchUploads(Transactions transactions) {
      */
     public record FileInfo(Caller caller, @Nullable String operator, String name, List<String> header, String format) {}
 
-    /** {@code isNew} is false if the caller already had a batch with the same bytes. */
+    /** {@code isNew} is false if the caller had already uploaded an identical file; {@code batch} is then that earlier batch. */
     public record Uploaded(Batch batch, boolean isNew) {}
 
     /**
@@ -90,7 +90,7 @@ public record BatchUploads(Transactions transactions) {
         row.setCaller(file.caller().value());
         row.setName(Truncate.text(file.name(), MAX_NAME_LENGTH));
         row.setUploadedBy(file.operator());
-        row.setHeader(BatchRows.json(file.header()));
+        row.setHeader(BatchRows.toJson(file.header()));
         row.setFormat(file.format());
         row.setState(Batch.State.UPLOADING.word());
         row.setTotals("[]");
@@ -107,7 +107,7 @@ public record BatchUploads(Transactions transactions) {
         row.setBatchId(id);
         row.setLine(position);
         row.setFileLine(line.number());
-        row.setCells(BatchRows.json(line.cells()));
+        row.setCells(BatchRows.toJson(line.cells()));
         switch (line) {
             case BatchLine.Parsed parsed -> {
                 BatchLine.Request request = parsed.request();
@@ -115,7 +115,7 @@ public record BatchUploads(Transactions transactions) {
                     throw new IllegalArgumentException("a line carries a payment of another caller");
                 }
                 row.setOperationKey(request.key().value());
-                row.setRequest(BatchRows.json(request));
+                row.setRequest(BatchRows.toJson(request));
                 row.setFingerprint(fingerprint(request));
             }
             case BatchLine.Invalid faulty -> {
@@ -132,7 +132,7 @@ public record BatchUploads(Transactions transactions) {
     private static String fingerprint(BatchLine.Request request) {
         List<@Nullable Object> values =
                 Arrays.asList(request.paymentId(), request.amountMinor(), request.currency(), request.payment());
-        return Sha256.hex(BatchRows.json(values)).substring(0, 32);
+        return Sha256.hex(BatchRows.toJson(values)).substring(0, 32);
     }
 
     /** Returns the number of lines that are stored now. */

@@ -55,7 +55,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         NOT_FOUND,
         /** The operator lacks the role, or only an operator may do this. */
         NOT_ALLOWED,
-        /** The approver has uploaded the batch, so another operator must approve it. */
+        /** The operator who wants to approve the batch is its uploader, so another operator must approve it. */
         OWN_BATCH,
         /** The operator who has uploaded the batch is no longer a reviewer. */
         AUTHOR_REMOVED,
@@ -147,7 +147,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         });
     }
 
-    /** Pauses a started batch: no further send begins. Refunds that may have been sent already go on. */
+    /** Pauses a started batch: no further send begins. Refunds that may have been sent already are still followed to their outcome. */
     public Answer pause(long id, Actor actor, @Nullable String reason) {
         return runCommand(id, actor, (sql, row) -> {
             if (!isRunningOrPaused(row)) {
@@ -182,7 +182,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
 
     /**
      * Cancels every line whose send has not begun; before the approval, this rejects the batch. No such line is sent
-     * after this has returned, and the runner closes their refunds in the background.
+     * after this has returned, and {@link BatchRunner} closes their refunds in the background.
      */
     public Answer cancel(long id, Actor actor, @Nullable String reason) {
         return runCommand(id, actor, (sql, row) -> switch (BatchRows.state(row)) {
@@ -214,8 +214,8 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         Answer apply(DSLContext sql, BatchesRecord row);
     }
 
-    // A repeated command commits too, although it changes nothing. The reply to the first try's COMMIT may have been
-    // lost, and this instance notices that a failover has lost a command only if it has seen that command commit.
+    // A repeated command commits too, although it changes nothing. An instance can detect only the loss of commits that
+    // it has seen succeed, and the first try's COMMIT may have got no reply, so a failover could lose it unnoticed.
     private Answer runCommand(long id, Actor actor, Command command) {
         if (actor.operator() != null && !permissions.mayReject(actor.operator())) {
             return refuse(RefusalReason.NOT_ALLOWED, "changing a batch needs the role reviewer or approver");
@@ -254,8 +254,8 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         return refuse(RefusalReason.WRONG_STATE, "the batch is " + row.getState() + ", so it cannot be " + wanted);
     }
 
-    private static Answer refuse(RefusalReason obstacle, String message) {
-        return new Answer.Refused(obstacle, message);
+    private static Answer refuse(RefusalReason refusalReason, String message) {
+        return new Answer.Refused(refusalReason, message);
     }
 
     /** Does nothing if {@code operator} is null, because callers' commands are not written to the audit log. */

@@ -21,7 +21,7 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
             + " WHERE batch_verdicts.batch_id = ? AND batch_verdicts.line > ?%s ORDER BY batch_verdicts.line LIMIT ?";
 
     /** At most {@code limit} lines after {@code afterLine}, in the file's order. A null verdict selects all. */
-    static List<CheckedLine> page(
+    static List<CheckedLine> readPage(
             DSLContext sql, long batchId, @Nullable LineVerdict verdict, int afterLine, int limit) {
         String text = verdict == null
                 ? PAGE_SQL.formatted("PRIMARY", "")
@@ -47,7 +47,7 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
         return uploaded.getOperationKey();
     }
 
-    /** The payment to register for this line. Call it only if {@code checked} has a captured amount. */
+    /** The payment that a checked line registers. Call it only if {@code checked} has a captured amount. */
     static Payment paymentToRegister(String caller, BatchVerdictsRecord checked) {
         var captured = new Money(checked.getCapturedMinor(), checked.getCurrency());
         return new Payment(new Caller(caller), checked.getPaymentId(), providerPayment(checked), captured);
@@ -59,7 +59,7 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
     }
 
     /** Marks the verdict as refused, in memory only. */
-    static void refuse(BatchVerdictsRecord checked, String code, String message) {
+    static void markRefused(BatchVerdictsRecord checked, String code, String message) {
         checked.setVerdict(LineVerdict.REFUSED.word());
         checked.setCode(code);
         checked.setMessage(BatchRows.truncate(message));

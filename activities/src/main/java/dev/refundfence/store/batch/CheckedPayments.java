@@ -45,29 +45,29 @@ final class CheckedPayments implements KnownPayments {
     private final String caller;
     private final Set<String> loadedPaymentIds = new HashSet<>();
     private final Set<String> loadedProviderIds = new HashSet<>();
-    private final Map<String, Entry> byPaymentId = new HashMap<>();
-    private final Map<Payment.ProviderRef, Entry> byProviderPayment = new HashMap<>();
-    private final Set<PendingLine> linesOfOtherBatches = new HashSet<>();
+    private final Map<String, ProjectedPayment> byPaymentId = new HashMap<>();
+    private final Map<Payment.ProviderRef, ProjectedPayment> byProviderPayment = new HashMap<>();
+    private final Set<UnacceptedLine> linesOfOtherBatches = new HashSet<>();
 
-    private record PendingLine(String paymentId, long amountMinor) {}
+    private record UnacceptedLine(String paymentId, long amountMinor) {}
 
     /** One payment, with what the batch's earlier lines will do to it. Changes of {@code row} are never saved. */
-    static final class Entry {
+    static final class ProjectedPayment {
         final PaymentsRecord row;
         /** The payment's refunds, and all money that has left it; null if the payment is not registered yet. */
         final @Nullable PaymentBooks books;
         /** The sum that the batch's earlier lines refund from this payment. */
         long earlierLinesMinor;
 
-        Entry(PaymentsRecord row, @Nullable PaymentBooks books) {
+        ProjectedPayment(PaymentsRecord row, @Nullable PaymentBooks books) {
             this.row = row;
             this.books = books;
         }
 
-        Entry withCapturedAtLeast(long capturedMinor) {
+        ProjectedPayment withCapturedAtLeast(long capturedMinor) {
             PaymentsRecord copy = row.into(PAYMENTS);
             copy.setCapturedMinor(Math.max(capturedMinor, row.getCapturedMinor()));
-            var grown = new Entry(copy, books);
+            var grown = new ProjectedPayment(copy, books);
             grown.earlierLinesMinor = earlierLinesMinor;
             return grown;
         }
@@ -115,7 +115,7 @@ final class CheckedPayments implements KnownPayments {
 
     /** Null if the payment is not registered, and no earlier payable line of the batch will register it. */
     @Nullable
-    Entry entry(String paymentId) {
+    ProjectedPayment entry(String paymentId) {
         if (!loadedPaymentIds.contains(paymentId)) {
             load(List.of(paymentId), List.of());
         }
@@ -126,25 +126,25 @@ final class CheckedPayments implements KnownPayments {
      * Whether exactly this amount has left the payment or is about to: by one of our refunds, by something made elsewhere, such as a refund
      * in the provider's dashboard, or by a line of another open batch.
      */
-    boolean looksRepeated(Entry payment, long amountMinor) {
+    boolean looksRepeated(ProjectedPayment payment, long amountMinor) {
         return payment.hasPaidOrOpenAmountOf(amountMinor)
-                || linesOfOtherBatches.contains(new PendingLine(payment.row.getPaymentId(), amountMinor));
+                || linesOfOtherBatches.contains(new UnacceptedLine(payment.row.getPaymentId(), amountMinor));
     }
 
     /** Makes the entry visible to the chunk's later lines. */
-    void put(Entry entry) {
+    void put(ProjectedPayment entry) {
         byPaymentId.put(entry.row.getPaymentId(), entry);
         byProviderPayment.put(PaymentTables.providerRef(entry.row), entry);
     }
 
     void load(List<String> paymentIds, List<String> providerPaymentIds) {
         Set<String> ids = new HashSet<>(paymentIds);
-        List<Entry> entries = transactions.read(sql -> {
+        List<ProjectedPayment> entries = transactions.read(sql -> {
             for (PaymentsRecord row : sql.fetch(PAYMENTS, PAYMENTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds))) {
                 if (row.getCaller().equals(caller)) {
                     ids.add(row.getPaymentId());
                 } else {
-                    byProviderPayment.put(PaymentTables.providerRef(row), new Entry(row, null));
+                    byProviderPayment.put(PaymentTables.providerRef(row), new ProjectedPayment(row, null));
                 }
             }
             ids.addAll(sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID)
@@ -155,7 +155,7 @@ final class CheckedPayments implements KnownPayments {
             // Read other batches' lines before the payments' refunds. A line that becomes a refund between the two
             // queries is then seen by at least one of them.
             linesOfOtherBatches.addAll(readPendingLinesOfOtherBatches(sql, ids));
-            return readWithEarlierLines(sql, ids);
+            return readPaymentsAfterEarlierLines(sql, ids);
         });
         entries.forEach(this::put);
         loadedPaymentIds.addAll(ids);
@@ -166,7 +166,7 @@ final class CheckedPayments implements KnownPayments {
      * The lines for these payments that the caller's other open batches have not accepted yet. A line whose key is in
      * this batch too is left out, because one key is paid only once.
      */
-    private List<PendingLine> readPendingLinesOfOtherBatches(DSLContext sql, Set<String> ids) {
+    private List<UnacceptedLine> readPendingLinesOfOtherBatches(DSLContext sql, Set<String> ids) {
         Map<Long, Integer> acceptedLines = sql.select(BATCHES.ID, BATCHES.ACCEPTED_LINES)
                 .from(BATCHES.forceIndex("ix_batches_open"))
                 .where(BATCHES.ENDED_AT.isNull(), BATCHES.CALLER.eq(caller), BATCHES.ID.ne(batchId))
@@ -174,9 +174,9 @@ final class CheckedPayments implements KnownPayments {
                 .and(BATCHES.ACCEPTED_LINES.lt(BATCHES.CHECKED_LINES))
                 .fetchMap(BATCHES.ID, BATCHES.ACCEPTED_LINES);
         var own = BATCH_LINES.as("own");
-        List<PendingLine> planned = new ArrayList<>();
+        List<UnacceptedLine> pendingLines = new ArrayList<>();
         acceptedLines.forEach((other, accepted) ->
-                planned.addAll(sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.AMOUNT_MINOR)
+                pendingLines.addAll(sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.AMOUNT_MINOR)
                         .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
                         .straightJoin(BATCH_LINES.forceIndex("PRIMARY"))
                         .on(BATCH_LINES.BATCH_ID.eq(other), BATCH_LINES.LINE.eq(BATCH_VERDICTS.LINE))
@@ -186,36 +186,36 @@ final class CheckedPayments implements KnownPayments {
                         .andNotExists(DSL.selectOne()
                                 .from(own.forceIndex("ix_batch_lines_key"))
                                 .where(own.BATCH_ID.eq(batchId), own.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY)))
-                        .fetch(Records.mapping(PendingLine::new))));
-        return planned;
+                        .fetch(Records.mapping(UnacceptedLine::new))));
+        return pendingLines;
     }
 
-    private List<Entry> readWithEarlierLines(DSLContext sql, Set<String> ids) {
+    private List<ProjectedPayment> readPaymentsAfterEarlierLines(DSLContext sql, Set<String> ids) {
         List<PaymentsRecord> rows = PaymentTables.findAll(sql, caller, ids);
         Map<String, PaymentBooks> books = rows.isEmpty() ? Map.of() : PaymentTables.readBooks(sql, caller, rows);
-        Map<String, Entry> entries = new HashMap<>();
-        rows.forEach(row -> entries.put(row.getPaymentId(), new Entry(row, books.get(row.getPaymentId()))));
+        Map<String, ProjectedPayment> entries = new HashMap<>();
+        rows.forEach(row -> entries.put(row.getPaymentId(), new ProjectedPayment(row, books.get(row.getPaymentId()))));
         List<Field<String>> paymentColumns = List.of(
                 BATCH_VERDICTS.PAYMENT_ID,
                 BATCH_VERDICTS.PROVIDER,
                 BATCH_VERDICTS.PROVIDER_ACCOUNT,
                 BATCH_VERDICTS.PROVIDER_PAYMENT_ID,
                 BATCH_VERDICTS.CURRENCY);
-        Field<BigDecimal> taken = DSL.sum(BATCH_VERDICTS.AMOUNT_MINOR);
+        Field<BigDecimal> refundedByLines = DSL.sum(BATCH_VERDICTS.AMOUNT_MINOR);
         sql.select(paymentColumns)
                 .select(
                         DSL.coalesce(DSL.max(BATCH_VERDICTS.CAPTURED_MINOR), 0L).as(BATCH_VERDICTS.CAPTURED_MINOR),
-                        taken)
+                        refundedByLines)
                 .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
                 .where(isPayableLineOfThisBatch(), BATCH_VERDICTS.PAYMENT_ID.in(ids))
                 .groupBy(paymentColumns)
                 .forEach(group -> {
-                    Payment carried = CheckedLine.paymentToRegister(caller, group.into(BATCH_VERDICTS));
-                    Entry entry = entries.getOrDefault(
-                                    carried.paymentId(), new Entry(PaymentTables.newRow(carried), null))
-                            .withCapturedAtLeast(carried.captured().minor());
-                    entry.earlierLinesMinor += group.get(taken).longValueExact();
-                    entries.put(carried.paymentId(), entry);
+                    Payment linePayment = CheckedLine.paymentToRegister(caller, group.into(BATCH_VERDICTS));
+                    ProjectedPayment entry = entries.getOrDefault(
+                                    linePayment.paymentId(), new ProjectedPayment(PaymentTables.newRow(linePayment), null))
+                            .withCapturedAtLeast(linePayment.captured().minor());
+                    entry.earlierLinesMinor += group.get(refundedByLines).longValueExact();
+                    entries.put(linePayment.paymentId(), entry);
                 });
         return List.copyOf(entries.values());
     }

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A checked line with what has become of it. Immutable.
  *
- * @param line its position among the batch's lines, from 1; the cursor of a page
- * @param number its number as a spreadsheet shows it
+ * @param line its position among the batch's lines, from 1; used to ask for the next page
+ * @param number its row number in the file, as a spreadsheet shows it
  * @param key null if the line has no valid key
  * @param paymentId the id under which its payment is registered, or will be; null if that is unknown
  * @param amount the amount to refund, also for a line that asks for all that is left; null if that is unknown
@@ -55,7 +55,7 @@ public record LineResult(
         CANCELLED,
         /** The line was refused when it was checked, or later when it was to become a refund. */
         REFUSED,
-        /** The line repeats an existing refund or an earlier line. Its {@code state} says whether that is paid. */
+        /** The line repeats an existing refund or an earlier line. {@link LineResult#state} says whether that refund is paid. */
         SKIPPED;
 
         /** Maps a value of {@code refund_jobs.batch_status}: a closed refund's state, or what an open one waits for. */

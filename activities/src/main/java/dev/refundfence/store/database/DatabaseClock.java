@@ -11,8 +11,8 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store's only clock: that of the primary, in UTC, in microseconds. Read it in a statement that starts after the
- * lock is held, because a locking SELECT returns the time from before it waited.
+ * The store's only clock: that of the primary database server, in UTC, in microseconds. Read it in a statement that starts after the
+ * transaction has its row locks, because a locking SELECT returns the time from before it waited.
  */
 public final class DatabaseClock {
 
@@ -27,7 +27,7 @@ public final class DatabaseClock {
                 TimeUnit.NANOSECONDS.toMicros(delay.toNanos()));
     }
 
-    /** How long from {@code now} until then; zero when it has passed or was never set. */
+    /** How long from {@code now} until {@code then}; zero if {@code then} has passed or is null. */
     public static Duration timeLeft(Instant now, @Nullable Instant then) {
         return then == null || then.isBefore(now) ? Duration.ZERO : Duration.between(now, then);
     }

@@ -29,7 +29,7 @@ public final class Databases {
      */
     static final int IDLE_TIMEOUT_SECONDS = 60;
 
-    private static final Duration KEEPALIVE = Duration.ofSeconds(30);
+    private static final Duration KEEPALIVE_INTERVAL = Duration.ofSeconds(30);
 
     /** These override the JDBC URL, because other values would falsify an update's row count or a stored time. */
     private static final Map<String, String> FORCED_SETTINGS = Map.ofEntries(
@@ -55,12 +55,12 @@ public final class Databases {
             // Milliseconds; infinite by default. The socket time-out must exceed the lock-wait time-out.
             entry("connectTimeout", "3000"),
             entry("socketTimeout", "15000"),
-            // Parsing each statement once a connection saves a third of the store's processor time.
+            // Parsing each statement only once per connection saves a third of the store's processor time.
             entry("useServerPrepStmts", "true"),
             entry("cachePrepStmts", "true"),
             entry("prepStmtCacheSize", "64"),
             entry("prepStmtCacheSqlLimit", "4096"),
-            // Otherwise the driver builds an unused span for every statement.
+            // Otherwise the driver builds an unused tracing span for every statement.
             entry("openTelemetry", "DISABLED"));
 
     private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(5);
@@ -101,10 +101,7 @@ public final class Databases {
         return open(config(login, name, size));
     }
 
-    /**
-     * A pool for HTTP requests that only read. {@code timeout} covers getting a connection and a lock; at least two
-     * seconds.
-     */
+    /** A pool for HTTP requests that only read. {@code timeout}, at least two seconds, covers the waits for a connection and for a lock. */
     public static HikariDataSource forReadRequests(DatabaseLogin login, Duration timeout) {
         HikariConfig config = withRequestTimeouts(config(login, "read-requests", READ_CONNECTIONS), timeout);
         // These connections never write, so they cannot detect a switchover. Replace them as often as Hikari allows.
@@ -113,17 +110,14 @@ public final class Databases {
         return open(config);
     }
 
-    /**
-     * A pool for HTTP requests that write. Also times out on a silent server, such as one whose COMMIT waits for a
-     * replica.
-     */
+    /** A pool for HTTP requests that write. {@code timeout} also covers a stalled reply, as when a COMMIT waits for a replica. */
     public static HikariDataSource forWriteRequests(DatabaseLogin login, Duration timeout) {
         HikariConfig config = withRequestTimeouts(config(login, "write-requests", WRITE_CONNECTIONS), timeout);
         config.addDataSourceProperty("socketTimeout", "" + timeout.toMillis() * 7 / 8);
         return open(config);
     }
 
-    /** One connection for statements that read whole tables. */
+    /** A pool of one connection, whose statements may take an hour because they read whole tables. */
     public static HikariDataSource forReports(DatabaseLogin login) {
         HikariConfig config = config(login, "reports", 1);
         config.addDataSourceProperty("socketTimeout", "" + Duration.ofHours(1).toMillis());
@@ -168,7 +162,7 @@ public final class Databases {
         config.setAutoCommit(false);
         config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
         config.setConnectionInitSql(sessionInitSql(LOCK_WAIT_SECONDS));
-        config.setKeepaliveTime(KEEPALIVE.toMillis());
+        config.setKeepaliveTime(KEEPALIVE_INTERVAL.toMillis());
         config.setMaximumPoolSize(size);
         config.setConnectionTimeout(CONNECTION_TIMEOUT.toMillis());
         return config;

@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.jooq.DSLContext;
 import org.jooq.exception.DataAccessException;
 
-/** Tries row locks and constraints, because some engines that speak MySQL's protocol accept their syntax and ignore it. */
+/** Tests that row locks and CHECK constraints work, because some engines that speak MySQL's protocol accept their syntax and ignore it. */
 record EngineProbe(Transactions transactions) {
 
     // MySQL's error code for a violated CHECK constraint, and MariaDB's.

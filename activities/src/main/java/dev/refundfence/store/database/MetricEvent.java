@@ -21,17 +21,17 @@ public sealed interface MetricEvent {
     /** A worker tried to claim a refund. */
     record ClaimRequested(ClaimAnswer answer) implements MetricEvent {}
 
-    /** A worker asked to begin the provider call of its claim. */
-    record CallRequested(BeginAnswer answer) implements MetricEvent {}
+    /** A worker that has claimed a refund asked the database whether it may call the provider now. */
+    record ProviderCallRequested(BeginAnswer answer) implements MetricEvent {}
 
     /** A worker tried to write the result of its claim. */
-    record WriteRequested(WriteAnswer answer) implements MetricEvent {}
+    record ResultWriteRequested(WriteAnswer answer) implements MetricEvent {}
 
     /** A provider's reply was stored after the claim that made the call had ended. */
     record LateReply() implements MetricEvent {}
 
     /** A worker claimed a refund whose previous claim's lease had expired. */
-    record TakenOver() implements MetricEvent {}
+    record ClaimTakenOver() implements MetricEvent {}
 
     /**
      * A provider's reply or webhook was stored.
@@ -50,6 +50,6 @@ public sealed interface MetricEvent {
     record StateChanged(RefundState state, @Nullable String reviewReason, Duration sinceAccepted)
             implements MetricEvent {}
 
-    /** The dispatcher let a refund make its next call, but no worker claimed it in time, so the dispatcher has released it again. */
+    /** The dispatcher allowed a refund's next provider call a second time, because no worker had claimed the refund in time. */
     record AdmissionExpired() implements MetricEvent {}
 }

@@ -31,7 +31,7 @@ public final class OperatorActions {
         READ_PAYMENT,
         /** An operator erased the text of a payment's records that may be personal. */
         ERASE_PAYMENT,
-        /** An operator marked a refund whose money came back as dealt with. */
+        /** A paid refund's money came back to us, and an operator marked that return as dealt with. */
         HANDLE_RETURN,
         /** An operator decided a refund in manual review, or a question about a payment, without a second operator's approval. */
         RESOLVE,
@@ -54,7 +54,7 @@ public final class OperatorActions {
         IMPORT_SETTLEMENT,
         /** An operator explained a difference between a provider's settlement file and our records. */
         EXPLAIN_DIFFERENCE,
-        /** An operator retried an outgoing event whose delivery had been given up. */
+        /** An operator retried an event for a caller, whose delivery had been given up. */
         REDRIVE,
         RESTART_WORKFLOW,
         /** An operator accepted a database that may have lost commits in a failover or a restore. */

@@ -9,7 +9,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** The last row of a page, in a list that is ordered by a time and then by id. */
-public record PageCursor(Instant since, long id) {
+public record PageCursor(Instant sortTime, long id) {
 
     /** Parses what {@link #text} has produced. Throws {@link IllegalArgumentException} for anything else. */
     public static PageCursor parse(String text) {
@@ -22,7 +22,7 @@ public record PageCursor(Instant since, long id) {
 
     /** For a URL: the microseconds since 1970, a hyphen, and the id. */
     public String text() {
-        return MICROS.between(Instant.EPOCH, since) + "-" + id;
+        return MICROS.between(Instant.EPOCH, sortTime) + "-" + id;
     }
 
     /**
@@ -32,13 +32,13 @@ public record PageCursor(Instant since, long id) {
     public static Condition newerThan(@Nullable PageCursor last, Field<Instant> time, Field<Long> id) {
         return last == null
                 ? DSL.noCondition()
-                : time.ge(last.since).and(time.gt(last.since).or(id.gt(last.id)));
+                : time.ge(last.sortTime).and(time.gt(last.sortTime).or(id.gt(last.id)));
     }
 
     /** As {@link #newerThan}, in descending order. */
     public static Condition olderThan(@Nullable PageCursor last, Field<Instant> time, Field<Long> id) {
         return last == null
                 ? DSL.noCondition()
-                : time.le(last.since).and(time.lt(last.since).or(id.lt(last.id)));
+                : time.le(last.sortTime).and(time.lt(last.sortTime).or(id.lt(last.id)));
     }
 }

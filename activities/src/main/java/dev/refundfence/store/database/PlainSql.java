@@ -110,7 +110,7 @@ public final class PlainSql {
             return null;
         }
         List<@Nullable Object> values = new ArrayList<>();
-        String text = "INSERT INTO " + row.getTable().getName() + assignments(values, row);
+        String text = "INSERT INTO " + row.getTable().getName() + buildSetClause(values, row);
         return insert(sql, text, values.toArray());
     }
 
@@ -136,8 +136,8 @@ public final class PlainSql {
         }
     }
 
-    /** The SET clause for the columns that were set; adds their values to {@code values}. */
-    public static String assignments(List<@Nullable Object> values, TableRecord<?>... rows) {
+    /** Returns {@code SET a = ?, b = ?} for the columns that were set in {@code rows}, and adds their values to {@code values}. */
+    public static String buildSetClause(List<@Nullable Object> values, TableRecord<?>... rows) {
         StringJoiner columns = new StringJoiner(" = ?, ", " SET ", " = ?");
         for (TableRecord<?> row : rows) {
             for (int i = 0; i < row.size(); i++) {

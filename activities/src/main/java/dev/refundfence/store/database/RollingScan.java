@@ -26,7 +26,7 @@ public final class RollingScan {
     private final Table<?> index;
     private final Condition range;
     private final List<SortField<?>> key;
-    private volatile @Nullable Record position;
+    private volatile @Nullable Record lastExaminedRow;
 
     /** {@code key}: the columns by which {@code index} orders the rows of {@code range}. Together they are unique, and none is null. */
     public RollingScan(Table<?> index, Condition range, List<SortField<?>> key) {
@@ -35,7 +35,7 @@ public final class RollingScan {
         this.key = List.copyOf(key);
     }
 
-    /** Examines the next window, and returns the key columns of at most {@code limit} rows that match {@code wanted}. */
+    /** Examines the next {@link #WINDOW} rows, and returns the key columns of at most {@code limit} rows that match {@code wanted}. */
     public List<Record> next(DSLContext sql, Condition wanted, int limit) {
         List<Field<?>> columns = key.stream().<Field<?>>map(SortField::$field).toList();
         var ordered = sql.select(columns)
@@ -43,7 +43,7 @@ public final class RollingScan {
                 .from(index)
                 .where(range)
                 .orderBy(key);
-        Record after = position;
+        Record after = lastExaminedRow;
         List<Record> window = after == null
                 ? ordered.limit(WINDOW).fetch()
                 : ordered.seek(columns.stream()
@@ -56,9 +56,9 @@ public final class RollingScan {
                 .limit(limit)
                 .toList();
         if (found.size() == limit) {
-            position = found.getLast();
+            lastExaminedRow = found.getLast();
         } else {
-            position = window.size() == WINDOW ? window.getLast() : null;
+            lastExaminedRow = window.size() == WINDOW ? window.getLast() : null;
         }
         return found;
     }

@@ -114,9 +114,7 @@ public final class Transactions extends TransactionRunner {
         }
     }
 
-    /**
-     * Rolls back a transaction that needs a busy lock, and could deadlock by waiting for it. The next try runs {@code firstLocks} first.
-     */
+    /** Rolls back and reruns a transaction that could deadlock by waiting for a lock. The rerun begins with {@code firstLocks}. */
     public static final class RestartTransactionException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

@@ -13,28 +13,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VisibleCallers {
 
-    private static final ThreadLocal<@Nullable Set<String>> LIMIT = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable Set<String>> VISIBLE_TO_THREAD = new ThreadLocal<>();
 
     private VisibleCallers() {}
 
     /** Limits this thread to these callers until {@link #reset}. An empty set hides everything. */
     public static void limitTo(Set<String> callers) {
-        LIMIT.set(callers);
+        VISIBLE_TO_THREAD.set(callers);
     }
 
     public static void reset() {
-        LIMIT.remove();
+        VISIBLE_TO_THREAD.remove();
     }
 
     /** Whether this thread may see that caller's data. Null stands for data of no caller, which every limit hides. */
     public static boolean isVisible(@Nullable String caller) {
-        Set<String> callers = LIMIT.get();
+        Set<String> callers = VISIBLE_TO_THREAD.get();
         return callers == null || (caller != null && callers.contains(caller));
     }
 
     /** {@link #isVisible} as an SQL condition on a column. Without a limit it adds nothing to the statement. */
     public static Condition condition(Field<String> caller) {
-        Set<String> callers = LIMIT.get();
+        Set<String> callers = VISIBLE_TO_THREAD.get();
         return callers == null ? DSL.noCondition() : caller.in(callers);
     }
 }

@@ -26,11 +26,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Witnesses {
 
-    // Several sends are remembered, because the last one that a thread hands to this class need not be the last one
-    // committed.
-    private static final int REMEMBERED_SENDS = 4;
+    // Several sends (refund requests to a provider) are remembered, because threads may report them out of commit order.
+    private static final int MAX_REMEMBERED_SENDS = 4;
 
-    /** The name of the server in SQL. MariaDB has no UUID and skips the versioned comment. */
+    /** An SQL expression that identifies the database server. MariaDB has no UUID and skips the versioned comment. */
     public static final String SERVER_NAME_SQL =
             "COALESCE(/*!80000 @@server_uuid, */ CONCAT('server_id ', @@server_id))";
 
@@ -54,7 +53,7 @@ public final class Witnesses {
     private long confirmedBeat;
     private @Nullable Long leaseEndNanos;
     private long checkedServerStart = Long.MAX_VALUE;
-    private volatile Runnable transferPublisher = () -> {};
+    private volatile Runnable transferCountPublisher = () -> {};
 
     /**
      * A heartbeat that is about to be written.
@@ -64,7 +63,7 @@ public final class Witnesses {
     public record Heartbeat(String instance, long beat, long epoch, Map<Long, Instant> transitions) {
 
         /** Whether the database has all the {@link #transitions}, or an operator has accepted their loss. */
-        public boolean findsTransitions(DSLContext sql, long databaseEpoch) {
+        public boolean areTransitionsStoredOrLossAccepted(DSLContext sql, long databaseEpoch) {
             return transitions.isEmpty()
                     || databaseEpoch > epoch
                     || sql.select(REFUND_TRANSITIONS.ID, REFUND_TRANSITIONS.AT)
@@ -78,7 +77,8 @@ public final class Witnesses {
     }
 
     /**
-     * Remembers this row of {@code refund_transitions} once {@code sql} commits, instead of a heartbeat. The next check looks for the row.
+     * Once {@code sql} commits, remembers this row of {@code refund_transitions}, which the next check for lost commits looks for. The
+     * transaction then need not raise the heartbeat.
      */
     public static void rememberTransitionOnCommit(DSLContext sql, long id, Instant at) {
         Witnesses witnesses = Transactions.of(sql).witnesses();
@@ -87,7 +87,8 @@ public final class Witnesses {
     }
 
     /**
-     * Remembers this send's row of {@code refund_attempts} once {@code sql} commits, instead of a heartbeat. Later sends look for the row.
+     * Once {@code sql} commits, remembers the row of {@code refund_attempts} that records a send to the provider. Later sends first check
+     * that the row still exists. The transaction then need not raise the heartbeat.
      */
     public static void rememberSendOnCommit(DSLContext sql, long inEpoch, UUID claimId) {
         Witnesses witnesses = Transactions.of(sql).witnesses();
@@ -102,17 +103,17 @@ public final class Witnesses {
     }
 
     private synchronized void rememberSend(long inEpoch, UUID claimId) {
-        advanceEpoch(inEpoch);
+        forgetCommitsIfNewEpoch(inEpoch);
         if (inEpoch == epoch) {
             sendClaimIds.addFirst(claimId.toString());
             sendClaimIds
-                    .subList(Math.min(REMEMBERED_SENDS, sendClaimIds.size()), sendClaimIds.size())
+                    .subList(Math.min(MAX_REMEMBERED_SENDS, sendClaimIds.size()), sendClaimIds.size())
                     .clear();
         }
     }
 
     private synchronized void rememberBeat(long inEpoch, long confirmed) {
-        advanceEpoch(inEpoch);
+        forgetCommitsIfNewEpoch(inEpoch);
         if (inEpoch == epoch) {
             confirmedBeat = Math.max(confirmedBeat, confirmed);
         }
@@ -120,7 +121,7 @@ public final class Witnesses {
 
     // A new epoch means that an operator has accepted a loss, which may include the remembered commits. So they are
     // forgotten.
-    private void advanceEpoch(long seen) {
+    private void forgetCommitsIfNewEpoch(long seen) {
         if (seen > epoch) {
             epoch = seen;
             sendClaimIds.clear();
@@ -142,7 +143,7 @@ public final class Witnesses {
     public synchronized List<Object> noCommitLostParameters() {
         List<Object> values = new ArrayList<>(List.of(epoch, epoch, instance, confirmedBeat));
         Stream.concat(sendClaimIds.stream(), Stream.generate(() -> ""))
-                .limit(REMEMBERED_SENDS)
+                .limit(MAX_REMEMBERED_SENDS)
                 .forEach(values::add);
         values.add(sendClaimIds.size());
         return values;
@@ -185,7 +186,7 @@ public final class Witnesses {
             return;
         }
         long next;
-        // The number is taken under the row's lock, so that beats rise in the order of their commits.
+        // The next beat is drawn while the heartbeat's row is locked, so that beats rise in the order of their commits.
         synchronized (this) {
             next = ++lastIssuedBeat;
         }
@@ -204,12 +205,14 @@ public final class Witnesses {
         return lastIssuedBeat > 0;
     }
 
-    /** Lets this process send and cancel for {@code lease} after {@code startedNanos}, a reading of {@link System#nanoTime}. */
+    /** Lets this process send and cancel refunds for {@code lease} after {@code startedNanos}, a reading of {@link System#nanoTime}. */
     public synchronized void renewLease(long startedNanos, Duration lease) {
         leaseEndNanos = startedNanos + lease.toNanos();
     }
 
-    /** Records that since the database server started at {@code serverStart}, every instance has made a check or has stopped sending. */
+    /**
+     * Records that since the server's start ({@link #SERVER_START_SQL}), every instance has checked for lost commits or stopped sending.
+     */
     public synchronized void markRestartChecked(long serverStart) {
         checkedServerStart = serverStart;
     }
@@ -226,19 +229,19 @@ public final class Witnesses {
      * Throws {@code CommitUnknownException} if it cannot.
      */
     public void publishTransferCount() {
-        transferPublisher.run();
+        transferCountPublisher.run();
     }
 
     /** From now on this process may send only after {@link #renewLease}. {@code publisher} implements {@link #publishTransferCount}. */
     public synchronized void startRequiringLease(Runnable publisher) {
-        transferPublisher = publisher;
+        transferCountPublisher = publisher;
         if (leaseEndNanos == null) {
             leaseEndNanos = System.nanoTime();
             checkedServerStart = 0;
         }
     }
 
-    /** Whether a recent check has shown that no other database has replaced this one. Always true in a process that runs no checks. */
+    /** Whether this process may still send and cancel refunds: see {@link #renewLease}. Always true in a process that runs no checks. */
     public synchronized boolean holdsLease() {
         return leaseEndNanos == null || leaseEndNanos - System.nanoTime() > 0;
     }

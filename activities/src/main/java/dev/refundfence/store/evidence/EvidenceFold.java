@@ -76,7 +76,7 @@ public final class EvidenceFold {
      */
     public static ProviderOutcome fold(
             List<Observation> observations, ProviderOutcome current, boolean failureIsFinal) {
-        return new EvidenceFold(observations, current, failureIsFinal).strongest();
+        return new EvidenceFold(observations, current, failureIsFinal).strongestOutcome();
     }
 
     private static boolean isDeclined(Observation observation) {
@@ -87,16 +87,16 @@ public final class EvidenceFold {
         return Objects.requireNonNullElse(observation.attempt(), 0L);
     }
 
-    private ProviderOutcome strongest() {
-        return success()
+    private ProviderOutcome strongestOutcome() {
+        return successOrContradiction()
                 .or(() -> findProof(Mismatch.class))
                 .or(() -> Optional.of(current).filter(Ambiguous.class::isInstance))
-                .or(this::pending)
+                .or(this::stillPending)
                 .or(() -> findProof(Failed.class))
                 .orElseGet(this::declinedOrCurrent);
     }
 
-    private Optional<ProviderOutcome> success() {
+    private Optional<ProviderOutcome> successOrContradiction() {
         SortedSet<String> succeeded = provenRefundIds(Succeeded.class);
         boolean cameBack = failureIsFinal
                 && succeeded.size() == 1
@@ -109,7 +109,7 @@ public final class EvidenceFold {
         return Optional.of(contradicted ? new Ambiguous(List.copyOf(succeeded)) : new Succeeded(succeeded.first()));
     }
 
-    private Optional<ProviderOutcome> pending() {
+    private Optional<ProviderOutcome> stillPending() {
         SortedSet<String> failed = provenRefundIds(Failed.class);
         SortedSet<String> open = provenRefundIds(Pending.class);
         open.removeAll(failed);
@@ -133,8 +133,8 @@ public final class EvidenceFold {
     }
 
     private ProviderOutcome declinedOrCurrent() {
-        // An operator may have asked for another send after a temporary decline. If that send never reached the
-        // provider, ignore the old decline, so that the send is tried again.
+        // A decline with a review reason is temporary, and an operator may have had the refund sent again. If that new send never reached
+        // the provider, ignore the old decline, so that the send is tried again.
         ProviderOutcome outcome = findProof(Declined.class)
                 .filter(refusal ->
                         !(current instanceof ProviderOutcome.NotSent) || ((Declined) refusal).reviewReason() == null)
@@ -152,7 +152,7 @@ public final class EvidenceFold {
         return proofs.stream().filter(kind::isInstance).min(preferringCurrent());
     }
 
-    /** Breaks ties in a fixed order that does not depend on the order of storing. */
+    /** Puts the current call's outcome first, and the others in a fixed order that does not depend on when they were stored. */
     private Comparator<ProviderOutcome> preferringCurrent() {
         return Comparator.<ProviderOutcome, Boolean>comparing(outcome -> !outcome.equals(current))
                 .thenComparing(ProviderOutcome::toString);

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class ObservationLog {
 
     private static final int MAX_STATUS_WORD_LENGTH = 64;
-    /** Our own idempotency keys fit this column. A longer one belongs to another system and is truncated. */
+    /** Our own idempotency keys fit {@code provider_key}. A longer one belongs to another system and is truncated. */
     private static final int MAX_PROVIDER_KEY_LENGTH = 64;
 
     private static final int MAX_REFUND_ID_LENGTH = 255;
@@ -36,7 +36,7 @@ public final class ObservationLog {
      * @param jobId the id in {@code refund_jobs}; null if no refund matches yet
      * @param attempt the number of the refund's attempt whose provider call got this reply; null if it is not a reply
      * @param providerKey our idempotency key at the provider; null if unknown
-     * @param providerRefundId the provider's id, used if the outcome has none; null if unknown
+     * @param providerRefundId the provider's id of the refund, stored if the outcome names none; null if unknown
      */
     public record RefundReference(
             @Nullable Long jobId,
@@ -76,7 +76,7 @@ public final class ObservationLog {
                 about.attempt(),
                 Truncate.textOrNull(about.providerKey(), MAX_PROVIDER_KEY_LENGTH),
                 outcome.word(),
-                refundId(about, outcome, reply),
+                providerRefundIdToStore(about, outcome, reply),
                 OutcomeColumns.detail(outcome),
                 Truncate.text(reply.statusWord(), MAX_STATUS_WORD_LENGTH),
                 amount == null ? null : amount.minor(),
@@ -138,7 +138,7 @@ public final class ObservationLog {
                 DSL.select(ids.field(PROVIDER_OBSERVATIONS.ID)).from(ids));
     }
 
-    private static @Nullable String refundId(RefundReference about, ProviderOutcome outcome, Reply reply) {
+    private static @Nullable String providerRefundIdToStore(RefundReference about, ProviderOutcome outcome, Reply reply) {
         String named = outcome.namedRefundId();
         String shown = about.providerRefundId() == null ? reply.providerRefundId() : about.providerRefundId();
         return named == null ? Truncate.textOrNull(shown, MAX_REFUND_ID_LENGTH) : named;

@@ -18,7 +18,7 @@ public record Origin(String provider, String account, Outflow.Source source, Gra
         HINT,
         /** The report was true at some time, but a newer one may exist. */
         PROOF,
-        /** The report is true, and newer than every other one that is not a {@link #HINT}. */
+        /** The report is true, and no other proof about the same money is newer. */
         LATEST_PROOF
     }
 
@@ -38,11 +38,11 @@ public record Origin(String provider, String account, Outflow.Source source, Gra
         return grade != Grade.HINT;
     }
 
-    public Origin with(Grade other) {
-        return new Origin(provider, account, source, other, failureIsFinal);
+    public Origin with(Grade newGrade) {
+        return new Origin(provider, account, source, newGrade, failureIsFinal);
     }
 
-    public Origin with(Outflow.Source exact) {
-        return new Origin(provider, account, exact, grade, failureIsFinal);
+    public Origin with(Outflow.Source newSource) {
+        return new Origin(provider, account, newSource, grade, failureIsFinal);
     }
 }

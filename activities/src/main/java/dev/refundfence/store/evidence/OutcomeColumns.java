@@ -52,7 +52,7 @@ public final class OutcomeColumns {
         return reason == null ? null : reason.word();
     }
 
-    /** Throws {@link IllegalStateException} if the columns hold no valid outcome. */
+    /** {@code word} is the column {@code outcome}. Throws {@link IllegalStateException} if the columns hold no valid outcome. */
     public static ProviderOutcome toOutcome(
             String word,
             @Nullable String providerRefundId,

@@ -47,13 +47,14 @@ public final class DisputeInbox {
     }
 
     /**
-     * Lowers the balance by a dispute that the caller reports as lost. Only two operators together can undo that. If a {@code disputeId} is
-     * reported again, its highest amount is kept. Returns the updated payment; empty if this caller has no such payment.
+     * Lowers the payment's refundable balance by a dispute that the caller reports as lost. Only two operators together can undo that. If a
+     * {@code disputeId} is reported again, its highest amount is kept. Returns the updated payment; empty if this caller has no such
+     * payment.
      *
      * @param disputeId of the same form as an operation key
      * @param lostMinor above zero, in the payment's currency; null for the whole payment
-     * @param disputed the new value for {@link #setDisputed}. A mere repeat does not clear that flag, which may by now stand for a newer
-     *     dispute
+     * @param disputed the new value for {@link #setDisputed}. A repeat of a known loss never clears that flag, because the caller may have
+     *     set it since for another dispute
      */
     public Optional<StoredPayment> reportLoss(
             Caller caller, String paymentId, String disputeId, @Nullable Long lostMinor, boolean disputed) {
@@ -86,8 +87,8 @@ public final class DisputeInbox {
                     ? event.providerPaymentIds()
                     : DisputeReports.paymentIds(sql, provider, account, event.id());
             LockedPayment.lock(sql, provider, account, ids);
-            // Saving the report locks its row, even if no payment was locked. To prevent deadlocks, a transaction waits
-            // only for its first lock, so note that it has one.
+            // To prevent deadlocks, a transaction may wait only for its first row lock. Saving the report locks the report's row, so count
+            // that as the first lock even if no payment was locked above.
             LockedPayment.noteLockAndMayWait(sql);
             if (!namesPayment) {
                 ids = DisputeReports.saveWithoutPayment(sql, provider, account, event);
@@ -133,8 +134,8 @@ public final class DisputeInbox {
     }
 
     /**
-     * Lowers the balance by a chargeback that a settlement file shows, provisionally, until the provider or two operators confirm or refute
-     * it. Its status is {@code FAILED} if the file shows that the money came back.
+     * Lowers the payment's balance by a chargeback in a settlement file, until the provider or two operators confirm or refute it. The
+     * status of {@code chargeback} is {@code FAILED} if the file shows that the money came back.
      */
     public void storeChargeback(String provider, String account, ReportedRefund chargeback) {
         // failureIsFinal is false, because a chargeback that was reversed can be made again.

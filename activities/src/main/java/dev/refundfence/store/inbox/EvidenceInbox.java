@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EvidenceInbox {
 
-    /** What fits into {@code dedup_key} after the account. */
+    /** The longest event id that fits into the column {@code dedup_key} beside the account's name. A longer one is hashed. */
     private static final int MAX_UNHASHED_EVENT_ID_LENGTH = 100;
 
     // Kept small, because the payment stays locked until the COMMIT, and other transactions wait only two seconds for a
@@ -63,13 +63,13 @@ public final class EvidenceInbox {
 
     public sealed interface InboxAnswer {
 
-        /** Stored as row {@code observationId} of the providers' reports, and matched to our refund with this request. */
+        /** The report was stored as {@code observationId}, and is about one of our refunds; {@code refund} is that refund's request. */
         record Matched(long observationId, ValidRefundRequest refund) implements InboxAnswer {}
 
-        /** Stored. It matches no known refund, but names a payment of ours, whose balance it lowers until it is looked up. */
+        /** The stored report matches no refund of ours but names a payment of ours, whose balance it lowers until it is looked up. */
         record OutsideRefund(long observationId) implements InboxAnswer {}
 
-        /** Stored, and it matches no known refund and no known payment. */
+        /** The report was stored, and matches no known refund and no known payment. */
         record Unmatched(long observationId) implements InboxAnswer {}
 
         /** The same event was stored before: nothing was done. */
@@ -85,7 +85,7 @@ public final class EvidenceInbox {
         return store(origin, dedupKey(origin, event.id()), event);
     }
 
-    /** Stores a settlement file's line, to be checked by a look-up. A line that an earlier file had is stored once, but applied again. */
+    /** Stores a settlement file's line, to be checked by a look-up. A repeated line is stored once, but applied again. */
     public void store(String provider, String account, SettlementLine line) {
         var origin = new Origin(provider, account, Outflow.Source.SETTLEMENT, Origin.Grade.HINT, true);
         if (store(origin, dedupKey(origin, line), line.toEvent()) instanceof InboxAnswer.Duplicate) {
@@ -93,10 +93,10 @@ public final class EvidenceInbox {
         }
     }
 
-    // The provider or operators may have rejected the first copy of this report, and the repeat may still be true.
+    // A repeat is not ignored: the provider or operators may have refuted the first report, and it may have become true since.
     private void applyRepeatedReport(Origin origin, ProviderEvent.RefundRef about, ReportedRefund reported) {
         transactions.write(sql -> {
-            LockedRefund refund = lockRefund(sql, origin, about);
+            LockedRefund refund = lockMatchingRefund(sql, origin, about);
             return EvidenceApplier.applyReport(sql, refund, reported, origin, reported.outcome());
         });
     }
@@ -133,13 +133,13 @@ public final class EvidenceInbox {
     }
 
     /**
-     * Accepts a payment's list of refunds as confirming those that succeeded outside this application, so that 300 of them do not need 300
-     * look-ups. Overrules no earlier confirmation, no decision of operators and no report of a failure. Idempotent.
+     * Marks as confirmed the succeeded refunds in the provider's list that we did not send, which saves one look-up for each. Overrules no
+     * earlier confirmation, no decision of operators and no report of a failure. Idempotent.
      */
     public void confirmListedRefunds(PaymentQuery query, ProviderContract contract, List<ProviderEvent> listed) {
         var origin = Origin.ofLookUp(query.provider(), query.account(), contract, Origin.Grade.PROOF);
         List<ProviderEvent> outside = listed.stream()
-                .filter(event -> ListedRefunds.isPaidOutside(event, query))
+                .filter(event -> ListedRefunds.isSucceededOutsideRefund(event, query))
                 .toList();
         List<ProviderEvent> toConfirm = outside.isEmpty()
                 ? outside
@@ -171,7 +171,7 @@ public final class EvidenceInbox {
     /**
      * Handles a payment whose listed refunds do not explain its refunded total: see {@link ListedRefunds#handleIncompleteList}. Idempotent.
      *
-     * @param total null if it is unknown, or not above the list
+     * @param total the refunded total that the provider shows; null if it is unknown, or not above the sum of {@code listed}
      */
     public void followUpIncompleteList(
             Origin origin, PaymentQuery query, List<ProviderEvent> listed, @Nullable PaymentHint total) {
@@ -188,8 +188,7 @@ public final class EvidenceInbox {
      */
     public void store(Origin origin, PaymentHint hint) {
         transactions.write(sql -> {
-            // The report only repeated a known total, so skip the work that detects the loss of this commit in a
-            // failover.
+            // If the report stores nothing new, losing this commit in a failover is harmless, so skip the work that detects it.
             if (!applyPaymentHint(sql, origin, hint)) {
                 Transactions.skipLostCommitCounter(sql);
             }
@@ -216,7 +215,7 @@ public final class EvidenceInbox {
         });
     }
 
-    /** Returns whether anything was stored. */
+    /** Applies the hint to the payments that it names, or has unregistered ones fetched later. Returns whether anything was stored. */
     private static boolean applyPaymentHint(DSLContext sql, Origin origin, PaymentHint hint) {
         List<LockedPayment> payments =
                 LockedPayment.lock(sql, origin.provider(), origin.account(), hint.providerPaymentIds());
@@ -224,9 +223,9 @@ public final class EvidenceInbox {
         for (LockedPayment payment : payments) {
             stored |= Outflows.applyPaymentHint(payment, origin, hint);
         }
-        // The payment is not registered yet. Usually we fetch it from the provider before its first send, and find this
-        // money then. But that may be skipped for a provider whose webhooks are trusted, and a dispute must never be
-        // missed. So have the payment fetched once it is registered.
+        // The payment is not registered yet. Usually it is fetched from the provider before its first refund is sent, which shows the money
+        // reported here. But that fetch may be skipped for a provider whose webhooks are trusted, and a dispute must never be missed. So
+        // have the payment fetched once it is registered.
         if (payments.isEmpty() && (origin.isProof() || hint.disputeId() != null)) {
             hint.providerPaymentIds()
                     .forEach(id -> PaymentReads.requestOnceRegistered(
@@ -262,17 +261,17 @@ public final class EvidenceInbox {
 
     private InboxAnswer store(Origin origin, String dedupKey, ProviderEvent event) {
         try {
-            return transactions.write(sql -> insert(sql, origin, dedupKey, event));
+            return transactions.write(sql -> appendAndApply(sql, origin, dedupKey, event));
         } catch (DuplicateKeyException seen) {
             return new InboxAnswer.Duplicate();
         }
     }
 
-    private static InboxAnswer insert(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
-        LockedRefund refund = lockRefund(sql, origin, event.refundRef());
+    private static InboxAnswer appendAndApply(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
+        LockedRefund refund = lockMatchingRefund(sql, origin, event.refundRef());
         ReportedRefund reported = event.refund();
         ReportedRefund reportToApply =
-                reported == null && refund == null ? changeReportIfPaidOut(sql, origin, event.refundRef()) : reported;
+                reported == null && refund == null ? lookUpTriggerIfPaidOut(sql, origin, event.refundRef()) : reported;
         InboxAnswer answer;
         if (refund == null) {
             long id = appendUnmatched(sql, origin, dedupKey, event);
@@ -311,11 +310,11 @@ public final class EvidenceInbox {
     }
 
     /**
-     * For a webhook that only names a refund id: a report of unknown status, which causes a look-up; null unless our records count that
-     * refund as paid out. For example, Adyen reports the reversal of a refund whose idempotency key a failover has erased from our
-     * database.
+     * Turns a webhook that gives only a refund's id into a report of unknown status, so that the refund is looked up. Returns null unless
+     * that refund lowers a payment's balance in our records. For example, Adyen reports the reversal of a refund whose idempotency key a
+     * failover has erased from our database.
      */
-    private static @Nullable ReportedRefund changeReportIfPaidOut(
+    private static @Nullable ReportedRefund lookUpTriggerIfPaidOut(
             DSLContext sql, Origin origin, ProviderEvent.RefundRef about) {
         String id = about.providerRefundId();
         OutflowsRecord row = id == null ? null : Outflows.findRefund(sql, origin.provider(), origin.account(), id);
@@ -360,21 +359,21 @@ public final class EvidenceInbox {
         return ObservationLog.append(sql, origin, dedupKey, about, outcome, event.reply());
     }
 
-    /** Locks our refund with the report's idempotency key, or else the one that the provider's refund pays; null if neither exists. */
-    static @Nullable LockedRefund lockRefund(DSLContext sql, Origin origin, ProviderEvent.RefundRef about) {
+    /** Finds and locks our refund by the report's idempotency key, or else by the provider's refund id; null if neither finds one. */
+    static @Nullable LockedRefund lockMatchingRefund(DSLContext sql, Origin origin, ProviderEvent.RefundRef about) {
         String key = about.providerKey();
         String id = about.providerRefundId();
         LockedRefund byKey =
                 key == null ? null : LockedRefund.lockByProviderKey(sql, origin.provider(), origin.account(), key);
-        Long jobId = byKey != null || id == null ? null : ownRefundIdFor(sql, origin, id);
+        Long jobId = byKey != null || id == null ? null : findOwnJobId(sql, origin, id);
         return jobId == null ? byKey : LockedRefund.lock(sql, jobId);
     }
 
-    private static @Nullable Long ownRefundIdFor(DSLContext sql, Origin origin, String providerRefundId) {
+    private static @Nullable Long findOwnJobId(DSLContext sql, Origin origin, String providerRefundId) {
         OutflowsRecord outflow = Outflows.findRefund(sql, origin.provider(), origin.account(), providerRefundId);
         if (outflow != null) {
-            // This provider refund was said to pay our refund, but we did not send it: for example, the caller's old
-            // system paid the same request. Its failure must then not be taken for the failure of our own send.
+            // A refund at the provider may be recorded as paying our refund although we did not send it: for example, the caller's old
+            // system paid the same request. Its failure must not be taken for the failure of our own send.
             boolean wasSentByAnotherSystem = outflow.getAssigned() && outflow.getBookedAt() == null;
             return Outflows.isRefundLinkTrusted(outflow) && !wasSentByAnotherSystem ? outflow.getJobId() : null;
         }

@@ -33,25 +33,25 @@ final class ListedRefunds {
     private ListedRefunds() {}
 
     /**
-     * Handles a list that does not explain the provider's refunded total. Starts polling the refunds that we hold as paid but the list
-     * lacks, and lowers the payment's balance by the part of the total that our records lack.
+     * Handles a list that does not explain the provider's refunded total. Starts polling the refunds that we have recorded as paid but the
+     * list lacks, and lowers the payment's balance by the part of the total that our records lack.
      */
     static void handleIncompleteList(
             LockedPayment payment, Origin origin, List<ProviderEvent> listed, @Nullable PaymentHint total) {
         Set<String> ids = listed.stream()
                 .map(event -> event.refundRef().providerRefundId())
                 .collect(Collectors.toSet());
-        Cases.pollOutflows(payment, it -> it.kind() == Outflow.Kind.REFUND && !ids.contains(it.reference()));
+        Cases.startPollingOutflows(payment, it -> it.kind() == Outflow.Kind.REFUND && !ids.contains(it.reference()));
         if (total == null || payment.books().isUnexplainedAmountDecided(total.refunded())) {
-            // Operators may already have confirmed or dismissed this total. Recording it again each time the payment is
-            // fetched would block the refund for ever.
+            // Operators may already have confirmed or dismissed this total. Recording it again each time the payment is fetched would block
+            // the payment's unsent refunds for ever.
             return;
         }
         Money refunded = total.refunded();
         if (refunded != null && payment.books().unexplainedMinor(refunded.minor()) == 0) {
-            // Our records explain the total, so only fetch the payment again in the background. The incomplete list
-            // already stops the send, and operators can overrule that. PaymentReads.request would stop the send again
-            // after each fetch, whatever they decide.
+            // Our records explain the total, so only fetch the payment again in the background. The incomplete list already blocks the
+            // payment's unsent refunds, in a way that operators can overrule. PaymentReads.request would block them again after each fetch,
+            // whatever operators decide.
             PaymentReads.scheduleInBackground(payment);
         } else {
             Outflows.applyPaymentHint(payment, origin, total);
@@ -59,8 +59,8 @@ final class ListedRefunds {
     }
 
     /**
-     * The listed refunds whose status the provider has not yet confirmed to us. A failed refund that we never heard of is left out, unless
-     * it has the idempotency key of one of our open sends.
+     * The listed refunds whose status differs from the confirmed status in our records, or that have none there. A failed refund that we
+     * never heard of is left out, unless it has the idempotency key of a refund that we have sent and whose outcome is still open.
      */
     static List<ProviderEvent> newOrChanged(DSLContext sql, Origin origin, List<ProviderEvent> listed) {
         Set<String> openSendKeys = sql.select(REFUND_JOBS.PROVIDER_KEY)
@@ -98,7 +98,7 @@ final class ListedRefunds {
     }
 
     /** Whether the entry is a succeeded refund of this payment that we did not send, as it has no idempotency key of ours. */
-    static boolean isPaidOutside(ProviderEvent event, PaymentQuery payment) {
+    static boolean isSucceededOutsideRefund(ProviderEvent event, PaymentQuery payment) {
         ReportedRefund reported = event.refund();
         return reported != null
                 && event.refundRef().providerKey() == null

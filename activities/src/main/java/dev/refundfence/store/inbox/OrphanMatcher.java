@@ -27,25 +27,25 @@ import org.jooq.impl.DSL;
 
 /**
  * Matches <em>orphans</em>, the provider reports that matched no refund when they came, to refunds that have become known since, by our
- * idempotency key or by the provider's refund id. An orphan was never compared with a refund, so it decides nothing, and only causes a
- * look-up at the provider. Thread-safe.
+ * idempotency key or by the provider's refund id. An orphan was never checked against the refund's request, so it cannot decide the
+ * refund's outcome, and only causes a look-up at the provider. Thread-safe.
  */
 public final class OrphanMatcher {
 
     // An orphan that names an idempotency key is never matched by the provider's refund id.
-    private static final Field<Long> MATCHING_REFUND = DSL.when(
+    private static final Field<Long> MATCHING_JOB_ID = DSL.when(
                     PROVIDER_OBSERVATIONS.PROVIDER_KEY.isNull(),
-                    refundIdWhere(REFUND_JOBS.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)))
-            .otherwise(refundIdWhere(REFUND_JOBS.PROVIDER_KEY.eq(PROVIDER_OBSERVATIONS.PROVIDER_KEY)));
+                    jobIdWhere(REFUND_JOBS.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)))
+            .otherwise(jobIdWhere(REFUND_JOBS.PROVIDER_KEY.eq(PROVIDER_OBSERVATIONS.PROVIDER_KEY)));
 
-    private static final Condition IS_NEW_MATCH = MATCHING_REFUND
+    private static final Condition IS_NEW_MATCH = MATCHING_JOB_ID
             .isNotNull()
             .andNotExists(DSL.selectOne()
                     .from(OBSERVATION_MATCHES)
                     .where(OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)));
 
     private final Transactions transactions;
-    private final RollingScan cyclingScan = newestFirst();
+    private final RollingScan cyclingScan = newScanFromNewest();
 
     public OrphanMatcher(Transactions transactions) {
         this.transactions = transactions;
@@ -54,15 +54,15 @@ public final class OrphanMatcher {
     /**
      * Matches orphans and returns how many. Orphans grow without limit where other systems refund through the same account. So each call
      * examines the newest ones, which are the likeliest to match, and the next part of a scan that cycles through all of them, and matches
-     * at most {@code limit} of each.
+     * at most {@code limit} from each of the two groups.
      */
     public int matchNext(int limit) {
         List<Match> found = transactions.read(sql -> {
-            List<Long> ids = Stream.of(newestFirst(), cyclingScan)
+            List<Long> ids = Stream.of(newScanFromNewest(), cyclingScan)
                     .flatMap(scan -> scan.next(sql, IS_NEW_MATCH, limit).stream())
                     .map(row -> row.get(PROVIDER_OBSERVATIONS.ID))
                     .toList();
-            return sql.select(PROVIDER_OBSERVATIONS.ID, MATCHING_REFUND)
+            return sql.select(PROVIDER_OBSERVATIONS.ID, MATCHING_JOB_ID)
                     .from(PROVIDER_OBSERVATIONS)
                     .where(PROVIDER_OBSERVATIONS.ID.in(ids), IS_NEW_MATCH)
                     .orderBy(PROVIDER_OBSERVATIONS.ID)
@@ -73,14 +73,14 @@ public final class OrphanMatcher {
 
     private record Match(long observationId, long jobId) {}
 
-    private static RollingScan newestFirst() {
+    private static RollingScan newScanFromNewest() {
         return new RollingScan(
                 PROVIDER_OBSERVATIONS.forceIndex("ix_provider_observations_job"),
                 PROVIDER_OBSERVATIONS.JOB_ID.isNull(),
                 List.of(PROVIDER_OBSERVATIONS.ID.desc()));
     }
 
-    private static Field<Long> refundIdWhere(Condition same) {
+    private static Field<Long> jobIdWhere(Condition same) {
         return DSL.field(DSL.select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS)
                 .where(REFUND_JOBS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER))
@@ -95,7 +95,7 @@ public final class OrphanMatcher {
                 LockedRefund refund = LockedRefund.lock(sql, match.jobId());
                 storeMatches(refund, List.of(match.observationId()));
                 if (refund.state().isClosed()) {
-                    lookUpOutflow(refund, refund.history().observation(match.observationId()));
+                    scheduleOutflowLookUp(refund, refund.history().observation(match.observationId()));
                 }
                 return true;
             });
@@ -104,8 +104,8 @@ public final class OrphanMatcher {
         }
     }
 
-    /** No worker asks the provider about a closed refund. So ask about the refund id that the report names, to see whether it paid ours. */
-    private static void lookUpOutflow(LockedRefund refund, Observation orphan) {
+    /** No worker polls a closed refund, so have the provider's refund that the orphan names looked up: it may have paid {@code refund}. */
+    private static void scheduleOutflowLookUp(LockedRefund refund, Observation orphan) {
         String id = orphan.providerRefundId();
         if (id == null) {
             return;
@@ -121,7 +121,7 @@ public final class OrphanMatcher {
     }
 
     /** Matches the orphans with this refund id to {@code refund}. Call it before {@code refund.history()}, which is cached. */
-    static void matchAll(LockedRefund refund, String providerRefundId) {
+    static void matchByProviderRefundId(LockedRefund refund, String providerRefundId) {
         List<Long> orphans = refund.sql
                 .select(PROVIDER_OBSERVATIONS.ID)
                 .from(PROVIDER_OBSERVATIONS)

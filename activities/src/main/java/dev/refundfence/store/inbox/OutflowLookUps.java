@@ -60,7 +60,7 @@ public final class OutflowLookUps {
     private final Transactions transactions;
     private final Duration lease;
 
-    /** {@code lease}: how long no other claim is given, by the database's clock. */
+    /** {@code lease}: the least time, by the database's clock, for which a claim keeps other workers from the same look-up. */
     public OutflowLookUps(Transactions transactions, Duration lease) {
         this.transactions = transactions;
         this.lease = lease;
@@ -74,9 +74,9 @@ public final class OutflowLookUps {
      * The right to look one outflow up and to write the result.
      *
      * @param attempt the fencing token
-     * @param origin lets the result override older reports; valid only while no newer claim exists
-     * @param payment null while it is not known or not registered
-     * @param send what is sent to the provider for our refund that the outflow pays; null if it pays none
+     * @param origin marks the result as the latest proof, which overrides older reports; use it only while no newer claim exists
+     * @param payment the payment that the money left; null while it is not known or not registered
+     * @param send the provider request of our own refund whose payout this outflow is; null if there is none, or no {@code payment}
      */
     public record Claim(
             Outflow outflow,
@@ -102,7 +102,7 @@ public final class OutflowLookUps {
             locked.claimLookUp(
                     polled
                             ? contract.timeLimits().polling().getLast()
-                            : Collections.max(List.of(lease, contract.longestCall())));
+                            : Collections.max(List.of(lease, contract.longestCallTimeout())));
             locked.save();
             if (polled) {
                 return TransactionResult.commit(Optional.empty());
@@ -119,7 +119,7 @@ public final class OutflowLookUps {
     }
 
     /**
-     * Stores the provider's description of a refund. It is trusted even if the claim is no longer the newest.
+     * Stores the refund that a look-up has found. If a newer claim exists, the result still counts as a proof, but not as the latest.
      *
      * @param shown must have a {@link ProviderEvent#refund}
      */
@@ -127,9 +127,9 @@ public final class OutflowLookUps {
         ProviderContract contract = claim.contract();
         ReportedRefund reported = Objects.requireNonNull(shown.refund());
         transactions.write(sql -> {
-            LockedRefund refund = EvidenceInbox.lockRefund(sql, claim.origin(), shown.refundRef());
+            LockedRefund refund = EvidenceInbox.lockMatchingRefund(sql, claim.origin(), shown.refundRef());
             if (refund != null) {
-                OrphanMatcher.matchAll(refund, reported.providerRefundId());
+                OrphanMatcher.matchByProviderRefundId(refund, reported.providerRefundId());
             }
             LockedOutflow outflow = LockedOutflow.lock(sql, claim.outflow().id());
             boolean newest = outflow.row().getAttempt() == claim.attempt();
@@ -180,7 +180,8 @@ public final class OutflowLookUps {
 
     /**
      * Requests a read of the payment if the look-up has seen a refunded total that differs from our records, or a change of a refund that
-     * we did not send. Such a refund may replace another that has come back. The total then stays the same, so only a read shows both.
+     * we did not send. For example, one refund of 30.00 fails and somebody makes another: the total stays the same, and only a read shows
+     * both.
      */
     private static void requestReadIfMoneyMayBeHidden(
             LockedPayment payment, long outflowId, boolean outsideRefundChanged, @Nullable PaymentHint seen) {
@@ -202,7 +203,7 @@ public final class OutflowLookUps {
         }
     }
 
-    /** Whether a send may still arrive at a provider that would execute the failed refund again. */
+    /** Whether an unanswered send of this succeeded refund may still arrive, at a provider that can pay a failed refund after all. */
     private static boolean lateSendMayStillPay(LockedRefund refund, ProviderContract contract) {
         return !contract.isFailureFinal()
                 && refund.state() == RefundState.SUCCEEDED
@@ -212,8 +213,8 @@ public final class OutflowLookUps {
                         .isPresent();
     }
 
-    /** Ends the look-up of an outflow that the provider shows only as part of its payment, with that payment's refunds and disputes. */
-    public void storePaymentRead(
+    /** Ends the look-up of an outflow that cannot be fetched by itself, using the refunds and disputes fetched for its whole payment. */
+    public void endWithPaymentRead(
             Claim claim, PaymentRead.Described shown, List<ProviderEvent> refunds, List<Dispute> disputes) {
         ProviderContract contract = claim.contract();
         Outflow outflow = claim.outflow();
@@ -222,9 +223,8 @@ public final class OutflowLookUps {
             if (outflow.kind() == Outflow.Kind.REFUND) {
                 return statusFromTotal(locked, Objects.requireNonNull(shown.total()), payment.books(), contract);
             }
-            // An unexplained outflow is an amount that the provider reported without a refund or dispute. Once the read
-            // names one, that has its own outflow, so the unexplained one is reversed, lest the balance be lowered
-            // twice.
+            // An unexplained outflow is an amount that the provider reported without a refund or dispute. Once the read lists that refund
+            // or dispute, which gets its own outflow, reverse the unexplained one, or the money would count twice.
             Optional<Status> found = outflow.kind() == Outflow.Kind.UNEXPLAINED
                     ? Optional.of(Status.FAILED)
                             .filter(reversed -> shown.coverage() == PaymentRead.RefundCoverage.EXPLAINED
@@ -331,7 +331,10 @@ public final class OutflowLookUps {
         });
     }
 
-    /** Schedules the next look-up only if one can help. {@code outcomeIfNotShown} is null if the provider showed the outflow. */
+    /**
+     * Sets the status and schedules the next look-up, unless the provider offers none or we have given up asking. {@code outcomeIfNotShown}
+     * is the result of a look-up that did not find the outflow; null after any other.
+     */
     private static void setStatusAndNextLookUp(
             LockedOutflow outflow,
             OutflowStatus status,
@@ -345,8 +348,7 @@ public final class OutflowLookUps {
         Instant countedAt = Objects.requireNonNullElse(outflow.outflow().countedAt(), outflow.now());
         boolean pointless =
                 contract.lookup().ways().isEmpty() && (status.isOverdue() || !status.hasContradictingHint());
-        // Operators are never asked about an outflow without a payment. So keep looking it up until the provider
-        // answers.
+        // An overdue outflow that has no payment never goes to operators, so its look-ups end only once the provider has answered.
         boolean staysOrphan = outflow.row().getCaller() == null && status.isOverdue() && !unanswered;
         boolean givenUp = !status.needsLookUp()
                 && !unanswered

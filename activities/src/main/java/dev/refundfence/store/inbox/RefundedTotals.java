@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** Updates a payment's records from its refunded total, which is all that a provider without idempotency keys may show. Thread-safe. */
+/** Updates a payment's records from its refunded total. A provider without idempotency keys may show no more than that. Thread-safe. */
 public final class RefundedTotals {
 
     private static final int RANDOM_SUFFIX_LENGTH = 13;

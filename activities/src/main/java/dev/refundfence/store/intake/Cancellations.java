@@ -35,9 +35,9 @@ public final class Cancellations {
             }
             if (!CancelRule.canCancel(refund)) {
                 CancelAnswer answer = answerWhenNotCancellable(refund);
-                // A repeated cancel commits too. We detect commits that a failover has lost by remembering a counter
-                // that each commit raises. If the reply to the first cancel's COMMIT was lost, nobody remembers that
-                // commit's counter, and losing the cancel would go unnoticed.
+                // A repeated cancel commits although it changes nothing. Each commit raises a counter, which we remember in order to notice
+                // when a failover loses the commit. If the first cancel's COMMIT went unanswered, its counter was not remembered, so the
+                // repeat's counter must protect the cancel.
                 return answer instanceof Cancelled || CancelRule.requestCancel(refund)
                         ? TransactionResult.commit(answer)
                         : TransactionResult.rollBack(answer);

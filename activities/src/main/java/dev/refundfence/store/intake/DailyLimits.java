@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * How much a caller may refund per day (UTC, by the database's clock), across all instances. Limits the damage from a stolen secret. A
  * refund counts on the day it is accepted, however it ends. A refund that an operator requested counts on the day of its approval.
  *
- * @param byCaller minor units by upper-case currency. A caller without any has no limit; one with any may refund in no other currency
+ * @param byCaller each caller's limits in minor units, by upper-case currency. A caller that has none is unlimited; the others may refund
+ *     only in their listed currencies
  */
 public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
 
@@ -30,7 +31,10 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
         byCaller = Map.copyOf(byCaller);
     }
 
-    /** Adds the refund to today's total, whose row must be the transaction's last lock. Returns null if it fits; if not, roll back. */
+    /**
+     * Adds the refund to its caller's total for today, and locks that row; take no further lock afterwards. Returns null if the total is
+     * within the limit, or else a refusal, after which the transaction must be rolled back.
+     */
     public AcceptAnswer.@Nullable Refused tryAddToDailyTotal(DSLContext sql, ValidRefundRequest request, Instant now) {
         return refuseIfOverLimit(
                 request, () -> addToTodaysTotal(sql, request.key().caller().value(), request.amount(), now));
@@ -52,7 +56,9 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
                             (currency, minor) -> addToTodaysTotal(sql, caller, new Money(minor, currency), now)));
         }
 
-        /** Counts the refund and returns null if it fits. A refused refund is not counted, so the transaction may continue. */
+        /**
+         * Counts the refund and returns null if it is within the limit. A refused refund is not counted, so the transaction may continue.
+         */
         AcceptAnswer.@Nullable Refused tryAdd(ValidRefundRequest request) {
             String caller = request.key().caller().value();
             String currency = request.amount().currency();

@@ -67,7 +67,7 @@ final class EarlierRefundImporter {
     private final DeclaredHistory history;
     private final PaymentRead.@Nullable Described read;
     private final @Nullable RefundedTotal total;
-    private final Map<String, ReportedRefund> listed = new HashMap<>();
+    private final Map<String, ReportedRefund> listedByRefundId = new HashMap<>();
     private final Map<String, KnownRefund> known;
     private final boolean hasNoRefundRequest;
 
@@ -132,7 +132,7 @@ final class EarlierRefundImporter {
     private void addRefundListedByProvider(ReportedRefund refund, @Nullable String ownKey) {
         String id = refund.providerRefundId();
         KnownRefund stored = known.get(id);
-        listed.put(id, refund);
+        listedByRefundId.put(id, refund);
         known.put(
                 id,
                 new KnownRefund(
@@ -145,7 +145,7 @@ final class EarlierRefundImporter {
                         true));
     }
 
-    /** The operation key of our refund behind this list entry, or null. Found by idempotency key, as a new send has no refund id yet. */
+    /** The operation key of the listed refund; null unless we sent it. Found by idempotency key, as we may not know its refund id yet. */
     private @Nullable String ownOperationKey(ProviderEvent entry) {
         return entry.refundRef().providerKey() == null
                 ? null
@@ -191,14 +191,14 @@ final class EarlierRefundImporter {
      * request for 30.00 is in review because support has refunded 30.00 in Adyen's dashboard. The caller then declares 30.00 of the day
      * before, without an id. Treating the two as one refund would send the request, and treating them as two may count one refund twice.
      */
-    private boolean isAmbiguous(EarlierRefund refund, KnownRefund match) {
+    private boolean isAmbiguousMatch(EarlierRefund refund, KnownRefund match) {
         PaymentBooks books = payment.allBooks();
         return !match.shouldBeDeclared()
                 && !match.reference().equals(refund.providerRefundId())
-                && (books.sums().reserved() > 0 || books.hasUnpaidRequest());
+                && (books.balance().reserved() > 0 || books.hasUnpaidRequest());
     }
 
-    /** {@code match} is null if neither our records nor the provider's list have this refund. */
+    /** Returns whether our records have changed. {@code match} is the same refund in our records or the provider's list, or null. */
     private boolean importDeclared(String field, EarlierRefund refund, @Nullable KnownRefund match) {
         String key = refund.operationKey();
         RefundJobsRecord requested = key == null ? null : Jobs.find(payment.sql, refundKey(key));
@@ -215,8 +215,8 @@ final class EarlierRefundImporter {
             throw invalid(field + ".provider_refund_id: it is a refund of another payment; check both ids");
         }
         OutflowStatus status = outflow.outflow().status();
-        if (listed.containsKey(reference)) {
-            outflow.applyReport(listed.get(reference), origin, null);
+        if (listedByRefundId.containsKey(reference)) {
+            outflow.applyReport(listedByRefundId.get(reference), origin, null);
         } else if (status.proven() == null && !status.overruled()) {
             outflow.applyReport(succeededReport(reference, refund.amountMinor(), refund.refundedAt()), origin, null);
         }
@@ -262,7 +262,7 @@ final class EarlierRefundImporter {
                     + " for this payment; check its id, amount and"
                     + " date, or repeat this request when the provider has made it");
         }
-        if (match != null && refund.operationKey() != null && requested == null && isAmbiguous(refund, match)) {
+        if (match != null && refund.operationKey() != null && requested == null && isAmbiguousMatch(refund, match)) {
             throw invalid(field + ".provider_refund_id is needed, because refund " + match.reference()
                     + " has this amount and date and may have paid a request here; give the id, or leave out"
                     + " refunded_at if yours is another refund");
@@ -282,7 +282,7 @@ final class EarlierRefundImporter {
 
     private boolean wasDeclared(RefundJobsRecord job) {
         PaymentBooks books = payment.allBooks();
-        return books.outflowsOf(books.refund(job.getId())).stream().anyMatch(Outflow::isHistory);
+        return books.unreversedOutflowsOf(books.refund(job.getId())).stream().anyMatch(Outflow::isHistory);
     }
 
     /** Whether the provider has listed all refunds of the payment. If it has not, a declared refund is believed without being listed. */
@@ -297,7 +297,7 @@ final class EarlierRefundImporter {
         return row.getCaller() == null
                 ? !ids.isEmpty()
                         && !ids.contains(payment.row.getProviderPaymentId())
-                        && !listed.containsKey(row.getReference())
+                        && !listedByRefundId.containsKey(row.getReference())
                 : !row.getCaller().equals(payment.row.getCaller())
                         || !row.getPaymentId().equals(payment.row.getPaymentId());
     }

@@ -43,7 +43,8 @@ public final class PaymentIntake {
 
     /**
      * The review reasons for which an unsent refund is checked again when its payment changes. {@code captured_less} and
-     * {@code captured_more} are left out: a caller that gave the payment in the wrong unit has probably given the refund in that unit too.
+     * {@code captured_more} are left out: a caller that gave the payment's amount in the wrong unit (euros for cents) has probably done so
+     * for the refund too.
      */
     private static final List<String> RECHECKED_REVIEW_REASONS = Stream.of(
                     ReviewReason.REFUNDED_OUTSIDE,
@@ -171,7 +172,7 @@ public final class PaymentIntake {
                 || transactions.read(sql -> EarlierRefundImporter.areImported(lock(sql, stored), refunds));
     }
 
-    /** Throws a {@link RefusedException} if one of the payment's two ids is registered for another payment. */
+    /** Throws a {@link RefusedException} if {@code payment_id} or {@code provider_payment_id} is registered for another payment. */
     public static void requireNoConflict(KnownPayments payments, Payment payment) {
         payments.find(payment.caller(), payment.paymentId())
                 .ifPresent(stored -> requireSameExceptAmount(stored.payment(), payment));
@@ -190,7 +191,7 @@ public final class PaymentIntake {
                 && one.captured().currency().equals(other.captured().currency());
     }
 
-    /** Throws a {@link RefusedException} if another payment has the provider's id. It never names another caller's payment. */
+    /** Throws a {@link RefusedException} if another payment has the provider's id. Its message hides other callers' payment ids. */
     public static void requireProviderIdNotTaken(KnownPayments payments, Payment payment) {
         Payment owner =
                 payments.find(payment.providerRef()).map(StoredPayment::payment).orElse(payment);
@@ -225,7 +226,7 @@ public final class PaymentIntake {
         if (!onlyAmountChanges) {
             requireNothingSent(locked);
             requireCorrectionLosesNoRecord(locked.allBooks(), wrong, right);
-            requireNoRefundByProviderId(locked);
+            requireNoOpenRefundByProviderId(locked);
         }
         locked.replaceRegistration(right);
         long missing = locked.row.getExcessMinor() - locked.allBooks().reservedUnsentMinor();
@@ -241,7 +242,7 @@ public final class PaymentIntake {
             lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(LostCommits::unmarkNoSendLost);
         }
         recheckUnsentRefundsInReview(locked);
-        // Approvals and disputes are tied to the provider's payment id, so decide again which open refunds must wait.
+        // Approvals and disputes are tied to the provider's payment id, which may have changed, so decide again which refunds they block.
         lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(Holds::setOrLift);
         OperatorActions.record(
                 locked.sql,
@@ -256,10 +257,11 @@ public final class PaymentIntake {
     }
 
     /**
-     * Refuses to correct the provider's id while an open refund was requested by that id. For example, order-7 is wrongly registered as
-     * pi_1, and somebody requests a refund of pi_1. After the correction, that refund would go to order-7's customer.
+     * Refuses a correction while the payment has an open refund whose request named it by the provider's payment id. For example, order-7
+     * is wrongly registered as pi_1, and somebody requests a refund of pi_1. After the correction, that refund would go to order-7's
+     * customer.
      */
-    private static void requireNoRefundByProviderId(LockedPayment locked) {
+    private static void requireNoOpenRefundByProviderId(LockedPayment locked) {
         LockedRefund other = lockRefunds(
                         locked, REFUND_JOBS.CLOSED_AT.isNull().and(REFUND_JOBS.NAMED_BY_PROVIDER_PAYMENT_ID.isTrue()))
                 .findAny()
@@ -281,8 +283,8 @@ public final class PaymentIntake {
 
     /**
      * Refuses a correction that would lose money which only our records know: a bank transfer, a declared refund, or a loss that the caller
-     * reported. The old provider id could be registered again without it, and be refunded twice. And a waiting refund that somebody else's
-     * refund has already paid would lose that link, and be sent.
+     * reported. The old provider id could be registered again without it, and be refunded twice. And an unsent refund of ours that is
+     * recorded as paid by another system would lose that record, and be sent.
      *
      * <p>It also refuses another provider, account or currency while a refund is open, because the refund's row stores those.
      */
@@ -302,7 +304,7 @@ public final class PaymentIntake {
                         .equals(right.providerRef().provider())
                 && wrong.providerRef().account().equals(right.providerRef().account())
                 && wrong.captured().currency().equals(right.captured().currency());
-        if (!onlyIdChanges && books.sums().reserved() > 0) {
+        if (!onlyIdChanges && books.balance().reserved() > 0) {
             throw conflict(
                     "the payment has an open refund at the old provider or in the old currency; cancel it, or have"
                             + " operators end its review, and repeat this correction");

@@ -92,16 +92,16 @@ public final class RefundIntake {
 
     /**
      * Stores the refund, or returns what is stored under its key. An invalid request is not stored. A refusal for a dispute or for too
-     * little balance is stored as a failed refund without a reservation, unless the amount would fit without the money that is only
-     * provisionally deducted. Idempotent, also after a {@link CommitUnknownException}.
+     * little balance is stored as a failed refund that reserves nothing, unless the amount would fit without the deductions that await an
+     * approval or the provider's confirmation. Idempotent, also after a {@link CommitUnknownException}.
      */
     public AcceptAnswer accept(ValidRefundRequest request) {
         return accept(request, null);
     }
 
     /**
-     * As {@link #accept(ValidRefundRequest)}. {@code operator} asks for the refund, which a second operator must approve; null if the
-     * caller asks.
+     * As {@link #accept(ValidRefundRequest)}. {@code operator}: the person who asks, and whose request a second operator must approve; null
+     * if the caller (the calling service) asks.
      */
     public AcceptAnswer accept(ValidRefundRequest request, @Nullable String operator) {
         return logAnswerAndNoteRefusal(request, operator, storeOrReplay(request, operator));
@@ -132,9 +132,8 @@ public final class RefundIntake {
         if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
             LOG.warn("daily_limit_exceeded: refund {} of {} is refused", request.key(), request.amount());
         }
-        // After a refusal, somebody may pay the customer another way while the caller asks again. So the payment
-        // records the refusal, for the check against double payments. A repeat of a refused request is recorded too, as
-        // the first one was not if an operator made it.
+        // After a refusal, somebody may pay the customer another way while the caller asks again, so the payment records the refusal for
+        // the check against double payments. That includes a caller's repeat of an operator's unpaid request, which may yet be rejected.
         if (operator == null
                 && (answer instanceof Conflict
                         || answer instanceof Refused
@@ -174,7 +173,7 @@ public final class RefundIntake {
             answer = transactions.run(sql -> {
                 alongside.accept(sql);
                 AcceptAnswer stored =
-                        store(sql, lock(sql, request), request, null, null).value();
+                        store(sql, lockPayment(sql, request), request, null, null).value();
                 return stored instanceof Accepted
                         ? TransactionResult.commit(stored)
                         : TransactionResult.rollBack(stored);
@@ -218,7 +217,10 @@ public final class RefundIntake {
             boolean mayHaveRunBeforeFailover,
             boolean isCancelled) {}
 
-    /** A batch line, with what its payment had when the file was validated: the provider's id, and the newest refund's id (or 0). */
+    /**
+     * A batch line, with the provider's id of its payment and the id of that payment's newest refund (or 0), both as they were when the
+     * file was validated.
+     */
     public record BatchRequest(
             ValidRefundRequest request, Payment.ProviderRef providerRef, long newestRefundIdAtCheck) {}
 
@@ -235,7 +237,7 @@ public final class RefundIntake {
         List<ValidRefundRequest> requests =
                 lines.stream().map(BatchRequest::request).toList();
         // Wait only for the first payment's lock, so that we never wait while holding another payment.
-        lock(sql, requests.getFirst());
+        lockPayment(sql, requests.getFirst());
         Map<String, LockedPayment> payments = LockedPayment.lockSkippingBusy(
                 sql,
                 batch.caller(),
@@ -257,7 +259,7 @@ public final class RefundIntake {
             }
             RefundJobsRecord stored = taken.get(request.key().operationKey().value());
             AcceptAnswer answer = stored != null
-                    ? replay(sql, stored, request)
+                    ? answerForStoredKey(sql, stored, request)
                     : store(sql, payment, request, batch.operator(), new BatchContext(batch, line, dailyTally))
                             .value();
             answers.add(answer);
@@ -299,10 +301,10 @@ public final class RefundIntake {
                 : batchLineRefusal(refusal, payment, earlierMinor);
     }
 
-    /** Whether a caller's further refunds of this sum would need an approval. The payment need not be registered yet. */
+    /** Whether refunding this much more of the payment would need an operator's approval. The payment need not be registered yet. */
     public boolean needsApproval(PaymentsRecord payment, long amountMinor) {
         return needsApproval(
-                payment, amountMinor, () -> transactions.read(sql -> PaymentTables.minorWithoutApproval(sql, payment)));
+                payment, amountMinor, () -> transactions.read(sql -> PaymentTables.sumNeedingNoApprovalMinor(sql, payment)));
     }
 
     /** Unlike {@link #balanceRefusal}, this refusal is never stored and replayed, so its message can name the current balance. */
@@ -334,7 +336,7 @@ public final class RefundIntake {
     public AcceptAnswer preview(ValidRefundRequest request, String operator) {
         // transactions.read rolls back, so what store writes here is discarded.
         return transactions.read(sql -> {
-            LockedPayment payment = lock(sql, request);
+            LockedPayment payment = lockPayment(sql, request);
             AcceptAnswer stored = replayIfStored(sql, request);
             return stored != null
                     ? stored
@@ -343,13 +345,13 @@ public final class RefundIntake {
     }
 
     /** Null if the request's payment is not registered. */
-    private static @Nullable LockedPayment lock(DSLContext sql, ValidRefundRequest request) {
+    private static @Nullable LockedPayment lockPayment(DSLContext sql, ValidRefundRequest request) {
         return LockedPayment.lock(sql, request.key().caller().value(), request.paymentId());
     }
 
     private AcceptAnswer storeOrReplay(ValidRefundRequest request, @Nullable String operator) {
         try {
-            return transactions.run(sql -> store(sql, lock(sql, request), request, operator, null));
+            return transactions.run(sql -> store(sql, lockPayment(sql, request), request, operator, null));
         } catch (DuplicateKeyException taken) {
             // The key is looked for only after the insert has failed, which saves a query for every new request.
             AcceptAnswer answer = transactions.read(sql -> replayIfStored(sql, request));
@@ -375,7 +377,7 @@ public final class RefundIntake {
      * that awaits an approval, or that a webhook, file or operator reported as gone and the provider has not confirmed.
      */
     private static @Nullable RefusalCode balanceOrDisputeRefusal(
-            PaymentsRecord row, long amountMinor, LongSupplier undecided) {
+            PaymentsRecord row, long amountMinor, LongSupplier provisionalMinor) {
         if (Disputes.isDisputed(row)) {
             return RefusalCode.PAYMENT_DISPUTED;
         }
@@ -383,19 +385,19 @@ public final class RefundIntake {
             return null;
         }
         long taken = row.getReservedMinor() + row.getRefundedMinor() + row.getOutsideMinor();
-        return taken - undecided.getAsLong() + amountMinor <= row.getCapturedMinor()
+        return taken - provisionalMinor.getAsLong() + amountMinor <= row.getCapturedMinor()
                 ? RefusalCode.BALANCE_UNDECIDED
                 : RefusalCode.EXCEEDS_REFUNDABLE;
     }
 
     private static long provisionallyDeductedMinor(DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
-        return PaymentTables.minorAwaitingApproval(sql, payment) + books.sums().reported();
+        return PaymentTables.sumAwaitingApprovalMinor(sql, payment) + books.balance().reported();
     }
 
     /**
-     * Whether a request that does not fit the balance may repeat one that a failover has lost. The lost refund may have been paid, and now
-     * lower the balance as somebody else's refund, or its payment may be disputed since. Refusing would tell the caller that it is unpaid,
-     * so it is accepted. The check before each send still stops a refund that does not fit.
+     * Whether a request that would be refused for the balance or a dispute may repeat one that a database failover has lost. The lost
+     * refund may have been paid, and now lower the balance as somebody else's refund, or its payment may be disputed since. Refusing would
+     * tell the caller that it is unpaid, so it is accepted. The check before each send still stops a refund that does not fit.
      */
     private static boolean mayBeLostRequest(
             LockedPayment payment, long amountMinor, @Nullable String operator, @Nullable BatchContext batch) {
@@ -471,16 +473,16 @@ public final class RefundIntake {
                 || needsApproval(
                         payment.row,
                         request.amount().minor(),
-                        () -> PaymentTables.minorWithoutApproval(sql, payment.row));
+                        () -> PaymentTables.sumNeedingNoApprovalMinor(sql, payment.row));
         boolean awaitsApproval =
                 needsApproval && (batch == null || !batch.terms().isApproved());
         if (batch != null) {
-            joinBatch(row, batch, needsApproval);
+            setBatchColumns(row, batch, needsApproval);
         }
         if (awaitsApproval) {
             Holds.requireApproval(row, operator);
         } else if (batch == null) {
-            queueOrStart(sql, row, payment.row);
+            queueOrStartWorkflow(sql, row, payment.row);
         }
         Transitions.insert(payment, row, TransitionCause.ACCEPTED);
         if (awaitsApproval) {
@@ -497,7 +499,7 @@ public final class RefundIntake {
                 : TransactionResult.rollBack(overLimit);
     }
 
-    private static void joinBatch(RefundJobsRecord row, BatchContext batch, boolean needsApproval) {
+    private static void setBatchColumns(RefundJobsRecord row, BatchContext batch, boolean needsApproval) {
         row.setBatchId(batch.terms().id());
         row.setUploadedAt(batch.terms().uploadedAt());
         row.setRequestedBy(batch.terms().operator());
@@ -516,7 +518,7 @@ public final class RefundIntake {
         return TransactionResult.rollBack(Objects.requireNonNullElse(replayIfStored(sql, request), refusal));
     }
 
-    private void queueOrStart(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
+    private void queueOrStartWorkflow(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
         row.setLane((row.getBulk() ? Lane.BULK : Lane.SINGLE).word());
         if (admissions == null) {
             return;
@@ -559,10 +561,10 @@ public final class RefundIntake {
 
     private static @Nullable AcceptAnswer replayIfStored(DSLContext sql, ValidRefundRequest request) {
         RefundJobsRecord stored = Jobs.find(sql, request.key());
-        return stored == null ? null : replay(sql, stored, request);
+        return stored == null ? null : answerForStoredKey(sql, stored, request);
     }
 
-    private static AcceptAnswer replay(DSLContext sql, RefundJobsRecord stored, ValidRefundRequest request) {
+    private static AcceptAnswer answerForStoredKey(DSLContext sql, RefundJobsRecord stored, ValidRefundRequest request) {
         if (!stored.getRequestHash().equals(request.hash())) {
             return new Conflict(stored.getRequestHash(), request.hash());
         }

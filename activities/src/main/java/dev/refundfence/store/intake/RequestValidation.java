@@ -8,7 +8,7 @@ import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Validates a refund request against its payment's registration and its provider's contract. The balance and disputes are checked later. */
+/** Validates a refund request against its payment's registration and its provider's contract. Balance and disputes are checked later. */
 final class RequestValidation {
 
     private RequestValidation() {}
@@ -39,8 +39,8 @@ final class RequestValidation {
         return amount == null ? null : new Refused(RefusalCode.AMOUNT_INVALID, amount);
     }
 
-    /** Null if the amount is valid. {@code captured} is in minor units. */
-    private static @Nullable String amountError(Money amount, long captured, ProviderContract contract) {
+    /** The message that tells the caller what is wrong with the amount; null if it is valid. */
+    private static @Nullable String amountError(Money amount, long capturedMinor, ProviderContract contract) {
         if (amount.minor() <= 0) {
             return "amount_minor must be more than zero, not " + amount.minor();
         }
@@ -51,9 +51,9 @@ final class RequestValidation {
         if (inexpressible != null) {
             return "amount_minor: " + inexpressible;
         }
-        if (amount.minor() != captured && !contract.capabilities().partialRefunds()) {
+        if (amount.minor() != capturedMinor && !contract.capabilities().partialRefunds()) {
             return "amount_minor: the payment's provider is not known to support partial refunds; the full amount is "
-                    + captured;
+                    + capturedMinor;
         }
         return null;
     }

@@ -64,8 +64,7 @@ public final class Admissions {
     private static final int MAX_UNCLAIMED = 64;
     private static final int MAX_LOOK_UPS_IN_FLIGHT = 16;
 
-    // While no work is queued, each instance keeps this many seconds' worth of permits in memory, so that
-    // tryAdmitNewRefund needs no SQL.
+    // While no work is queued, each instance keeps this many seconds' worth of permits in memory, so that tryAdmitNewRefund needs no SQL.
     private static final double LOCAL_RESERVE_SECONDS = 0.2;
 
     private static final Field<Boolean> PAYMENT_HAS_REFUNDED_MONEY = DSL.field(DSL.exists(DSL.selectOne()
@@ -75,7 +74,7 @@ public final class Admissions {
 
     private final Transactions transactions;
     private final PermitBalances balances;
-    private final Duration timeout;
+    private final Duration admissionTimeout;
     private final BooleanSupplier databaseAllowsSends;
     private final Map<String, ProviderState> providers;
     private volatile boolean closed;
@@ -109,24 +108,24 @@ public final class Admissions {
             @Nullable String paymentId,
             Permits permits) implements Work {
         /**
-         * The id of the payment, or of the outflow if its payment is unknown. Look-ups with the same subject run one at a time, so a
-         * payment with 300 due outflows has only one in flight.
+         * The id of the payment, or of the outflow if its payment is unknown. An instance runs look-ups with the same subject one at a
+         * time, so a payment with 300 due outflows has only one in flight there.
          */
         String subject() {
             return caller == null ? String.valueOf(outflowId) : caller + "/" + paymentId;
         }
     }
 
-    /** {@code timeout}: how long an admitted refund waits for a worker to claim it. {@code databaseAllowsSends} must not block. */
+    /** {@code admissionTimeout}: how long an admission waits for a worker's claim. {@code databaseAllowsSends} must not block. */
     public Admissions(
             Transactions transactions,
             List<Account> accounts,
             PermitBalances balances,
-            Duration timeout,
+            Duration admissionTimeout,
             BooleanSupplier databaseAllowsSends) {
         this.transactions = transactions;
         this.balances = balances;
-        this.timeout = timeout;
+        this.admissionTimeout = admissionTimeout;
         this.databaseAllowsSends = databaseAllowsSends;
         this.providers = accounts.stream().collect(Collectors.toMap(Account::provider, ProviderState::new));
     }
@@ -136,8 +135,7 @@ public final class Admissions {
         final Account account;
         final WorkQueue.RoundRobin roundRobin = new WorkQueue.RoundRobin();
         final Set<String> subjectsInFlight = ConcurrentHashMap.newKeySet();
-        // How many new refunds may be admitted at once, without queueing, until the next round; zero or less while
-        // others wait.
+        // How many more new refunds may skip the queue until the next round; zero or less if none may, as while other work waits.
         final AtomicInteger slotsToSkipQueue = new AtomicInteger();
         boolean newestLookUpsFirst;
         volatile long lookUpsPausedUntilNanos = System.nanoTime();
@@ -192,8 +190,7 @@ public final class Admissions {
             try {
                 admitted.addAll(round.run());
             } catch (DatabaseFailedException | CommitUnknownException e) {
-                // Do not throw: the work that was admitted for other providers is committed, and must still be
-                // returned.
+                // Do not throw: the work that was admitted for other providers is committed, and must still be returned.
                 LOG.warn("nothing was admitted for {}, the next round will retry: {}", round.name, e.getMessage());
             }
         }
@@ -242,12 +239,12 @@ public final class Admissions {
                     .filter(queue -> queue.provider().equals(name))
                     .toList();
             this.dueQueues = own.stream()
-                    .filter(queue -> isUnblocked(queue) && !queue.firstDueAt().isAfter(latestAdmissibleDueAt(queue)))
+                    .filter(queue -> isNotPaused(queue) && !queue.firstDueAt().isAfter(latestAdmissibleDueAt(queue)))
                     .toList();
             this.unclaimedAtStart = countUnclaimed(sql, own);
         }
 
-        private boolean isUnblocked(WorkQueue queue) {
+        private boolean isNotPaused(WorkQueue queue) {
             if (queue.lane() == Lane.NO_CALL) {
                 return true;
             }
@@ -289,15 +286,14 @@ public final class Admissions {
             double reserve = LOCAL_RESERVE_SECONDS * perSecond;
             TokenBucket shared = TokenBucket.restore(perSecond, limit.permitsUsedUntil(), limit.now());
             Selection selection = new Selection(shared.minus(-heldPermits));
-            boolean needsNoRebalancing = dueQueues.isEmpty()
+            boolean heldPermitsNeedNoChange = dueQueues.isEmpty()
                     ? heldPermits >= 0
                             && heldPermits <= 2 * reserve
                             && (heldPermits >= reserve * 3 / 4 || !shared.allowsAnotherCall())
                     : heldPermits == 0;
-            // TokenBucket reads an overdrawn rate limit as at most about ten seconds of waiting. Store that capped
-            // value: a stored wait of an hour would otherwise be read as ten seconds again and again, and block the
-            // provider for the whole hour.
-            if (!needsNoRebalancing || !selection.queuesWithRoom().isEmpty() || shared.isAtDebtCap()) {
+            // TokenBucket caps the wait for an overdrawn rate limit at about ten seconds. At that cap, run admit to store the capped value:
+            // a stored wait of an hour would otherwise be read as ten seconds again and again, and block the provider for the whole hour.
+            if (!heldPermitsNeedNoChange || !selection.queuesWithRoom().isEmpty() || shared.isAtDebtCap()) {
                 selection = transactions.run(sql -> admit(sql, shared, heldPermits, reserve));
             }
             boolean maySkipQueue = sendsAllowed
@@ -353,19 +349,19 @@ public final class Admissions {
             }
             byPermits.forEach((permits, ids) -> sql.update(REFUND_JOBS)
                     .set(REFUND_JOBS.LANE, Lane.ADMITTED.word())
-                    .set(REFUND_JOBS.WAKE_AT, DatabaseClock.nowPlus(timeout))
+                    .set(REFUND_JOBS.WAKE_AT, DatabaseClock.nowPlus(admissionTimeout))
                     .set(REFUND_JOBS.PERMITS, permits)
                     .where(REFUND_JOBS.ID.in(ids))
                     .execute());
         }
 
-        /** Takes work from the queues in turn, for as long as the limits leave room. */
+        /** The work that a round admits. It is taken from the queues in turn, for as long as the limits leave room. */
         private final class Selection {
             final List<Work> admitted = new ArrayList<>();
             final List<WorkQueue> waiting = new ArrayList<>(dueQueues);
             TokenBucket bucket;
             Unclaimed unclaimed = unclaimedAtStart;
-            int outflowLookUps = provider.subjectsInFlight.size();
+            int lookUpsInFlight = provider.subjectsInFlight.size();
 
             Selection(TokenBucket bucket) {
                 this.bucket = bucket;
@@ -379,11 +375,10 @@ public final class Admissions {
                 if (queue.lane() == Lane.NO_CALL) {
                     return unclaimed.count() < MAX_UNCLAIMED;
                 }
-                // Look-ups of payments and outflows run without a workflow, so the limit on refunds that wait for
-                // Temporal does not apply.
+                // Look-ups of payments and outflows run without a workflow, so the limit on refunds that wait for Temporal does not apply.
                 return bucket.allowsAnotherCall()
                         && (queue.isOutflowQueue()
-                                ? outflowLookUps < MAX_LOOK_UPS_IN_FLIGHT
+                                ? lookUpsInFlight < MAX_LOOK_UPS_IN_FLIGHT
                                 : unclaimed.hasRoomForAnother(bucket));
             }
 
@@ -391,7 +386,7 @@ public final class Admissions {
                 Map<WorkQueue, Deque<Work>> pages = new HashMap<>();
                 for (List<WorkQueue> queues = queuesWithRoom(); !queues.isEmpty(); queues = queuesWithRoom()) {
                     WorkQueue queue = provider.roundRobin.next(queues);
-                    Deque<Work> page = pages.computeIfAbsent(queue, unread -> new ArrayDeque<>(readPage(sql, unread)));
+                    Deque<Work> page = pages.computeIfAbsent(queue, unread -> new ArrayDeque<>(readDueWork(sql, unread)));
                     if (!page.isEmpty()) {
                         add(page.remove());
                     }
@@ -406,12 +401,12 @@ public final class Admissions {
                 bucket = bucket.minus(work.permits().count());
                 switch (work) {
                     case AdmittedRefund refund -> unclaimed = unclaimed.plus(refund.permits());
-                    case LookUp lookUp -> outflowLookUps++;
+                    case LookUp lookUp -> lookUpsInFlight++;
                 }
             }
 
             /** Reads a page that is larger than this round can admit, so that a used-up page shows that the queue has no more due work. */
-            private List<Work> readPage(DSLContext sql, WorkQueue queue) {
+            private List<Work> readDueWork(DSLContext sql, WorkQueue queue) {
                 double room = queue.lane() == Lane.NO_CALL ? MAX_UNCLAIMED : bucket.permits() + 1;
                 int size = (int) Math.min(room, MAX_UNCLAIMED) + 1;
                 return queue.isOutflowQueue() ? readDueLookUps(sql, queue, size) : lockDueRefunds(sql, queue, size);
@@ -504,7 +499,10 @@ public final class Admissions {
                 REFUND_JOBS.ATTEMPT.eq(refund.attempt())));
     }
 
-    /** Lets the next look-up of the same payment start. All look-ups at this provider first wait for {@code pause}, which may be zero. */
+    /**
+     * Lets the next look-up of the same subject start. If {@code pause} is positive, this instance admits no {@link LookUp} at this
+     * provider for that long.
+     */
     public void lookUpFinished(LookUp lookUp, Duration pause) {
         ProviderState provider =
                 Objects.requireNonNull(providers.get(lookUp.permits().provider()));
@@ -532,7 +530,7 @@ public final class Admissions {
             return null;
         }
         row.setLane(Lane.ADMITTED.word());
-        row.setWakeAt(row.getCreatedAt().plus(timeout));
+        row.setWakeAt(row.getCreatedAt().plus(admissionTimeout));
         row.setPermits(permits.count());
         return permits;
     }

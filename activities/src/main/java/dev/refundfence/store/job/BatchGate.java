@@ -7,8 +7,8 @@ public enum BatchGate implements LowerCaseEnum {
     /** The refund has no batch, or its batch lets it be sent. */
     OPEN,
     /**
-     * The batch is paused, or a database failover may have lost its pause or cancel. Its refunds wait, except those whose earlier send may
-     * have paid the customer: they may be resent to get an outcome.
+     * The batch is paused (other than for the daily limit), or a database failover may have lost its pause or cancel. Its refunds wait,
+     * except those whose earlier send may have paid the customer: they may be resent to get an outcome.
      */
     PAUSED,
     /** The batch is cancelled. Its unsent refunds are cancelled, and those whose sends have paid nothing fail. */

@@ -37,13 +37,13 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     private static final Logger LOG = LoggerFactory.getLogger(CallResults.class);
 
     StoreOutcome store(DSLContext sql, CallResult result) {
-        return storeSuccessfulSend(sql, result)
+        return tryStoreSuccessfulSend(sql, result)
                 ? StoreOutcome.IN_TIME
                 : store(LockedRefund.lock(sql, result.key()), result);
     }
 
     /** Fast path: stores a successful send in one statement, if the sending worker still holds the refund. Else returns false. */
-    private static boolean storeSuccessfulSend(DSLContext sql, CallResult result) {
+    private static boolean tryStoreSuccessfulSend(DSLContext sql, CallResult result) {
         Reply reply = result.reply();
         boolean stored = result.kind() == NextAction.SEND
                 && result.outcome() instanceof ProviderOutcome.Succeeded
@@ -85,7 +85,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         if (result.reply() != null) {
             storeAndApplyReply(refund, result, result.reply(), late);
         }
-        // This send has paid nothing, so a refund at the provider that we took for its result may be somebody else's.
+        // This call has paid nothing, so if we have attributed one of the provider's refunds to it, that refund may be somebody else's.
         // Recompute the payment's balance.
         if ((notSent != null || outcome instanceof ProviderOutcome.Declined)
                 && (late || !refund.outflows().isEmpty())) {
@@ -194,16 +194,14 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 refund.sql, new MetricEvent.EvidenceStored(origin.source().word(), true));
         if (late) {
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateReply());
-            // A late reply (its worker no longer holds the refund) is flagged for the next worker to evaluate.
-            // FencedWrites evaluates a timely one before its worker lets go of the refund, and so before any other
-            // send.
+            // A late reply (its worker no longer holds the refund) is flagged for the next worker to evaluate. FencedWrites evaluates a
+            // timely one before its worker lets go of the refund, and so before any other send.
             EvidenceApplier.onNewObservation(refund, refund.history().observation(id));
         }
         PaymentHint hint = reply.hint();
         boolean succeeded = result.outcome() instanceof ProviderOutcome.Succeeded;
-        // FencedWrites records the money of a timely success later; until then the refund's amount stays reserved. But
-        // a reply with a PaymentHint makes us fetch the payment from the provider, perhaps before that write, so its
-        // money is recorded now.
+        // If a success arrives during its claim, FencedWrites records the money later, and until then the amount stays reserved. But a
+        // reply with a PaymentHint can make us fetch the payment from the provider before that write, so its money is recorded now.
         if (late || !succeeded || hint != null) {
             EvidenceApplier.applyReport(refund, result.outcome(), reply, origin);
         }

@@ -42,8 +42,8 @@ public final class CancelRule {
     }
 
     /**
-     * Sets {@code cancel_requested}, which blocks every send, on an open refund whose send a failover may have lost. Returns whether it
-     * did.
+     * Sets {@code cancel_requested}, which blocks every send, on an open refund that has no recorded send, but cannot be cancelled yet
+     * because a failover may have lost one. Returns whether it did.
      */
     public static boolean requestCancel(LockedRefund refund) {
         if (refund.state().isClosed()

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Claims {
     /**
-     * How long a due refund waits for an instance that is configured for its merchant account. After that any instance claims it, so that
-     * it reaches manual review in the end.
+     * How long a due refund waits for an instance that is configured for its merchant account. After that an instance with another account
+     * at the same provider claims it, so that it reaches manual review in the end.
      */
     static final Duration MAX_WAIT_FOR_ACCOUNT = Duration.ofHours(1);
 
@@ -83,7 +83,7 @@ public final class Claims {
     }
 
     private TransactionResult<ClaimAnswer> claim(LockedRefund refund, UUID claimId, boolean hasAdmission) {
-        if (mustWaitForConfiguredWorker(refund)) {
+        if (mustLeaveToConfiguredWorker(refund)) {
             // This process is not configured for the refund's merchant account. When the admission expires, the
             // dispatcher restarts the workflow, which may then reach a worker that is.
             RefundStatus paused = refund.status().withReason("paused: " + StopReason.WRONG_ACCOUNT.word());
@@ -139,7 +139,7 @@ public final class Claims {
         return new Permits(refund.row.getProvider(), refund.row.getPermits());
     }
 
-    private boolean mustWaitForConfiguredWorker(LockedRefund refund) {
+    private boolean mustLeaveToConfiguredWorker(LockedRefund refund) {
         Instant due = Jobs.dueAt(refund.row);
         if (due == null || due.isAfter(refund.now())) {
             return false;
@@ -150,8 +150,8 @@ public final class Claims {
                         && refund.now().isBefore(due.plus(MAX_WAIT_FOR_ACCOUNT)));
     }
 
-    // Unless the refund is ready, first ask the provider what happened: the worker whose claim has expired may have
-    // sent it.
+    // A refund that is not in the state READY may have been sent by a worker whose claim has expired, so first ask the provider what
+    // happened (RECONCILE).
     private static NextAction nextAction(LockedRefund refund) {
         return refund.state() == RefundState.READY ? NextAction.of(refund.row.getNextAction()) : NextAction.RECONCILE;
     }
@@ -160,9 +160,9 @@ public final class Claims {
         RefundJobsRecord row = refund.row;
         boolean takeover = refund.currentFence() != null;
         if (takeover) {
-            Waits.updateAfterClaim(refund);
+            Waits.setFromLatestStop(refund);
             refund.endClaim(TransitionCause.TAKEN_OVER.word());
-            Transactions.reportAfterCommit(refund.sql, new MetricEvent.TakenOver());
+            Transactions.reportAfterCommit(refund.sql, new MetricEvent.ClaimTakenOver());
         }
         if (nextAction(refund) == NextAction.SEND) {
             KeyRenewal.renewIfUsedUp(refund);

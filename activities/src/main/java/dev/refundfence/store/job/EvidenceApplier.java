@@ -76,9 +76,9 @@ public final class EvidenceApplier {
     }
 
     /**
-     * Applies a report to the outflow that it names.
+     * Applies a report to the outflow with the report's provider refund id, which is added if it is new.
      *
-     * @param refund the refund that the report names; null if none
+     * @param refund our refund that the report is about; null if none is known
      * @param outcome what the report means for that refund
      */
     public static LockedOutflow applyReport(
@@ -116,20 +116,20 @@ public final class EvidenceApplier {
             LockedRefund refund, LockedOutflow before, ReportedRefund reported, ProviderOutcome outcome) {
         ReportedRefund.Status proven = before.outflow().status().proven();
         if (proven == ReportedRefund.Status.SUCCEEDED) {
-            return isRefusal(outcome);
+            return isRefusalNeedingReview(outcome);
         }
         return proven == ReportedRefund.Status.FAILED
                 && reported.status() == ReportedRefund.Status.SUCCEEDED
                 && refund.history().observations().stream()
                         .filter(earlier -> reported.providerRefundId().equals(earlier.providerRefundId()))
-                        .anyMatch(earlier -> isRefusal(earlier.outcome()));
+                        .anyMatch(earlier -> isRefusalNeedingReview(earlier.outcome()));
     }
 
-    private static boolean isRefusal(ProviderOutcome outcome) {
+    private static boolean isRefusalNeedingReview(ProviderOutcome outcome) {
         return outcome instanceof Failed failed && failed.reviewReason() != null;
     }
 
-    /** Whether a webhook says that the refund was paid, at a time later than the failure that we have recorded as final for it. */
+    /** Whether the report says that the refund was paid, at a time later than the proven failure that its outflow records. */
     private static boolean isPaidAfterItsFailure(OutflowsRecord row, ReportedRefund reported) {
         return reported.status() == ReportedRefund.Status.SUCCEEDED
                 && Outflows.toOutflow(row).status().proven() == ReportedRefund.Status.FAILED
@@ -166,8 +166,7 @@ public final class EvidenceApplier {
                 applyReport(refund.sql, null, possibleRefund, origin.with(Origin.Grade.HINT), outcome);
             }
         } else if (id != null && (outcome instanceof ProviderOutcome.Mismatch || outcome instanceof Unknown)) {
-            // Neither Mismatch nor Unknown says whether the money moved, so record an unconfirmed outflow, which causes
-            // a look-up.
+            // Neither Mismatch nor Unknown says whether the money moved, so record an unconfirmed outflow, which causes a look-up.
             var unclear = new ReportedRefund(
                     id,
                     List.of(),
@@ -253,9 +252,9 @@ public final class EvidenceApplier {
     }
 
     /**
-     * Whether a refund that the provider lists once more must be applied to our record of it again. True if our record has no status from
-     * the provider, or a different final one. While a report on it still awaits a look-up, true only if operators have entered another
-     * amount than the provider lists. Reads without a lock.
+     * Whether the provider's repeated report of a refund must be applied to that refund's outflow again. True if the outflow has no proven
+     * status, or a final one that differs from the report's. While the outflow has a hint that awaits its look-up, true only if nothing is
+     * proven and operators have entered another amount than the provider reports. False if there is no outflow. Reads without a lock.
      */
     public static boolean mustApplyAgain(DSLContext sql, Origin origin, ReportedRefund reported) {
         OutflowsRecord row = Outflows.findRefund(sql, origin.provider(), origin.account(), reported.providerRefundId());
@@ -281,17 +280,15 @@ public final class EvidenceApplier {
             row.setNextRunAt(due);
         }
         row.setNextAction(NextAction.RECONCILE.word());
-        // A hold, such as a missing approval, blocks only sends, so lift it for the look-up. The claim after the
-        // look-up sets it again.
+        // A hold, such as a missing approval, blocks only sends, so lift it for the look-up. The claim after the look-up sets it again.
         if (Waits.holdReason(row) != null) {
-            Waits.waitForProviderOnly(row);
+            Waits.setToProviderOnly(row);
         }
     }
 
     private static boolean canAffectOutcome(LockedRefund refund, Observation observation) {
         ProviderOutcome outcome = observation.outcome();
-        // The refund is already in manual review for a wrong amount, so a further mismatch would only send it there
-        // again.
+        // The refund is already in manual review for a wrong amount, so a further mismatch would only send it there again.
         if (outcome instanceof ProviderOutcome.Mismatch
                 && ReviewReason.AMOUNT_MISMATCH.word().equals(refund.row.getReviewReason())) {
             return false;

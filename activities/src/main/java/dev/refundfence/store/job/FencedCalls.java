@@ -75,7 +75,7 @@ public final class FencedCalls {
      *
      * <p>If the answer is {@code ReadFirst}, nothing was stored: fetch the payment from the provider, and call this again with the answer.
      *
-     * @param read what the provider has shown of the payment; {@link PaymentRead#NOT_READ} in the first call
+     * @param read the payment as fetched from the provider; {@link PaymentRead#NOT_READ} in the first call
      * @param readVersion the version from the {@code ReadFirst} answer; {@code read} is ignored if the payment's version has changed since
      * @param request renders the request text; must be pure. Returns null if the stored request does not match the refund
      * @throws IllegalStateException if the claim was granted for a send and {@code kind} is a look-up, or the reverse
@@ -101,7 +101,7 @@ public final class FencedCalls {
             }
             SendFacts facts =
                     SendFactsReader.read(refund, contract(refund.row), maxClaimToCallDelay, read, readVersion);
-            Refused refusal = SendRules.findStop(facts);
+            Refused refusal = SendRules.findReasonToStop(facts);
             if (refusal != null && refusal.reason() == StopReason.PAYMENT_UNREAD && read.equals(PaymentRead.NOT_READ)) {
                 return TransactionResult.rollBack(new BeginAnswer.ReadFirst(
                         SendFactsReader.paymentQuery(refund, facts.payment().refundWithoutPayment()),
@@ -109,7 +109,7 @@ public final class FencedCalls {
             }
 
             if (refusal == null && kind == NextAction.SEND) {
-                refusal = recordSendOrRefuse(refund, read, request);
+                refusal = prepareSendOrRefuse(refund, read, request);
             }
             refund.claim.setCalledAt(refusal == null ? refund.now() : null);
             refund.claim.setStopReason(refusal == null ? null : refusal.reason().word());
@@ -126,7 +126,7 @@ public final class FencedCalls {
             }
             return TransactionResult.commit(refusal == null ? begun(refund) : refusal);
         });
-        transactions.report(new MetricEvent.CallRequested(answer));
+        transactions.report(new MetricEvent.ProviderCallRequested(answer));
         return answer;
     }
 
@@ -150,7 +150,7 @@ public final class FencedCalls {
      */
     public Optional<CallResult> evaluateRefundedTotal(Fence fence, long capturedMinor, RefundedTotal total) {
         return transactions.write(sql -> Optional.ofNullable(LockedRefund.lock(sql, fence))
-                .map(refund -> RefundedTotalLookUps.evaluate(
+                .map(refund -> RefundedTotalLookUps.storeTotalAndInferOutcome(
                         refund,
                         capturedMinor,
                         total,
@@ -165,8 +165,11 @@ public final class FencedCalls {
                 .orElse(null);
     }
 
-    /** Stores the first send's request, which later sends repeat byte for byte. Returns why the send is refused, or null. */
-    private @Nullable Refused recordSendOrRefuse(
+    /**
+     * Sets on the rows what must be committed before a send: the first send's time and request, which later sends repeat byte for byte, and
+     * without idempotency keys the payment's refunded total. Returns why the send is refused; null if it may go.
+     */
+    private @Nullable Refused prepareSendOrRefuse(
             LockedRefund refund, PaymentRead read, Function<SendRequest, @Nullable String> request) {
         String text;
         try {

@@ -86,7 +86,7 @@ public final class FencedWrites {
                     Decision.Explanation.because("the provider's refund belongs to another refund already"));
             answer = transactions.run(sql -> write(sql, fence, (refund, contract) -> review));
         }
-        transactions.report(new MetricEvent.WriteRequested(answer));
+        transactions.report(new MetricEvent.ResultWriteRequested(answer));
         return answer;
     }
 
@@ -106,7 +106,7 @@ public final class FencedWrites {
         if (RefundPolicy.areLostCommitsRuledOut(refund.facts(), contract)) {
             refund.history().lostCommits().markNoSendLost(refund.row);
         }
-        String decided = apply(refund, decision, contract);
+        String decided = applyAndDescribe(refund, decision, contract);
         return TransactionResult.commit(new WriteAnswer(WriteAnswer.Result.APPLIED, refund.status(), decided));
     }
 
@@ -155,10 +155,9 @@ public final class FencedWrites {
                     .toList();
         }
         ProviderOutcome current = history.lastOutcome();
-        // No send of this refund ever began, for example because a worker stalled, and the fence keeps that worker from
-        // sending later. So an unclear look-up counts as "not found", unless a report names a refund under our
-        // idempotency key. If the look-up saw a refund of the same amount from the provider's dashboard, the checks
-        // before the next send deal with it.
+        // No send of this refund ever began, for example because a worker stalled, and the fence keeps that worker from sending later. So
+        // an unclear look-up counts as "not found", unless a report names a refund under our idempotency key. If the look-up saw a refund
+        // of the same amount from the provider's dashboard, the checks before the next send deal with it.
         if ((current instanceof Unknown || current instanceof Ambiguous)
                 && history.facts().isLookUpOfUnsentRefund()
                 && observations.stream()
@@ -168,7 +167,10 @@ public final class FencedWrites {
         return EvidenceFold.fold(observations, current, contract.isFailureFinal());
     }
 
-    /** The earliest time at which a new provider report may cause a look-up: once per polling interval, and not before Retry-After. */
+    /**
+     * The earliest time at which a new provider report may cause a look-up: after Retry-After, and, if a report was already waiting when
+     * this claim began, after the contract's first polling interval.
+     */
     private static Instant earliestLookUpAt(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         RefundHistory.Claim claim = history.claims().getLast();
@@ -190,16 +192,16 @@ public final class FencedWrites {
         return refund.now().plus(Collections.max(List.of(wait, skipped, retryAfter)));
     }
 
-    private String apply(LockedRefund refund, Decision decision, ProviderContract contract) {
+    private String applyAndDescribe(LockedRefund refund, Decision decision, ProviderContract contract) {
         RefundJobsRecord row = refund.row;
         recordOtherOutflows(refund, decision, contract);
 
         switch (decision) {
-            case Decision.Complete(String providerRefundId) -> complete(refund, providerRefundId, contract);
+            case Decision.Complete(String providerRefundId) -> markSucceeded(refund, providerRefundId, contract);
             case Decision.Reschedule(NextAction next, Duration after, Decision.Explanation why) -> {
                 row.setNextAction(next.word());
                 row.setNextRunAt(earliestNextCall(refund, after).truncatedTo(ChronoUnit.MICROS));
-                setPendingReason(row, why);
+                setPendingReasonAndRefundId(row, why);
                 updateWait(refund);
                 Transitions.apply(refund, TransitionCause.RESCHEDULED, worker, next.word() + ": " + why.text());
             }
@@ -214,7 +216,7 @@ public final class FencedWrites {
                         row,
                         Waits.waitsForValue(reason),
                         lacksFunds ? refund.history().lastSendClaimedAt() : refund.now());
-                setPendingReason(row, why);
+                setPendingReasonAndRefundId(row, why);
                 Transitions.apply(refund, TransitionCause.REVIEW, worker, why.text());
             }
         }
@@ -227,15 +229,15 @@ public final class FencedWrites {
      */
     private static void updateWait(LockedRefund refund) {
         if (!(refund.history().lastOutcome() instanceof ProviderOutcome.Pending pending)) {
-            Waits.updateAfterClaim(refund);
+            Waits.setFromLatestStop(refund);
         } else if (pending.awaitsFunds()) {
             Waits.set(refund.row, WaitingRefunds.TOP_UP, refund.history().lastSendClaimedAt());
         } else {
-            Waits.waitForProviderOnly(refund.row);
+            Waits.setToProviderOnly(refund.row);
         }
     }
 
-    private void complete(LockedRefund refund, String providerRefundId, ProviderContract contract) {
+    private void markSucceeded(LockedRefund refund, String providerRefundId, ProviderContract contract) {
         RefundJobsRecord row = refund.row;
         row.setProviderRefundId(providerRefundId);
         row.setMovedMinor(row.getAmountMinor());
@@ -256,8 +258,7 @@ public final class FencedWrites {
         }
         LockedOutflow outflow = LockedOutflow.lockOrAdd(refund.sql, origin, Outflow.Kind.REFUND, providerRefundId);
         var paid = new ReportedRefund(providerRefundId, List.of(), Jobs.amount(row), ReportedRefund.Status.SUCCEEDED);
-        // The provider has also reported this refund as pending, and that report may be newer than the success, so a
-        // look-up follows.
+        // The provider has also reported this refund as pending, and that report may be newer than the success, so a look-up follows.
         boolean successMayBeOutdated = outflow.outflow().status().proven() == ReportedRefund.Status.PENDING;
         if (!outflow.applyReport(
                 paid,
@@ -282,7 +283,7 @@ public final class FencedWrites {
     }
 
     /**
-     * Records the outflows that {@link #complete} does not: each other success that the provider has replied with, and a failure that ends
+     * Records the outflows that {@link #markSucceeded} does not: any other success in the provider's replies, and a failure that ends
      * the refund. {@link CallResults} records no outflow for a success that arrives during its claim.
      */
     private static void recordOtherOutflows(LockedRefund refund, Decision decision, ProviderContract contract) {
@@ -290,8 +291,8 @@ public final class FencedWrites {
             if (reply.attempt() != null
                     && reply.outcome() instanceof ProviderOutcome.Succeeded(String id)
                     && !decision.equals(new Decision.Complete(id))) {
-                // A success from an earlier claim was applied before. Pass failureIsFinal for it, so that applying it
-                // again does not put in question a failure that the provider has proven since.
+                // A success from an earlier claim was applied before, and the provider may since have proven that this refund failed. Treat
+                // failures as final then, so that applying the old success again does not overturn that failure.
                 boolean earlier = reply.attempt() < refund.row.getAttempt();
                 applyToOutflow(
                         refund,
@@ -299,8 +300,7 @@ public final class FencedWrites {
                         origin(refund, Origin.Grade.PROOF, earlier || contract.isFailureFinal()));
             }
         }
-        // The policy fails a refund only when no send can still be executed, so no newer report can contradict this
-        // failure.
+        // The policy fails a refund only when no send can still be executed, so no newer report can contradict this failure.
         if (decision instanceof Decision.Fail
                 && combinedOutcome(refund, contract) instanceof ProviderOutcome.Failed failed) {
             applyToOutflow(refund, failed, origin(refund, Origin.Grade.LATEST_PROOF, contract.isFailureFinal()));
@@ -318,7 +318,8 @@ public final class FencedWrites {
     }
 
     /**
-     * The provider's failure code as it is stored. {@code paid_another_way} gets a prefix, because that code means an operator's decision.
+     * The provider's failure code as it is stored: truncated, and with a prefix if it is {@code paid_another_way}, which is our own code
+     * for a refund that operators have paid outside this system.
      */
     static String toStoredFailureCode(String code) {
         return Truncate.text(
@@ -326,7 +327,7 @@ public final class FencedWrites {
                 MAX_FAILURE_CODE_LENGTH);
     }
 
-    private static void setPendingReason(RefundJobsRecord row, Decision.Explanation why) {
+    private static void setPendingReasonAndRefundId(RefundJobsRecord row, Decision.Explanation why) {
         row.setPendingReason(Truncate.text(why.text(), MAX_PENDING_REASON_LENGTH));
         if (why.providerRefundId() != null) {
             row.setProviderRefundId(why.providerRefundId());

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 public final class Holds {
 
     private final Transactions transactions;
-    private final WaitingRefunds.Scan heldRefundScan =
-            new WaitingRefunds.Scan(group -> group.waitsFor().startsWith(WaitingRefunds.HELD_PREFIX));
+    private final WaitingRefunds.GroupScans heldRefundScan =
+            new WaitingRefunds.GroupScans(group -> group.waitsFor().startsWith(WaitingRefunds.HELD_PREFIX));
 
     public Holds(Transactions transactions) {
         this.transactions = transactions;
@@ -57,7 +57,7 @@ public final class Holds {
                         PaymentTables.IS_APPROVED_SEND);
     }
 
-    /** The hexadecimal SHA-256 of all that says what is paid to whom. Omits the idempotency key, so a new key needs no new approval. */
+    /** The hexadecimal SHA-256 of the fields that an approval covers. Omits the idempotency key, so a new key needs no new approval. */
     public static String approvalDigest(RefundJobsRecord row, String providerPaymentId) {
         // No field can contain a NUL, so different refunds give different text.
         return Sha256.hex(String.join(
@@ -125,7 +125,7 @@ public final class Holds {
             return false;
         }
         if (hold == null) {
-            Waits.waitForProviderOnly(row);
+            Waits.setToProviderOnly(row);
             row.setPendingReason(null);
             row.setNextRunAt(refund.now().plus(DatabaseClock.timeLeft(refund.now(), row.getNotBefore())));
         } else {
@@ -155,8 +155,7 @@ public final class Holds {
         }
         boolean lacksApproval = lacksApproval(refund);
         boolean disputed = Disputes.isDisputed(refund.payment.row);
-        // This runs whenever a worker claims a refund, so the payment's other refunds are loaded only if a hold is
-        // possible.
+        // This runs whenever a worker claims a refund, so the payment's other refunds are loaded only if a hold is possible.
         return lacksApproval || disputed || refund.history().hasOtherRefundsToLoad()
                 ? SendRules.findHold(refund.books(), row.getId(), refund.facts(), lacksApproval, disputed)
                 : null;

@@ -62,7 +62,7 @@ public final class Jobs {
         return found;
     }
 
-    /** Takes a refund whose money came back off the operators' list of returns to deal with. Returns whether it was on that list. */
+    /** Removes a refund whose money came back to the merchant from the operators' to-do list. Returns whether it was on that list. */
     public static boolean markReturnHandled(DSLContext sql, long id) {
         return sql.update(REFUND_JOBS)
                         .setNull(REFUND_JOBS.WAITS_FOR)

@@ -10,7 +10,7 @@ import dev.refundfence.schema.tables.records.RefundJobsRecord;
  *
  * <p>For example, Adyen receives a refund of 45.00, and then refuses it by webhook because the balance is too low. After the top-up, the
  * same key would only get Adyen's first reply again, and Stripe likewise repeats a refusal for a day. Such a key is used up: nothing was
- * paid under it, and nothing can be. So the claim for the next send takes the {@linkplain ProviderKey#next next key}. The key is kept while
+ * paid under it, and nothing can be. So the refund's next send gets the {@linkplain ProviderKey#next next key}. The key is kept while
  * a send with it has no known outcome. After a database failover the next key may have been used already: see
  * {@link dev.refundfence.rules.DatabaseTrust.LostKeys}.
  */
@@ -18,7 +18,10 @@ final class KeyRenewal {
 
     private KeyRenewal() {}
 
-    /** Replaces a used-up key in the locked row. Call it before a claim for a send raises the attempt and writes the row. */
+    /**
+     * Replaces a used-up key in the locked row, unless the refund may have been paid. Call it when a worker claims the refund for a send,
+     * before the attempt number is raised and the row is written.
+     */
     static void renewIfUsedUp(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
         if (isKeyUsedUp(refund) && !mayRefundHaveBeenPaid(refund)) {

@@ -97,8 +97,7 @@ public final class LockedRefund {
         return Objects.requireNonNull(lock(sql, "id = ?", List.of(jobId), null), "refunds are never deleted");
     }
 
-    // Reads only the two locked rows. A join to another table would miss what was committed there while this statement
-    // waited for the lock.
+    // Reads only the two locked rows. A join to another table would miss what was committed there while this statement waited for the lock.
     private static @Nullable LockedRefund lock(
             DSLContext sql, String where, List<Object> keyValues, @Nullable Fence fence) {
         if (!LockedPayment.noteLockAndMayWait(sql)) {
@@ -141,7 +140,7 @@ public final class LockedRefund {
         return history().facts();
     }
 
-    /** The payment's refunds and money movements. This refund has its own entry, even where others are loaded only as a sum. */
+    /** The payment's refunds and money movements. This refund is always listed singly, even if the others are loaded only as a sum. */
     public PaymentBooks books() {
         history();
         return payment.books(row.getId());
@@ -200,8 +199,8 @@ public final class LockedRefund {
     void acknowledgeWakeUp() {
         isLockedByItsWorkflow = true;
         row.setPermits(isAdmitted() ? row.getPermits() : 0);
-        // A current claim may belong to an older workflow run that this run has replaced. Nothing tells this run if the
-        // old one closes the refund, so it is woken when the claim's lease ends.
+        // If the refund is claimed, the claim may belong to an older workflow run that the reading run has replaced. Nothing tells the
+        // reading run if the older one closes the refund, so wake it when the claim's lease ends.
         row.setWakeAt(row.getLeaseUntil());
         row.setLane(Lane.forNextStep(this).word());
     }
@@ -220,9 +219,8 @@ public final class LockedRefund {
                                 row.getId());
     }
 
-    // Puts the refund into the queue for its next step, from which the dispatcher wakes its workflow. For example, a
-    // cancel over HTTP leaves no provider call due, so wake_at is set, and the waiting workflow wakes, reads the row
-    // and ends.
+    // Sets the lane (the dispatcher's queue) for the refund's next step, and wake_at if the workflow must learn of a change although no
+    // provider call is due. For example, after a cancel over HTTP the waiting workflow is woken, reads the row and ends.
     private void requeue() {
         if (isAdmitted()) {
             return;
@@ -248,7 +246,7 @@ public final class LockedRefund {
         String text = "UPDATE refund_jobs"
                 + (claim.touched() ? JOIN_CLAIM : "")
                 + (payment.row.touched() ? JOIN_PAYMENT : "")
-                + PlainSql.assignments(values, row, claim, payment.row)
+                + PlainSql.buildSetClause(values, row, claim, payment.row)
                 + " WHERE id = ? AND state = ? AND refund_jobs.attempt = ? AND refund_jobs.claim_id <=> ?"
                 + (claim.touched(REFUND_ATTEMPTS.CALLED_AT) ? " AND called_at IS NULL" : "");
         Stream.of(REFUND_JOBS.ID, REFUND_JOBS.STATE, REFUND_JOBS.ATTEMPT, REFUND_JOBS.CLAIM_ID)

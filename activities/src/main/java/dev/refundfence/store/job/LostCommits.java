@@ -68,7 +68,7 @@ public record LostCommits(
                         DATABASE_IDENTITY.EPOCH.gt(DSL.coalesce(closed, DSL.inline(0L)))));
     }
 
-    /** Whether a refund request that arrives at this time may repeat one that a failover or a restore has lost. Takes one statement. */
+    /** Whether a refund request that arrives at this time may repeat one that a failover or a restore has lost. Runs one query. */
     public static boolean mayHaveLostRequest(DSLContext sql, Instant now) {
         return sql.fetchExists(
                 DATABASE_IDENTITY,
@@ -91,9 +91,8 @@ public record LostCommits(
                 RefundHistory.timeOrNull(row, "id_corrected_at"));
     }
 
-    // This instance may send only for a short lease after each check of the database. The lease is tested after the
-    // query has read the database's time, so if the test passes, the time that is recorded for the send lies within the
-    // lease.
+    // This instance may send only during a short lease that starts with each check of the database for lost commits. The lease is tested
+    // after the query has read the database's time, so if the test passes, the time that is recorded for the send lies within the lease.
     private static LossCheck readLossCheck(ResultSet row, Witnesses witnesses) throws SQLException {
         if (row.getBoolean("database_changed")) {
             return LossCheck.FAILED;
@@ -105,11 +104,12 @@ public record LostCommits(
     }
 
     /**
-     * What possibly lost commits mean for this refund. {@code keySentAt}: when its next send's idempotency key was first sent, by our
-     * records; null if never.
+     * How far this refund's records can be trusted after the possible loss. {@code keySentAt}: when the idempotency key that its next send
+     * will use was first sent, by our records; null if it never was.
      */
     DatabaseTrust trust(RefundJobsRecord job, Supplier<@Nullable Instant> keySentAt, Instant now) {
-        // Until an operator adopts this database, instances on the old server may still be sending.
+        // Until an operator adopts this database, instances that still use the old database server may be sending, so the doubt lasts to
+        // now.
         FailoverDoubt doubt = awaitsAdoption ? new FailoverDoubt(lostFrom, now, true) : findDoubt(job);
         if (lostUntil == null) {
             return new DatabaseTrust(check, false, doubt, null, null);
@@ -117,8 +117,7 @@ public record LostCommits(
         DatabaseTrust.LostKeys keys = null;
         Instant firstSentAt = job.getFirstSentAt();
         if (firstSentAt != null && (doubt != null || job.getDoubtClearedEpoch() > 0)) {
-            // An earlier failover may have lost sends from before lostFrom, so assume that the key is as old as the
-            // refund's first send.
+            // An earlier failover may have lost sends from before lostFrom, so assume that the key is as old as the refund's first send.
             boolean hasEarlierLoss = epoch > 1 || awaitsAdoption;
             keys = new DatabaseTrust.LostKeys(
                     lostFrom, lostUntil, firstSentAt, hasEarlierLoss ? firstSentAt : keySentAt.get());
@@ -132,9 +131,8 @@ public record LostCommits(
                 mayRepeatLostRequest ? Objects.requireNonNullElse(lostFrom, Instant.EPOCH) : null);
     }
 
-    // Null unless a send of the refund may be lost. That includes a refund that was accepted after the loss, because it
-    // may repeat a request that was lost together with its send, and every line of a batch that was uploaded before the
-    // loss.
+    // Null unless a send of the refund may be lost. That includes a refund that was accepted after the loss, because it may repeat a
+    // request that was lost together with its send, and every line of a batch that was uploaded before the loss.
     private @Nullable FailoverDoubt findDoubt(RefundJobsRecord job) {
         if (lostUntil == null || epoch <= job.getDoubtClearedEpoch()) {
             return null;

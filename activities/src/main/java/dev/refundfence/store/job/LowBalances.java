@@ -36,8 +36,8 @@ public final class LowBalances {
     private static final List<String> LOW_BALANCE_WAITS =
             List.of(WaitingRefunds.TOP_UP, Waits.waitsForValue(ReviewReason.INSUFFICIENT_BALANCE));
 
-    // A refund stays in review while an operator's decision on it awaits approval, because that may end it or pay it in
-    // another way.
+    // A refund stays in review while an operator's decision on it awaits approval, because the decision may close the refund or record that
+    // it was paid in another way.
     private static final Condition IS_REFUSED_AND_UNDECIDED = REFUND_JOBS
             .STATE
             .eq(RefundState.MANUAL_REVIEW.word())
@@ -47,8 +47,8 @@ public final class LowBalances {
                     .and(REVIEW_RESOLUTIONS.ATTEMPT.eq(REFUND_JOBS.ATTEMPT))
                     .and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING)));
 
-    // A refund that the provider has queued is polled early after a top-up, or operators would see it as waiting for
-    // hours more.
+    // A refund that the provider has queued is polled right after a top-up. Otherwise operators would see it as waiting until its next
+    // regular poll, which may be hours away.
     private static final Condition IS_QUEUED_AND_UNPOLLED_SINCE_TOP_UP = REFUND_JOBS
             .STATE
             .eq(RefundState.READY.word())
@@ -64,7 +64,7 @@ public final class LowBalances {
             .and(IS_REFUSED_AND_UNDECIDED.or(IS_QUEUED_AND_UNPOLLED_SINCE_TOP_UP)));
 
     private final Transactions transactions;
-    private final WaitingRefunds.Scan waitingRefundScan = new WaitingRefunds.Scan(LowBalances::waitsForTopUp);
+    private final WaitingRefunds.GroupScans waitingRefundScan = new WaitingRefunds.GroupScans(LowBalances::waitsForTopUp);
 
     public LowBalances(Transactions transactions) {
         this.transactions = transactions;
@@ -73,8 +73,8 @@ public final class LowBalances {
     /**
      * What waits for a top-up at one provider in one currency.
      *
-     * @param missingMinor the sum of the waiting refunds, in minor units. No provider tells us the balance, so a smaller top-up may be
-     *     enough
+     * @param missingMinor the sum of the waiting refunds, in minor units. It ignores what is left of the balance, so a smaller top-up may
+     *     be enough
      * @param since when the oldest of them was sent, in UTC
      */
     public record LowBalance(String provider, String currency, int refunds, long missingMinor, Instant since) {}
@@ -88,7 +88,7 @@ public final class LowBalances {
     }
 
     /**
-     * As {@link #list}, but cheap enough for a metric: counts at most {@link WaitingRefunds#MAX_PER_GROUP} refunds per provider and kind of wait.
+     * As {@link #list}, but cheap, for a metric: counts at most {@link WaitingRefunds#MAX_PER_GROUP} refunds per provider and kind of wait.
      */
     public static List<LowBalance> listCapped(DSLContext sql) {
         return sumByProviderAndCurrency(sql, WaitingRefunds.longestWaitingIds(sql, LowBalances::waitsForTopUp));

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Paces the payment queries that go to a provider while a calling service waits, as when it registers 10,000 payments that were partly
+ * Paces the payment queries that go to a provider during a caller's own request, as when it registers 10,000 payments that were partly
  * refunded elsewhere. These queries skip the refunds' queue but use the same rate limit, so they get at most three quarters of it, and the
  * rest is left for queued refunds. All instances share the quota. Thread-safe.
  */

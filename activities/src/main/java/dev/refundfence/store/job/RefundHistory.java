@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  * @param lockedOutUntil until when the provider last refused all calls because we called too often; null if it never did
  * @param claims oldest first
  * @param observationsOfEarlierKeys those stored under an idempotency key (provider key) that {@link KeyRenewal} has since replaced
- * @param unread the observations that no worker has evaluated yet, each with the start of its wait; updated by {@link EvidenceApplier}
+ * @param unread the observations that no worker has evaluated yet, each with when it became unread; updated by {@link EvidenceApplier}
  */
 public record RefundHistory(
         RefundJobsRecord row,
@@ -113,8 +113,8 @@ public record RefundHistory(
             boolean endedInReview) {
 
         /**
-         * Fills a missing outcome from the stored {@code reply}, if any. A successful send's outcome is copied to its claim only when the
-         * claim ends.
+         * If the claim's call began and has no outcome, fills in {@code reply}: the outcome of the send's stored reply, or null if there is
+         * none. The row of a claim with a successful send gets its outcome only when the claim ends.
          */
         Claim withOutcomeOfReply(@Nullable String reply) {
             return reply == null || call.outcome() != null || call.calledAt() == null
@@ -287,8 +287,8 @@ public record RefundHistory(
     }
 
     /**
-     * The refund as one line of its payment's accounts. Leaves out what an approver was shown and the time of its unanswered sends: the
-     * rules need those only to find duplicates among a payment's refunds, which they skip if {@link PaymentBooks#isPlain}.
+     * The refund as an entry in {@link PaymentBooks}. Passes null for what its approver was shown and for the time of its unanswered sends:
+     * the rules need those only to find duplicates among a payment's refunds, a check that they skip if {@link PaymentBooks#isPlain}.
      */
     PaymentBooks.Refund asBooksEntry(RefundJobsRecord job) {
         return PaymentTables.toRefund(
@@ -304,7 +304,10 @@ public record RefundHistory(
         return claims.stream().anyMatch(Claim::endedInReview);
     }
 
-    /** The observations without the refusals of earlier provider keys, and without any report of a refund that failed under such a key. */
+    /**
+     * The observations that still count after a key renewal: all but the refusals under earlier provider keys, and the reports about a
+     * provider's refund that failed under such a key.
+     */
     List<Observation> observationsOfCurrentKey() {
         Set<String> failed = refundIdsFailedUnderEarlierKeys();
         return observations.stream()
@@ -329,7 +332,10 @@ public record RefundHistory(
                 && failed.reviewReason() != null;
     }
 
-    /** Why the provider's newest refusal, under any idempotency key, needs an operator; null if that refusal is final or there is none. */
+    /**
+     * The review reason of the provider's newest proven refusal or failure, under any idempotency key; null if there is no such report, or
+     * it needs no operator.
+     */
     public @Nullable ReviewReason lastRefusalReason() {
         return observations.stream()
                 .filter(Observation::isProof)
@@ -391,8 +397,8 @@ public record RefundHistory(
                 claim.detail(), call.isUnsent() ? "no call was begun" : "no answer is stored");
         if (call.isUnsent()) {
             StopReason reason = Objects.requireNonNullElse(call.stopReason(), StopReason.STALLED);
-            // After this stop reason the provider must be asked what happened, so return Unknown, as for a call that
-            // got no answer.
+            // Some reasons for not making the call require a query to the provider next. Unknown causes that query, as it does for a call
+            // that got no answer.
             return SendRules.consequence(reason).effect() == SendRules.Effect.LOOK_UP
                     ? new ProviderOutcome.Unknown(why)
                     : new ProviderOutcome.NotSent(reason, why, claim.retryAfter());

@@ -38,7 +38,7 @@ final class RefundedTotalLookUps {
     }
 
     /** Derives the send's outcome from {@code total}, just fetched from the provider, and stores that total in {@code refund_attempts}. */
-    static CallResult evaluate(
+    static CallResult storeTotalAndInferOutcome(
             LockedRefund refund, long capturedMinor, RefundedTotal total, ProviderContract contract) {
         RefundJobsRecord row = refund.row;
         PaymentBooks books = refund.payment.allBooks();
@@ -106,8 +106,8 @@ final class RefundedTotalLookUps {
     }
 
     /**
-     * No send is on record, so the outcome is NotFound, unless a failover may have lost the send. A lost send has left no earlier total to
-     * compare with, so any part of the provider's total that our records do not explain may be that send.
+     * No send is on record, apart from declined ones, so the outcome is NotFound, unless a failover may have lost the send. A lost send has
+     * left no earlier total to compare with, so any part of the provider's total that our records do not explain may be that send.
      */
     private static ProviderOutcome outcomeWithoutRecordedSend(
             LockedRefund refund, RefundedTotal total, PaymentBooks books) {

@@ -31,8 +31,9 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
     }
 
     /**
-     * Whether this send could duplicate a refund whose payment is unknown, and must wait for it. Normally only refunds of the same or an
-     * unknown amount are considered. All are if somebody had a reason to refund by hand, for example after a failure or a manual review.
+     * Whether sending {@code refund} could duplicate a refund whose payment is unknown, and if so, whether the send must wait. Normally
+     * only refunds of the same or an unknown amount are considered. All are if somebody had a reason to refund by hand, for example after a
+     * failure or a manual review.
      */
     static SendFacts.RefundWithoutPayment checkBeforeSend(
             LockedRefund refund, ProviderContract contract, Instant askedAt) {
@@ -57,13 +58,13 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
 
     /**
      * Whether a send or transfer must wait until the provider has named these refunds' payments. It need not if the provider lists the
-     * payment's refunds, unless one of these is too new to be in that list. A query that is overdue is not waited for, because it might
-     * block the send for ever, and operators could not end that wait.
+     * payment's refunds, unless one of these is too new to be in that list. Nor does it wait for a refund marked overdue (our queries have
+     * not settled it): that wait might last for ever, and operators could not end it.
      *
      * @param askedAt a database time before we fetched the payment's refunds from the provider; unused if the provider cannot list them
      */
     public boolean mustBeAwaited(ProviderContract contract, Instant askedAt) {
-        Condition mayBeUnlisted = contract.showsOutflows()
+        Condition mayBeUnlisted = contract.canReadRefundsOfPayment()
                 ? OUTFLOWS.HINTED_AT.gt(askedAt.minus(contract.lookup().visibilityDelay()))
                 : DSL.noCondition();
         return contract.lookup().findsRefundsMadeElsewhere()

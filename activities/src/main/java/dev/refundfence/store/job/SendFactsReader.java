@@ -32,8 +32,8 @@ final class SendFactsReader {
     /**
      * @param contract null if this process is not configured for the refund's account
      * @param beginWithin how long after a worker has claimed the refund its call may begin
-     * @param readVersion the payment's {@code read_version} before the provider was asked; its answer, {@code read}, is ignored if the
-     *     version has changed
+     * @param readVersion the payment's {@code read_version} before we fetched the payment from the provider; the result of that fetch,
+     *     {@code read}, is ignored if the version has changed since
      */
     static SendFacts read(
             LockedRefund refund,

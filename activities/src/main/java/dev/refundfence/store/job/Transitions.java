@@ -36,10 +36,10 @@ public final class Transitions {
     private static final int MAX_REASON_LENGTH = 500;
     private static final int MAX_ACTOR_LENGTH = 128;
 
-    // Witnesses detects commits that a database failover has lost. For these frequent causes it looks for the
-    // transition's own row later, which costs no extra write. Any other transition, such as a cancel, may forbid a
-    // send, so its commit raises a counter that is checked before every send.
-    private static final Set<TransitionCause> CAUSES_WITHOUT_HEARTBEAT = Set.of(
+    // The class Witnesses detects commits that a database failover has lost. For these frequent causes it later looks for the row in
+    // refund_transitions, which costs no extra write. Any other transition, such as a cancel, may forbid a send, so its commit raises a
+    // counter that is checked before every send.
+    private static final Set<TransitionCause> CAUSES_CHECKED_BY_HISTORY_ROW = Set.of(
             TransitionCause.ACCEPTED, TransitionCause.CLAIMED, TransitionCause.RESCHEDULED, TransitionCause.COMPLETED);
 
     private Transitions() {}
@@ -49,12 +49,12 @@ public final class Transitions {
         DSLContext sql = payment.sql;
         RefundTransitions.Row transition = RefundTransitions.require(null, cause);
         if (row.getWaitsFor() == null) {
-            Waits.waitForProviderOnly(row);
+            Waits.setToProviderOnly(row);
         }
         setStateColumns(row, transition.to(), row.getCreatedAt());
         row.setRefused(cause == TransitionCause.REFUSED);
         List<@Nullable Object> values = new ArrayList<>();
-        String text = "INSERT INTO refund_jobs" + PlainSql.assignments(values, row);
+        String text = "INSERT INTO refund_jobs" + PlainSql.buildSetClause(values, row);
         row.setId(PlainSql.insert(sql, text, values.toArray()));
         String actor = Objects.requireNonNullElse(row.getRequestedBy(), "caller " + row.getCaller());
         appendHistoryAndEvent(sql, row, transition, actor, row.getFailureCode());
@@ -68,7 +68,7 @@ public final class Transitions {
         }
     }
 
-    /** Applies the transition, and writes the other columns that were set in the row. Save the refund's money movements first. */
+    /** Applies the transition, and saves any other changes to {@code refund.row}. Save the refund's money movements first. */
     public static void apply(LockedRefund refund, TransitionCause cause, String actor, String reason) {
         RefundTransitions.Row transition = RefundTransitions.require(refund.state(), cause);
         RefundState to = transition.to();
@@ -76,16 +76,15 @@ public final class Transitions {
             refund.endClaim(cause.word());
         }
         if (transition.from() == RefundState.MANUAL_REVIEW) {
-            Waits.waitForProviderOnly(refund.row);
+            Waits.setToProviderOnly(refund.row);
         }
         setStateColumns(refund.row, to, refund.now());
         if (to.isClosed() && (to != RefundState.SUCCEEDED || refund.row.getRefused())) {
             refund.row.setEndedUnpaid(true);
             refund.row.setRefused(false);
         }
-        // The provider's replies and webhooks count as evaluated once a worker has written its decision or the refund
-        // closes. Any that the provider has yet to confirm are still checked, by the queries that are scheduled in the
-        // table outflows.
+        // The provider's replies and webhooks count as evaluated once the refund leaves RUNNING or closes. If one still needs the
+        // provider's confirmation, the query for that stays scheduled in the table outflows.
         if (to.isClosed() || (transition.from() == RefundState.RUNNING && to != RefundState.RUNNING)) {
             EvidenceApplier.clearUnreadEvidence(refund);
         }
@@ -99,8 +98,8 @@ public final class Transitions {
     }
 
     /**
-     * A provider without idempotency keys gets one refund of a payment at a time. Lets the next one go when this one has ended or was
-     * refused.
+     * A provider without idempotency keys gets one refund of a payment at a time. Lifts the hold on the next one when this one closes, or
+     * none of its sends can have paid.
      */
     private static void releaseNextRefundOfPayment(LockedRefund refund, RefundTransitions.Row transition) {
         RefundState from = Objects.requireNonNull(transition.from());
@@ -158,7 +157,7 @@ public final class Transitions {
         historyRow.setReviewReason(row.getReviewReason());
         historyRow.setAt(row.getUpdatedAt());
         Long id = PlainSql.insertOrDefer(sql, historyRow);
-        if (id != null && CAUSES_WITHOUT_HEARTBEAT.contains(transition.cause())) {
+        if (id != null && CAUSES_CHECKED_BY_HISTORY_ROW.contains(transition.cause())) {
             Witnesses.rememberTransitionOnCommit(sql, id, row.getUpdatedAt());
         }
         if (transition.event() != null) {

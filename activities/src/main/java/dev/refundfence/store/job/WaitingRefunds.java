@@ -88,7 +88,7 @@ public final class WaitingRefunds {
         return listed.straightJoin(REFUND_JOBS).on(REFUND_JOBS.ID.eq(id));
     }
 
-    // Each group costs one step in the index (a loose index scan).
+    // Lists the groups that have refunds and pass the filter. Cheap: one index seek per group (a loose index scan).
     private static List<Group> groups(DSLContext sql, Predicate<Group> groupFilter) {
         return sql
                 .select(REFUND_JOBS.WAITS_FOR, REFUND_JOBS.PROVIDER)
@@ -102,19 +102,21 @@ public final class WaitingRefunds {
     }
 
     /** A {@link RollingScan} of each chosen group, for a periodic task. Thread-safe. */
-    static final class Scan {
+    static final class GroupScans {
 
         private final Map<Group, RollingScan> scans = new ConcurrentHashMap<>();
         private final Predicate<Group> groupFilter;
 
-        Scan(Predicate<Group> groupFilter) {
+        GroupScans(Predicate<Group> groupFilter) {
             this.groupFilter = groupFilter;
         }
 
-        /** The ids of the next refunds that are {@code wanted}, at most {@code limit} of each group. */
+        /**
+         * Continues each group's scan, and returns the ids of the refunds that match {@code wanted}, at most {@code limit} of each group.
+         */
         List<Long> next(DSLContext sql, Condition wanted, int limit) {
             return groups(sql, groupFilter).stream()
-                    .flatMap(group -> scans.computeIfAbsent(group, Scan::newScan).next(sql, wanted, limit).stream())
+                    .flatMap(group -> scans.computeIfAbsent(group, GroupScans::newScan).next(sql, wanted, limit).stream())
                     .map(row -> row.get(REFUND_JOBS.ID))
                     .toList();
         }

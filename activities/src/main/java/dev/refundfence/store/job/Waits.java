@@ -18,7 +18,7 @@ public final class Waits {
 
     private Waits() {}
 
-    static void waitForProviderOnly(RefundJobsRecord row) {
+    static void setToProviderOnly(RefundJobsRecord row) {
         set(row, WaitingRefunds.PROVIDER, row.getCreatedAt());
     }
 
@@ -28,14 +28,14 @@ public final class Waits {
     }
 
     /**
-     * Records why the refund's latest provider call was stopped, or resets the wait if it was not. Leaves a wait for a top-up of our
-     * balance at the provider as it is.
+     * Records why our checks stopped the refund's latest provider call; if they did not, the refund waits only for its provider. Leaves a
+     * wait for a top-up of our balance at the provider as it is.
      */
-    static void updateAfterClaim(LockedRefund refund) {
+    static void setFromLatestStop(LockedRefund refund) {
         if (!WaitingRefunds.TOP_UP.equals(refund.row.getWaitsFor())) {
             Wait wait = refund.facts().currentWait();
             if (wait == null) {
-                waitForProviderOnly(refund.row);
+                setToProviderOnly(refund.row);
             } else {
                 set(refund.row, wait.cause().word(), wait.since());
             }

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param caller the caller's name; empty for the outflow queue
  * @param batchId 0 unless it is a batch's own queue
  * @param firstDueAt when its first entry is due, by the database's clock
- * @param trialUntil null unless the batch is sending its first refunds as a trial; refunds that became due after this time wait until those
- *     have results
+ * @param trialUntil null unless the batch is sending its first refunds as a trial; refunds that became due after this time wait until the
+ *     trial refunds have results
  */
 public record WorkQueue(
         String provider,
@@ -86,26 +86,28 @@ public record WorkQueue(
         return caller.isEmpty();
     }
 
-    /** Chooses whose turn it is: among lanes by smooth weighted round-robin, and within a lane by plain round-robin. Not thread-safe. */
+    /**
+     * Chooses the queue to serve next: among lanes by smooth weighted round-robin, and within a lane by plain round-robin. Not thread-safe.
+     */
     static final class RoundRobin {
-        private static final Comparator<WorkQueue> BY_CALLER = Comparator.comparing(WorkQueue::caller)
+        private static final Comparator<WorkQueue> TURN_ORDER = Comparator.comparing(WorkQueue::caller)
                 .thenComparing(WorkQueue::account)
                 .thenComparingLong(WorkQueue::batchId);
 
         private final Map<Lane, Integer> credits = new EnumMap<>(Lane.class);
         private final Map<Lane, WorkQueue> lastServed = new EnumMap<>(Lane.class);
 
-        /** {@code waiting} must not be empty. */
+        /** Picks one of {@code waiting}, which must not be empty, and remembers that it has had its turn. */
         WorkQueue next(List<WorkQueue> waiting) {
             Lane lane =
                     nextLane(waiting.stream().map(WorkQueue::lane).distinct().toList());
             List<WorkQueue> callers = waiting.stream()
                     .filter(queue -> queue.lane() == lane)
-                    .sorted(BY_CALLER)
+                    .sorted(TURN_ORDER)
                     .toList();
             WorkQueue last = lastServed.get(lane);
             WorkQueue next = callers.stream()
-                    .filter(queue -> last == null || BY_CALLER.compare(queue, last) > 0)
+                    .filter(queue -> last == null || TURN_ORDER.compare(queue, last) > 0)
                     .findFirst()
                     .orElse(callers.getFirst());
             lastServed.put(lane, next);

@@ -89,7 +89,7 @@ public record BacklogCounts(Transactions transactions) {
     }
 
     /**
-     * The parts of a {@link Backlog} that are not about single refunds, and cheap to read.
+     * The conditions that operators are warned of. Cheaper to read than a whole {@link Backlog}.
      *
      * @param paused for each provider whose controls were ever changed, whether its sends are paused
      * @param orphans how many provider reports match nothing of ours and are not dismissed, among the newest
@@ -104,8 +104,8 @@ public record BacklogCounts(Transactions transactions) {
     }
 
     /**
-     * The providers that have refunds; cheap, as it is a loose index scan. Other queries need them because the index starts with the
-     * provider.
+     * The providers that have refunds; cheap, as it is a loose index scan. A query by state must run once for each, because the index on
+     * the state starts with the provider.
      */
     static List<String> providers(DSLContext sql) {
         return sql.select(REFUND_JOBS.PROVIDER)
@@ -215,7 +215,7 @@ public record BacklogCounts(Transactions transactions) {
         return sql.select(reason, count).from(open).groupBy(reason).fetchMap(reason, count);
     }
 
-    /** Applies {@code aggregate} to the held refunds by cause, reading {@code limit} per cause and provider. */
+    /** Applies {@code aggregate} to the held refunds by cause, reading the {@code limit} longest held per cause and provider. */
     private static Map<String, Long> aggregateHeld(DSLContext sql, Field<Long> aggregate, int limit) {
         var held = WaitingRefunds.longestWaitingIds(
                 sql, group -> group.waitsFor().startsWith(WaitingRefunds.HELD_PREFIX), DSL.noCondition(), limit);

@@ -51,7 +51,7 @@ public record ConsistencyCheck(Transactions transactions) {
             page = comparePage(page.getLast().getCaller(), page.getLast().getPaymentId(), found);
         }
         found.addAll(transactions.read(ConsistencyCheck::inconsistentOutflows));
-        found.addAll(transactions.read(ConsistencyCheck::refundsWithoutPayment));
+        found.addAll(transactions.read(ConsistencyCheck::refundsWithMissingPaymentRow));
         return found;
     }
 
@@ -62,12 +62,12 @@ public record ConsistencyCheck(Transactions transactions) {
 
     /** The providers whose webhooks a failover may have lost, so that even consistent records may be wrong. */
     public List<String> providersWithWebhookGaps() {
-        return transactions.read(WebhookGaps::open).stream()
+        return transactions.read(WebhookGaps::listOpen).stream()
                 .map(WebhookGaps.Gap::provider)
                 .toList();
     }
 
-    /** Adds the differences of the next payments to {@code found}, and returns those payments. */
+    /** Checks the page of payments after the given one, adds its inconsistencies to {@code found}, and returns that page. */
     private List<PaymentsRecord> comparePage(String afterCaller, String afterPaymentId, List<Inconsistency> found) {
         return transactions.read(sql -> {
             // One snapshot for the page. This applies to this transaction only, and must precede its first read.
@@ -106,10 +106,9 @@ public record ConsistencyCheck(Transactions transactions) {
                         stored.get(sum).longValue()));
             }
         }
-        // The flag "plain" says that only the caller's own, trouble-free refunds took money, so that most need not be
-        // loaded before a send.
-        // Wrongly set, it hides refunds from the checks for double payments. Wrongly unset, it only slows a send, and
-        // is not reported.
+        // The flag "plain" says that only the caller's own, trouble-free refunds took money, so that most of the payment's refunds need not
+        // be loaded before a send. Wrongly set, it hides refunds from the checks for double payments. Wrongly unset, it only slows a send,
+        // and is not reported.
         if (stored.getPlain() && !recomputed.getPlain()) {
             found.add(new Inconsistency("plain", where, 0, 1));
         }
@@ -134,7 +133,7 @@ public record ConsistencyCheck(Transactions transactions) {
                 .fetch(row -> new Inconsistency("outflows", "refund row " + row.value1(), 0, row.value2()));
     }
 
-    private static List<Inconsistency> refundsWithoutPayment(DSLContext sql) {
+    private static List<Inconsistency> refundsWithMissingPaymentRow(DSLContext sql) {
         return sql.select(REFUND_JOBS.CALLER, REFUND_JOBS.OPERATION_KEY)
                 .from(REFUND_JOBS)
                 .whereNotExists(DSL.selectOne()

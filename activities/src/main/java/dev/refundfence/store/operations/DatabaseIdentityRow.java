@@ -88,7 +88,7 @@ final class DatabaseIdentityRow {
     }
 
     /** A sign that commits may be lost, in words for the log, and the instances whose commits they would be. */
-    record Loss(String sign, Set<String> instances) {}
+    record PossibleLoss(String sign, Set<String> instances) {}
 
     State state() {
         if (!row.getUnadopted()) {
@@ -98,16 +98,16 @@ final class DatabaseIdentityRow {
     }
 
     /**
-     * Describes this database for the record that Temporal keeps of it. While commits may be lost, the count of operators' bank transfers
-     * to customers is at least {@code bankTransfersSeen}, so that the record still shows how many transfers are missing.
+     * Describes this database for the record that Temporal keeps of it. While commits may be lost, its count of bank transfers to customers
+     * does not fall below the previous check's, {@code bankTransfersSeen}, so that lost transfers can still be counted.
      */
     NamespaceBinding toBinding(Heartbeat heartbeat, long bankTransfersSeen) {
-        long transfers = Math.max(countTransfers(sql), row.getUnadopted() ? bankTransfersSeen : 0);
+        long transfers = Math.max(countBankTransfers(sql), row.getUnadopted() ? bankTransfersSeen : 0);
         return new NamespaceBinding(
                 describeSchema(), server, row.getEpoch(), heartbeat.instance(), heartbeat.beat(), transfers, false);
     }
 
-    static int countTransfers(DSLContext sql) {
+    static int countBankTransfers(DSLContext sql) {
         return sql.fetchCount(
                 OUTFLOWS,
                 OUTFLOWS.REFERENCE.like(Outflow.TRANSFER_PREFIX + "%"),
@@ -139,32 +139,32 @@ final class DatabaseIdentityRow {
      * null if there is no sign of one. {@code owner} is Temporal's record, and null if there is none.
      */
     @Nullable
-    Loss findLoss(Witnesses witnesses, Heartbeat heartbeat, @Nullable NamespaceBinding owner) {
+    PossibleLoss findLoss(Witnesses witnesses, Heartbeat heartbeat, @Nullable NamespaceBinding owner) {
         Set<String> self = Set.of(heartbeat.instance());
         if (!isOnRecordedServer()) {
-            return new Loss("it is on another server (" + row.getServer() + " then, " + server + " now)", self);
+            return new PossibleLoss("it is on another server (" + row.getServer() + " then, " + server + " now)", self);
         }
-        if (!heartbeat.findsTransitions(sql, row.getEpoch())
+        if (!heartbeat.areTransitionsStoredOrLossAccepted(sql, row.getEpoch())
                 || !sql.fetchExists(
                         DATABASE_IDENTITY.as("i"),
                         DSL.condition(
                                 Witnesses.NO_COMMIT_LOST_SQL,
                                 witnesses.noCommitLostParameters().toArray()))) {
-            return new Loss("it lacks a commit that this instance has made", self);
+            return new PossibleLoss("it lacks a commit that this instance has made", self);
         }
         boolean lacksCommitKnownToTemporal = owner != null
-                && (owner.epoch() > row.getEpoch() || (owner.epoch() == row.getEpoch() && !hasHeartbeat(owner)));
-        return lacksCommitKnownToTemporal ? new Loss("it lacks a commit that is recorded in Temporal", self) : null;
+                && (owner.epoch() > row.getEpoch() || (owner.epoch() == row.getEpoch() && !containsHeartbeatOf(owner)));
+        return lacksCommitKnownToTemporal ? new PossibleLoss("it lacks a commit that is recorded in Temporal", self) : null;
     }
 
-    boolean hasHeartbeat(NamespaceBinding owner) {
+    boolean containsHeartbeatOf(NamespaceBinding owner) {
         return sql.fetchExists(HEARTBEATS, HEARTBEATS.INSTANCE.eq(owner.instance()), HEARTBEATS.BEAT.ge(owner.beat()));
     }
 
-    /** Stops all sends until an operator accepts the loss of commits. Answering that no backup was restored no longer resumes them. */
-    void markUnadopted(Loss loss, Duration lease) {
-        // The lost commits are newer than the last surviving check of the instances that made them. Other instances'
-        // checks are only a fallback, because they may have checked since the loss.
+    /** Stops all sends until an operator accepts the loss of commits. This replaces an open question about a heartbeat gap. */
+    void markUnadopted(PossibleLoss loss, Duration lease) {
+        // The lost period starts at the last surviving heartbeat of the instances whose commits are lost. Other instances' heartbeats are
+        // only a fallback, because they may have been written after the loss.
         Instant from = sql.fetchValue(DSL.select(DSL.coalesce(
                         DSL.min(DSL.when(HEARTBEATS.INSTANCE.in(loss.instances()), HEARTBEATS.CHECKED_AT)),
                         DSL.max(HEARTBEATS.CHECKED_AT)))
@@ -215,7 +215,7 @@ final class DatabaseIdentityRow {
                 + " WHERE at > UTC_TIMESTAMP(6)");
     }
 
-    /** Records until when cancels may be lost: an instance on the old database can tell callers "cancelled" for one more lease. */
+    /** Records that cancels may be lost until {@code lease} from now: for that long, an instance on the old database can confirm them. */
     void recordCancelsLostUntil(Duration lease) {
         row.setCancelsLostUntil(DatabaseClock.read(sql).plus(lease));
     }

@@ -14,7 +14,7 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.database.Witnesses.Heartbeat;
 import dev.refundfence.store.job.Transitions;
-import dev.refundfence.store.operations.DatabaseIdentityRow.Loss;
+import dev.refundfence.store.operations.DatabaseIdentityRow.PossibleLoss;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
 import dev.refundfence.store.operations.Standstills.Cause;
@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The <em>binding</em> ({@link NamespaceBinding}) is Temporal's record of which database, the <em>owner</em>, holds the refunds of its
  * namespace. The <em>lease</em> is the time for which this process may send after a check. A <em>challenge</em> is a flag in the binding by
- * which an unadopted database asks whether the owner is still in use. An answer shows that this is a copy, and not a failover.
+ * which an unadopted database asks whether the owner is still in use. If the owner's instances answer, the asking database is a copy, and
+ * no failover took place.
  *
  * <p>Methods throw the store's exceptions, and {@link NamespaceBinding.UnavailableException}. Thread-safe.
  */
@@ -59,7 +60,7 @@ public final class FailoverMonitor {
     private @Nullable InstanceHeartbeats lastHeartbeats;
     private @Nullable NamespaceBinding lastBinding;
     private boolean lastBindingWriteFailed;
-    private int answersFromOriginal;
+    private int stillInUseAnswerCount;
     private long bankTransfersSeen;
     private volatile boolean isDatabaseReachable = true;
     private volatile @Nullable Cause whyDatabaseBlocksSends;
@@ -146,7 +147,7 @@ public final class FailoverMonitor {
         }
         CheckResult found = checkDatabase(entry);
         NamespaceBinding owner = entry.owner();
-        boolean hasLostRecord = owner == null && before != null;
+        boolean temporalLostBinding = owner == null && before != null;
         if (!found.isUsable()) {
             witnesses.renewLease(started, Duration.ZERO);
             return found;
@@ -156,10 +157,9 @@ public final class FailoverMonitor {
             askIfOwnerIsInUse(entry, owner);
             witnesses.renewLease(started, settings.lease());
         } else if (owner == null || owner.challenged() || owner.epoch() != ours.epoch()) {
-            // If Temporal has lost its record of the database, this may be an old primary. So sends are allowed only
-            // after the next check, which gives the instances on the server that replaced it time to write their record
-            // again.
-            if (replaceBinding(entry, ours) && !hasLostRecord) {
+            // If Temporal has lost its record of the database, we may be connected to an old primary. So sends wait for the next check,
+            // which gives the instances on the new primary time to write that record again.
+            if (replaceBinding(entry, ours) && !temporalLostBinding) {
                 witnesses.renewLease(started, settings.lease());
             }
         } else {
@@ -172,7 +172,7 @@ public final class FailoverMonitor {
         return found;
     }
 
-    /** Returns false if another instance has written first, which is no failure. */
+    /** Overwrites Temporal's record unless another instance has changed it since {@code entry} was read; then returns false. */
     private boolean replaceBinding(NamespaceBinding.VersionedBinding entry, NamespaceBinding next) {
         lastBindingWriteFailed = true;
         boolean written = bindingStore.replace(entry, next);
@@ -203,7 +203,7 @@ public final class FailoverMonitor {
         Comparison compared;
         try {
             // Believe the result only after the COMMIT, which fails on a primary that has lost its replication group.
-            compared = transactions.run(sql -> compare(sql, entry, heartbeat));
+            compared = transactions.run(sql -> checkAndWriteHeartbeat(sql, entry, heartbeat));
             isDatabaseReachable = true;
         } catch (DatabaseFailedException | CommitUnknownException e) {
             isDatabaseReachable = false;
@@ -226,9 +226,9 @@ public final class FailoverMonitor {
             witnesses.markRestartChecked(others.serverStart());
         }
         bankTransfersSeen = found.ours().transfers();
-        answersFromOriginal =
-                found.state() == State.UNADOPTED ? answersFromOriginal + (compared.answeredElsewhere() ? 1 : 0) : 0;
-        return answersFromOriginal < ANSWERS_PROVING_ORIGINAL_IN_USE
+        stillInUseAnswerCount =
+                found.state() == State.UNADOPTED ? stillInUseAnswerCount + (compared.answeredElsewhere() ? 1 : 0) : 0;
+        return stillInUseAnswerCount < ANSWERS_PROVING_ORIGINAL_IN_USE
                 ? found
                 : new CheckResult(State.ORIGINAL_IN_USE, found.ours(), found.owner());
     }
@@ -236,12 +236,12 @@ public final class FailoverMonitor {
     /** {@code answeredElsewhere}: whether an instance answered "still in use" in Temporal, with a heartbeat that this database lacks. */
     private record Comparison(CheckResult finding, InstanceHeartbeats others, boolean answeredElsewhere) {}
 
-    private TransactionResult<Comparison> compare(
+    private TransactionResult<Comparison> checkAndWriteHeartbeat(
             DSLContext sql, NamespaceBinding.@Nullable VersionedBinding entry, Heartbeat heartbeat) {
         Transactions.skipLostCommitCounter(sql);
         NamespaceBinding owner = entry == null ? null : entry.owner();
         InstanceHeartbeats others = InstanceHeartbeats.read(sql, heartbeat.instance(), settings, lastHeartbeats);
-        Loss lossAtRestart = others.possibleLossAtRestart(
+        PossibleLoss lossAtRestart = others.possibleLossAtRestart(
                 entry != null && owner == null && witnesses.hasUncheckedRestart(others.serverStart()));
         Instant gapStart = others.heartbeatGapStart(lastHeartbeats != null, entry != null && owner == null);
         // The usual check does not lock the identity row. If an instance froze while holding that lock, no other
@@ -263,7 +263,7 @@ public final class FailoverMonitor {
                     new Comparison(new CheckResult(State.REPLACED, ours, owner), others, false));
         }
         if (!nothingHasChanged) {
-            recordFindings(
+            recordLossGapOrNewServer(
                     sql,
                     identity,
                     lossAtRestart == null ? identity.findLoss(witnesses, heartbeat, owner) : lossAtRestart,
@@ -277,7 +277,7 @@ public final class FailoverMonitor {
                 && lastBinding.challenged()
                 && owner != null
                 && !owner.challenged()
-                && !identity.hasHeartbeat(owner);
+                && !identity.containsHeartbeatOf(owner);
         identity.writeHeartbeat(heartbeat, entry != null && !lastBindingWriteFailed);
         others.markSilentInstancesGone(sql);
         var found = new CheckResult(
@@ -285,8 +285,8 @@ public final class FailoverMonitor {
         return TransactionResult.commit(new Comparison(found, others, answeredElsewhere));
     }
 
-    private void recordFindings(
-            DSLContext sql, DatabaseIdentityRow identity, @Nullable Loss loss, @Nullable Instant gapStart) {
+    private void recordLossGapOrNewServer(
+            DSLContext sql, DatabaseIdentityRow identity, @Nullable PossibleLoss loss, @Nullable Instant gapStart) {
         if (gapStart != null) {
             identity.moveFutureHeartbeatsToNow();
         }
@@ -332,22 +332,21 @@ public final class FailoverMonitor {
     public synchronized void onShutdown() {
         try {
             for (int tries = 0; tries < BINDING_WRITE_TRIES; tries++) {
-                // If another instance has written first, its heartbeat may be older than this process's last commit.
+                // Repeat until our own heartbeat reaches Temporal: another instance's may be older than this process's last commit.
                 if (check().ours().equals(lastBinding)) {
                     break;
                 }
             }
         } finally {
-            markGone();
+            endLeaseAndMarkGone();
         }
     }
 
-    private void markGone() {
+    private void endLeaseAndMarkGone() {
         witnesses.renewLease(System.nanoTime(), Duration.ZERO);
         Heartbeat last = witnesses.nextHeartbeat();
         transactions.writeHousekeeping(sql -> {
-            // "Gone" tells other instances that this one found all its commits, so the mark is set only if none is
-            // missing.
+            // Other instances take "gone" to mean that the database has all of this instance's commits, so check that first.
             DatabaseIdentityRow identity = DatabaseIdentityRow.readIfUnchanged(sql);
             if (identity != null && identity.findLoss(witnesses, last, null) == null) {
                 identity.markGone(last.instance());
@@ -388,8 +387,8 @@ public final class FailoverMonitor {
     }
 
     /**
-     * Sends are refused anyway while an operator must judge a possible loss of commits. But operators see a pause, and paused time does not
-     * count against a refund's time limits. Returns whether this call paused the provider's sends.
+     * While an operator must judge a possible loss of commits, sends are refused even without a pause. The pause makes that visible to
+     * operators, and keeps the wait from counting against a refund's time limits. Returns whether this call paused the provider's sends.
      */
     public boolean pauseSendsIfDatabaseAwaitsOperator(String provider) {
         // Read under the row's lock, or an outdated reading could pause the sends that an operator has just resumed.
@@ -429,7 +428,8 @@ public final class FailoverMonitor {
      *
      * @param transfersChecked whether the operator says that every bank transfer on the bank's statement is recorded
      * @return the state before; nothing is adopted unless that is {@link State#UNADOPTED} or {@link State#RESTORE_SUSPECTED}
-     * @throws TransfersLostException while fewer transfers are recorded than there were, and without {@code transfersChecked}
+     * @throws TransfersLostException if the database has fewer bank transfers than were counted before, or {@code transfersChecked} is
+     *     false
      */
     public synchronized State adopt(AuditInfo by, boolean transfersChecked) {
         for (int tries = 0; tries < BINDING_WRITE_TRIES; tries++) {
@@ -462,7 +462,7 @@ public final class FailoverMonitor {
     private void requireNoTransferLost(long known, boolean checked) {
         DatabaseIdentityRecord row = transactions.read(sql -> sql.fetchSingle(DATABASE_IDENTITY));
         Instant lostFrom = row.getHeartbeatGapFrom() == null ? row.getLostFrom() : row.getCheckedUntil();
-        long missing = known - transactions.read(DatabaseIdentityRow::countTransfers);
+        long missing = known - transactions.read(DatabaseIdentityRow::countBankTransfers);
         if (missing > 0) {
             throw new TransfersLostException(missing, lostFrom);
         }

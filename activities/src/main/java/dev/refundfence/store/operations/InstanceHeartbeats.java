@@ -4,7 +4,7 @@ import static dev.refundfence.schema.Tables.HEARTBEATS;
 
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Witnesses;
-import dev.refundfence.store.operations.DatabaseIdentityRow.Loss;
+import dev.refundfence.store.operations.DatabaseIdentityRow.PossibleLoss;
 import dev.refundfence.store.operations.FailoverMonitor.Settings;
 import java.time.Duration;
 import java.time.Instant;
@@ -93,18 +93,18 @@ record InstanceHeartbeats(
      * gone: an instance that has not come back, or Temporal's record of the latest heartbeat. Null if there is none.
      */
     @Nullable
-    Loss possibleLossAtRestart(boolean temporalHasNoRecord) {
+    PossibleLoss possibleLossAtRestart(boolean temporalHasNoRecord) {
         if (isRestartWaitOver()
                 && !notCheckedSinceRestart().isEmpty()
                 && (settings.diskMayLag() || !flushesEachCommit)) {
-            return new Loss(
+            return new PossibleLoss(
                     "a restart of this server can lose commits, and an instance has not come back to look for its own",
                     notCheckedSinceRestart().keySet());
         }
         return temporalHasNoRecord
                         && hasRestartedSince(lastBeatWithTemporal)
                         && !settings.maxHeartbeatGap().isZero()
-                ? new Loss("the server has restarted, and Temporal has lost its record of it", Set.of())
+                ? new PossibleLoss("the server has restarted, and Temporal has lost its record of it", Set.of())
                 : null;
     }
 
@@ -112,8 +112,8 @@ record InstanceHeartbeats(
      * The start of a gap in the heartbeats, in which the database may have been restored or replaced unnoticed; null if
      * there is no such gap.
      *
-     * @param hasOwnHeartbeat whether this process has left a heartbeat before. That does not excuse a gap, because the
-     *     process may have been cut off while others went on.
+     * @param hasOwnHeartbeat whether this process has left a heartbeat before. A gap counts even then, because this process may have been
+     *     disconnected while other instances kept committing.
      */
     @Nullable
     Instant heartbeatGapStart(boolean hasOwnHeartbeat, boolean temporalHasNoRecord) {

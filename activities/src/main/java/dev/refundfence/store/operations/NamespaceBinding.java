@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * restore, and shows whether commits were lost.
  *
  * @param tables the schema's name and the id that was generated with its tables; a copy of the database has the same value
- * @param server the name of its server
- * @param epoch how often an operator has adopted it, that is accepted it after a possible loss of commits
+ * @param server the name of the database's server
+ * @param epoch how often an operator has adopted the database, that is accepted it after a possible loss of commits
  * @param instance the process that wrote this record
  * @param beat a value of that process's heartbeat counter, which the database has committed
  * @param transfers how many bank transfers to customers operators have recorded. No provider knows them, so only this number shows that one

@@ -56,7 +56,7 @@ public final class PersonalContent {
     // While this holds, no text about the payment is erased. Example: a second refund of 30.00 is in review as a
     // possible duplicate. The operator needs the reason of the first refund, although that one succeeded long ago.
     private static final Condition PAYMENT_IS_IN_USE = DSL.or(
-            // The payment has an open refund, because each of those reserves its amount.
+            // The payment has an open refund, since only open refunds reserve an amount.
             PAYMENTS.RESERVED_MINOR.gt(0L),
             PAYMENTS.DISPUTE_OPEN.isTrue(),
             exists(List.of(CASES), paymentMatches(CASES.CALLER, CASES.PAYMENT_ID), CASES.ACCEPTED.isFalse()),
@@ -138,7 +138,7 @@ public final class PersonalContent {
                                     BATCHES.CALLER.eq(REFUND_JOBS.CALLER),
                                     BATCHES.ID.eq(BATCH_LINES.BATCH_ID),
                                     REFUND_JOBS.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY)),
-                            // If its key never became a refund, only the line's cells name the payment.
+                            // If no refund has such a line's operation key, only the line's raw cells name the payment.
                             new Link(
                                     List.of(PAYMENTS, BATCHES, BATCH_VERDICTS),
                                     DSL.and(
@@ -147,7 +147,7 @@ public final class PersonalContent {
                                             BATCH_VERDICTS.PAYMENT_ID.isNull(),
                                             BATCH_VERDICTS.BATCH_ID.eq(BATCH_LINES.BATCH_ID),
                                             BATCH_VERDICTS.LINE.eq(BATCH_LINES.LINE),
-                                            hasCell(PAYMENTS.PAYMENT_ID).or(hasCell(PAYMENTS.PROVIDER_PAYMENT_ID))),
+                                            batchLineHasCell(PAYMENTS.PAYMENT_ID).or(batchLineHasCell(PAYMENTS.PROVIDER_PAYMENT_ID))),
                                     false))),
             new ErasableTable(BATCHES, BATCHES.ENDED_AT.isNull(), List.of()),
             new ErasableTable(SETTLEMENT_EXPLANATIONS, DSL.falseCondition(), List.of()));
@@ -163,41 +163,41 @@ public final class PersonalContent {
                 .toList();
     }
 
-    public sealed interface Answer {
+    public sealed interface ErasureResult {
 
-        /** {@code rows}: how many rows still had their text; 0 for a repeated erasure. */
-        record Erased(int rows) implements Answer {}
+        /** {@code rows}: how many rows this call erased; 0 for a repeated erasure. */
+        record Erased(int rows) implements ErasureResult {}
 
         /** Nothing was erased, because a refund or a person still needs the text. */
-        record InUse() implements Answer {}
+        record InUse() implements ErasureResult {}
 
-        record UnknownPayment() implements Answer {}
+        record UnknownPayment() implements ErasureResult {}
     }
 
     /** Erases all text about the payment and writes the audit log, in one transaction. Safe to repeat. */
-    public Answer erase(String caller, String paymentId, String operator, String reason) {
+    public ErasureResult erase(String caller, String paymentId, String operator, String reason) {
         Condition isThisPayment = paymentMatches(DSL.val(caller), DSL.val(paymentId));
         return transactions.run(sql -> {
             // The lock keeps anyone from adding a refund or an operator's decision to the payment until the commit.
             if (LockedPayment.lock(sql, caller, paymentId) == null) {
-                return TransactionResult.rollBack(new Answer.UnknownPayment());
+                return TransactionResult.rollBack(new ErasureResult.UnknownPayment());
             }
             if (sql.fetchExists(PAYMENTS, isThisPayment, PAYMENT_IS_IN_USE)) {
-                return TransactionResult.rollBack(new Answer.InUse());
+                return TransactionResult.rollBack(new ErasureResult.InUse());
             }
             int rows = 0;
             for (ErasableTable erasable : ERASABLE_TABLES) {
                 for (Link link : erasable.links()) {
-                    List<Record> linked = erasable.find(sql, link, isThisPayment);
+                    List<Record> linked = erasable.findUnerasedRows(sql, link, isThisPayment);
                     if (linked.stream().anyMatch(row -> row.get(IN_USE_COLUMN, Boolean.class))) {
-                        return TransactionResult.rollBack(new Answer.InUse());
+                        return TransactionResult.rollBack(new ErasureResult.InUse());
                     }
                     rows += erasable.erase(sql, linked);
                 }
             }
             var about = new ActionTarget(caller, null, paymentId, null);
             OperatorActions.record(sql, new Action(operator, Kind.ERASE_PAYMENT, about, null, reason));
-            return TransactionResult.commit(new Answer.Erased(rows));
+            return TransactionResult.commit(new ErasureResult.Erased(rows));
         });
     }
 
@@ -210,8 +210,8 @@ public final class PersonalContent {
         for (int i = 0; i < ERASABLE_TABLES.size(); i++) {
             ErasableTable erasable = ERASABLE_TABLES.get(i);
             RollingScan scan = expiryScans.get(i);
-            List<Record> due = transactions.read(sql -> scan.next(sql, erasable.isUnused(), RollingScan.WINDOW));
-            rows += due.isEmpty() ? 0 : transactions.writeHousekeeping(sql -> erasable.erase(sql, due));
+            List<Record> expired = transactions.read(sql -> scan.next(sql, erasable.isUnused(), RollingScan.WINDOW));
+            rows += expired.isEmpty() ? 0 : transactions.writeHousekeeping(sql -> erasable.erase(sql, expired));
         }
         return rows;
     }
@@ -263,7 +263,7 @@ public final class PersonalContent {
          * stores its lines without the payment's lock, and a line that is erased before it has become a refund would stop its batch for
          * good.
          */
-        List<Record> find(DSLContext sql, Link link, Condition filter) {
+        List<Record> findUnerasedRows(DSLContext sql, Link link, Condition filter) {
             return sql.select(primaryKeyColumns())
                     .select(DSL.when(isInUse, true).otherwise(false).as(IN_USE_COLUMN))
                     .hint("STRAIGHT_JOIN")
@@ -285,7 +285,7 @@ public final class PersonalContent {
         return new Link(Stream.concat(Stream.of(PAYMENTS), via.stream()).toList(), DSL.and(on), true);
     }
 
-    private static Condition hasCell(Field<String> text) {
+    private static Condition batchLineHasCell(Field<String> text) {
         return DSL.condition("LOCATE(JSON_QUOTE({0}), {1}) > 0", text, BATCH_LINES.CELLS);
     }
 

@@ -93,7 +93,7 @@ public record ProviderControls(Transactions transactions) {
     }
 
     static @Nullable ProviderControl change(DSLContext sql, String provider, Change change, AuditInfo by) {
-        ProviderControlsRecord row = lock(sql, provider, by);
+        ProviderControlsRecord row = lockOrCreateRow(sql, provider, by);
         boolean resumes = Boolean.FALSE.equals(change.sendsPaused());
         if (resumes && row.into(ProviderControl.class).hasUnseenPause(change.seenChangedAt())) {
             return null;
@@ -121,7 +121,7 @@ public record ProviderControls(Transactions transactions) {
     /** Records a top-up of the merchant's balance at the provider. A periodic task then releases the refunds that wait for money. */
     public void reportTopUp(String provider, AuditInfo by) {
         transactions.write(sql -> {
-            ProviderControlsRecord row = lock(sql, provider, by);
+            ProviderControlsRecord row = lockOrCreateRow(sql, provider, by);
             audit(sql, Kind.REPORT_TOP_UP, provider, by);
             row.setToppedUpAt(DatabaseClock.read(sql));
             row.setToppedUpBy(by.operator());
@@ -140,7 +140,7 @@ public record ProviderControls(Transactions transactions) {
 
     static TransactionResult<Boolean> pauseAutomatically(DSLContext sql, String reason, String provider) {
         AuditInfo by = new AuditInfo(Transitions.SYSTEM_ACTOR, reason);
-        ProviderControlsRecord row = lock(sql, provider, by);
+        ProviderControlsRecord row = lockOrCreateRow(sql, provider, by);
         if (row.getSendsPaused()) {
             return TransactionResult.rollBack(false);
         }
@@ -181,7 +181,7 @@ public record ProviderControls(Transactions transactions) {
                 sql.fetchValue(PROVIDER_CONTROLS.LOCKED_UNTIL, PROVIDER_CONTROLS.PROVIDER.eq(provider))));
     }
 
-    private static ProviderControlsRecord lock(DSLContext sql, String provider, AuditInfo by) {
+    private static ProviderControlsRecord lockOrCreateRow(DSLContext sql, String provider, AuditInfo by) {
         var insert = sql.insertInto(PROVIDER_CONTROLS)
                 .set(PROVIDER_CONTROLS.PROVIDER, provider)
                 .set(PROVIDER_CONTROLS.CHANGED_BY, by.operator())

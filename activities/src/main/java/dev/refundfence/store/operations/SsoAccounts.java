@@ -50,7 +50,7 @@ public final class SsoAccounts {
      * Stores the token's claims if they are the account's newest. Returns the roles that both this token and the newest have. Returns null
      * if the account was recorded as another person's, because under a second name one operator could both propose and approve a decision.
      */
-    public @Nullable List<String> rolesStillHeld(Claims claims) {
+    public @Nullable List<String> recordClaimsAndGetRoles(Claims claims) {
         Condition account = SSO_ACCOUNTS.ISSUER.eq(issuer).and(SSO_ACCOUNTS.SUBJECT.eq(Sha256.hex(claims.subject())));
         SsoAccountsRecord newest = reads.read(sql -> sql.fetchOne(SSO_ACCOUNTS, account));
         if (newest == null && claims.roles().isEmpty()) {

@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An account stands still if one of its refunds has waited for {@link #THRESHOLD}, and the provider has answered no send in that time.
  * For example, 10,000 refunds that leave at 25 a second are no standstill, however long the last one waits. A single refund that waits
- * behind a pause is a standstill. The cause is determined only afterwards, so a failure that nobody has foreseen is reported too.
+ * behind a pause is a standstill. A standstill is detected first and explained afterwards, so one with an unforeseen cause is reported too.
  *
  * <p>Refunds that stop for causes of their own, such as 500 payments that are not captured yet, are no standstill. A provider that answers
  * look-ups, but fails every send with HTTP 500, does cause a standstill.
@@ -191,8 +191,8 @@ public record Standstills(
     }
 
     /**
-     * Finds a refund that has waited since that time for a send or a look-up, while the provider has answered no such
-     * call for any refund. Null if there is none.
+     * Finds a sampled refund that has waited for a send or a look-up from before {@code since}, while the provider has answered no such
+     * call for any refund of the account. Null if there is none.
      */
     private static @Nullable QueuedRefund findStuck(
             DSLContext sql, Account account, List<QueuedRefund> sample, Instant since) {
@@ -205,7 +205,7 @@ public record Standstills(
                             .filter(waiting -> waiting.waitsFor(kind) && waiting.isInOutageSince(since))
                             .findFirst())
                     .filter(waiting -> !hasProviderAnswered(sql, account, kind, since))
-                    .or(() -> findUnanswered(sql, account, sample, kind, since));
+                    .or(() -> findUnansweredTwice(sql, account, sample, kind, since));
             if (stuck.isPresent()) {
                 return stuck.get();
             }
@@ -214,7 +214,7 @@ public record Standstills(
     }
 
     /** Finds a refund whose last two calls of this kind got no answer, if no other refund's call got one either. */
-    private static Optional<QueuedRefund> findUnanswered(
+    private static Optional<QueuedRefund> findUnansweredTwice(
             DSLContext sql, Account account, List<QueuedRefund> sample, NextAction kind, Instant since) {
         Function<QueuedRefund, Instant> begun =
                 waiting -> waiting.lastTwoCalls(kind).getLast().getClaimedAt();
@@ -238,8 +238,8 @@ public record Standstills(
                 REFUND_JOBS.PROVIDER_ACCOUNT.eq(account.name()));
     }
 
-    // Whether the provider has answered such a call since that time. Reads the observations from the newest, and stops
-    // at the first that is an answer or is too old.
+    // Whether the provider has answered a call of this kind for the account since the given time; an answered send counts for look-ups too.
+    // Reads the observations from the newest, and stops at the first that is an answer or is too old.
     private static boolean hasProviderAnswered(DSLContext sql, Account account, NextAction kind, Instant since) {
         // Look-ups go on while sends are paused, so an answered look-up does not show that sends are working.
         List<String> kinds = kind == NextAction.SEND ? List.of("send") : List.of("send", "lookup");
@@ -277,7 +277,7 @@ public record Standstills(
         }
         Instant since = now.minus(THRESHOLD);
         // A refund that is long due was not tried lately, so its old failures say nothing about the provider now.
-        if (sample.stream().anyMatch(waiting -> !waiting.wasDueBefore(since) && waiting.wasUnanswered())) {
+        if (sample.stream().anyMatch(waiting -> !waiting.wasDueBefore(since) && waiting.hadRecentUnansweredCall())) {
             return Cause.PROVIDER_UNREACHABLE;
         }
         boolean admitted = sample.stream().anyMatch(waiting -> waiting.lane() == Lane.ADMITTED);
@@ -296,8 +296,7 @@ public record Standstills(
             return row.getNextAction().equals(kind.word());
         }
 
-        // If the refund has the provider's id, a look-up has found it, so its earlier unanswered sends are no sign of a
-        // standstill.
+        // If the refund has the provider's id, the provider has received it, so its unanswered sends are no sign of a standstill.
         boolean isUnansweredTwice(NextAction kind) {
             return (kind != NextAction.SEND || row.getProviderRefundId() == null)
                     && lastTwoCalls(kind).stream()
@@ -334,7 +333,7 @@ public record Standstills(
                     && row.getWaitingSince().isBefore(time);
         }
 
-        boolean wasUnanswered() {
+        boolean hadRecentUnansweredCall() {
             return StopReason.UNREACHABLE.word().equals(row.getWaitsFor())
                     || claims.stream().anyMatch(QueuedRefund::isUnanswered);
         }

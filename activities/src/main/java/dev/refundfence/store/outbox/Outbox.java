@@ -113,7 +113,7 @@ public final class Outbox {
         return all;
     }
 
-    // Makes all the refund's untried events due; takePage() picks the first of them.
+    // Makes all the refund's untried events due; takePage() then takes the oldest and postpones the rest.
     private static int makeLaterEventsDue(DSLContext sql, String eventId) {
         OutboxEvents finished = OUTBOX_EVENTS.as("over_now");
         OutboxEvents later = OUTBOX_EVENTS.as("behind");
@@ -133,7 +133,10 @@ public final class Outbox {
                 .and(OUTBOX_EVENTS.NEXT_TRY_AT.isNotNull());
     }
 
-    /** Of one page of due events, takes those that are first in line for their refund, and postpones the rest. Absent if none is due. */
+    /**
+     * Of one page of due events, takes those that are first in line for their refund, and postpones the rest. An empty Optional means that
+     * none is due; an empty list, that all were postponed.
+     */
     private static Optional<List<OutgoingEvent>> takePage(DSLContext sql, Caller caller, int atMost, Duration lease) {
         List<OutboxEventsRecord> due = sql.selectFrom(OUTBOX_EVENTS.forceIndex("ix_outbox_events_callers_due"))
                 .where(OUTBOX_EVENTS.CALLER.eq(caller.value()), OUTBOX_EVENTS.NEXT_TRY_AT.le(DatabaseClock.NOW))
@@ -169,7 +172,7 @@ public final class Outbox {
 
     /**
      * Maps the id of each due event that is behind an undelivered event of its refund to that earlier event's next try. Needs no locks: a
-     * transaction that is finishing the earlier event waits for our locks on the due events, and then makes them due again.
+     * transaction that is finishing the earlier event waits for this transaction's locks on the due events, and then makes them due again.
      */
     private static Map<Long, Instant> blockedUntil(DSLContext sql, List<OutboxEventsRecord> due) {
         OutboxEvents earlier = OUTBOX_EVENTS.as("earlier");

@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 public final class OutboxWriter {
     private OutboxWriter() {}
 
-    /** {@code moved}: the amount paid, which may differ from the requested one; null if nothing was paid. */
+    /** Writes an event about a refund. {@code moved} is the amount paid, which may differ from the requested one; null if none was. */
     public static void publish(DSLContext sql, String type, RefundJobsRecord row, @Nullable Money moved) {
         insert(sql, row.getCaller(), row.getId(), type, refundPayload(row, moved), row.getUpdatedAt());
     }
 
     /**
-     * Writes an event about money that left a payment outside our refunds. Events with the same {@code job_id} are delivered in order; this
-     * one's is the negated id of {@code row}, so that it equals no refund's id.
+     * Writes an event about money that left a payment outside our refunds. Events with the same {@code job_id} are delivered in order; here
+     * {@code job_id} is the negated id of {@code row}, so that it equals no refund's id.
      */
     public static void publish(DSLContext sql, String type, OutflowsRecord row, Outflow.State state, Instant now) {
         ObjectNode money = JsonNodeFactory.instance.objectNode();

@@ -39,7 +39,7 @@ public final class Cases {
         return Sha256.hex(open.reason() + " " + open.refundId() + " " + open.outflowId() + " " + open.fingerprint());
     }
 
-    /** Call it after a won dispute: operators may have closed a case because they assumed that the chargeback had paid the customer. */
+    /** Reopens accepted cases after a won dispute: operators may have accepted them assuming that the chargeback had paid the customer. */
     static void reopenAccepted(DSLContext sql, PaymentsRecord payment) {
         sql.update(CASES)
                 .set(CASES.ACCEPTED, false)
@@ -51,7 +51,7 @@ public final class Cases {
      * Starts periodic look-ups at the provider for the selected confirmed outflows (refunds and chargebacks). That changes the digests of
      * the cases, so the stored digests are replaced. No money has changed, so each case keeps its id, and stays accepted if it was.
      */
-    public static void pollOutflows(LockedPayment payment, Predicate<Outflow> which) {
+    public static void startPollingOutflows(LockedPayment payment, Predicate<Outflow> which) {
         DSLContext sql = payment.sql;
         payment.flush();
         PaymentBooks books = payment.allBooks();

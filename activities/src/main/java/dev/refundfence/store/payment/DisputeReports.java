@@ -32,8 +32,8 @@ public final class DisputeReports {
 
     private DisputeReports() {}
 
-    /** The date of the newest webhook for each dispute and status of the payment. Fetching disputes from the provider changes none. */
-    public static List<Instant> eventDates(DSLContext sql, PaymentsRecord payment) {
+    /** The date of the newest webhook for each dispute and status of the payment. Reports that we fetched ourselves do not count. */
+    public static List<Instant> webhookDates(DSLContext sql, PaymentsRecord payment) {
         return sql.select(DISPUTE_REPORTS.EVENT_AT)
                 .from(DISPUTE_REPORTS)
                 .where(
@@ -88,7 +88,7 @@ public final class DisputeReports {
         return isFirst || renewed == 1;
     }
 
-    /** Stores a report that names no payment. Returns the payment's ids from the dispute's other reports; empty if none has any. */
+    /** Stores a report that names no payment. Returns the provider's payment ids that the dispute's other reports name, if any. */
     public static List<String> saveWithoutPayment(DSLContext sql, String provider, String account, Dispute dispute) {
         var noPayment = new Payment.ProviderRef(provider, account, NO_PAYMENT);
         save(sql, noPayment, dispute, false, findAll(sql, noPayment, dispute.id()));
@@ -134,7 +134,7 @@ public final class DisputeReports {
         return sql.fetch(DISPUTE_REPORTS, ofDispute(payment, disputeId));
     }
 
-    static Collection<Result<DisputeReportsRecord>> byDispute(DSLContext sql, PaymentsRecord payment) {
+    static Collection<Result<DisputeReportsRecord>> findGroupedByDispute(DSLContext sql, PaymentsRecord payment) {
         return sql.fetch(DISPUTE_REPORTS, PaymentTables.isPayment(DISPUTE_REPORTS, PaymentTables.providerRef(payment)))
                 .intoGroups(DISPUTE_REPORTS.DISPUTE_ID)
                 .values();
@@ -156,7 +156,7 @@ public final class DisputeReports {
 
     /** The newest report of each dispute of the payment that is open, and that operators have not closed. */
     public static List<DisputeReportsRecord> openReports(DSLContext sql, PaymentsRecord payment) {
-        return byDispute(sql, payment).stream()
+        return findGroupedByDispute(sql, payment).stream()
                 .filter(reports -> currentStatus(reports) == Status.OPEN)
                 .flatMap(List::stream)
                 .filter(report -> hasStatus(report, Status.OPEN) && !report.getClosed())
@@ -167,7 +167,7 @@ public final class DisputeReports {
         return report.getAmountMinor() == null ? null : new Money(report.getAmountMinor(), report.getCurrency());
     }
 
-    /** Open if the report "open" is newer than the reports "won" and "lost"; otherwise the status of the {@link #decidingReport}. */
+    /** OPEN if the dispute's OPEN report is newer than its WON and LOST reports; otherwise the status of the {@link #decidingReport}. */
     static Status currentStatus(List<DisputeReportsRecord> reports) {
         DisputeReportsRecord open = find(reports, Status.OPEN);
         boolean isNewest = open != null

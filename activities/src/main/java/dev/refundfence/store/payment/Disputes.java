@@ -49,7 +49,7 @@ public final class Disputes {
     }
 
     /**
-     * Stores a dispute's report under one provider id of a payment. Idempotent. Returns whether a registered payment was updated.
+     * Stores a report of a dispute, and applies it to the payment if that is registered. Idempotent. Returns whether it was applied.
      *
      * @param fromRead true if the report comes from reading the payment at the provider; false for a webhook
      */
@@ -83,9 +83,9 @@ public final class Disputes {
     }
 
     /**
-     * Applies the webhook of a loss for which a newer report is stored, as when we fetched the loss first. If the webhook has another
-     * amount, the provider is asked. If it has a new date, it may be a second loss, which lowers the balance even if operators dismissed
-     * the first.
+     * Applies the webhook of a loss for which a newer report is stored, as when we fetched the loss first. If it has another amount, the
+     * provider is asked. If it is later than all earlier webhooks of the loss, it may be a second loss, which lowers the balance even if
+     * operators dismissed the first. Returns whether the dispute's outflow has changed.
      */
     private static boolean applyLateLossEvent(
             LockedPayment payment, Dispute event, List<DisputeReportsRecord> reports) {
@@ -100,11 +100,11 @@ public final class Disputes {
                                         .isNull()
                                         .or(DISPUTE_REPORTS.EVENT_AT.lt(event.reportedAt())))
                                 .execute();
-        boolean booked = hasStatus(decidingReport(reports), Status.LOST) && updateOutflow(payment, reports, isNewEvent);
+        boolean changed = hasStatus(decidingReport(reports), Status.LOST) && updateOutflow(payment, reports, isNewEvent);
         if (isLossOfAnotherAmount(event, reports)) {
             PaymentReads.request(payment);
         }
-        return booked;
+        return changed;
     }
 
     /**
@@ -149,7 +149,7 @@ public final class Disputes {
         payment.row.setMarkedDisputed(disputed);
     }
 
-    /** Closes an open dispute by the decision of two operators, until the provider reports it again. Changes no outflow. */
+    /** Closes an open dispute by the decision of two operators, until the provider reports it again. Leaves the balance as it is. */
     public static void close(LockedPayment payment, String disputeId) {
         payment.sql
                 .update(DISPUTE_REPORTS)
@@ -210,7 +210,7 @@ public final class Disputes {
         return true;
     }
 
-    /** Moves a chargeback that the provider had not confirmed, if the provider now names another payment than a settlement file did. */
+    /** Moves an unconfirmed chargeback from the payment that a settlement file named to the one that the provider now names. */
     private static void moveOutflowOffWrongPayment(DSLContext sql, Payment.ProviderRef at, Dispute dispute) {
         OutflowsRecord row = sql.fetchOne(
                 OUTFLOWS,
@@ -242,12 +242,12 @@ public final class Disputes {
 
         updateDisputeOpen(payment);
 
-        boolean moved = false;
+        boolean outflowChanged = false;
         if (hasStatus(decidingReport(reports), dispute.status())) {
             // Operators may have confirmed a loss although the provider reported a win. So a fetched win is applied
             // again, even if the stored status is "won" already.
             boolean isFreshReport = dispute.status() != Status.OPEN && (changed || !fromRead || status == Status.WON);
-            moved = updateOutflow(payment, reports, isFreshReport);
+            outflowChanged = updateOutflow(payment, reports, isFreshReport);
         }
         boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !fromRead));
         if (isWin) {
@@ -256,11 +256,11 @@ public final class Disputes {
         }
         // If a win or a loss has changed, ask the provider again, because the order of reports is uncertain: webhooks
         // and our calls are dated by different clocks, and a slow reply can be older than a webhook.
-        boolean changesResult = (changed || moved)
+        boolean changesResult = (changed || outflowChanged)
                 && !earlier.isEmpty()
                 && (fromRead || !hasStatus(decidingReport(earlier), Status.OPEN));
-        // A win that raises the balance is checked too: it may be older than a second chargeback in a settlement file.
-        boolean raisesBalance = moved && status == Status.WON;
+        // Ask again after a win that raises the balance, too: the win may be older than a second chargeback in a settlement file.
+        boolean raisesBalance = outflowChanged && status == Status.WON;
         if (status != dispute.status()
                 || changesResult
                 || raisesBalance
@@ -270,7 +270,7 @@ public final class Disputes {
     }
 
     private static boolean hasWinOrLossFromProviderOrFile(DSLContext sql, PaymentsRecord payment) {
-        return DisputeReports.byDispute(sql, payment).stream().anyMatch(reports -> currentStatus(reports) == Status.WON)
+        return DisputeReports.findGroupedByDispute(sql, payment).stream().anyMatch(reports -> currentStatus(reports) == Status.WON)
                 || sql.fetchExists(
                         OUTFLOWS,
                         Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()),
@@ -291,7 +291,7 @@ public final class Disputes {
                 boolean raisesBalance =
                         updateOutflow(payment, reports, false) && hasStatus(decidingReport(reports), Status.WON);
                 boolean changesResult = find(reports, Status.WON) != null && find(reports, Status.LOST) != null;
-                // Ask the provider about every win or loss. If it is uncertain, sends stop until the answer has come.
+                // Ask the provider about every win or loss. If it raises the balance or reports conflict, sends stop meanwhile.
                 if (raisesBalance || changesResult || DisputeReports.isResultAmbiguous(reports)) {
                     PaymentReads.request(payment);
                 } else if (!hasStatus(decidingReport(reports), Status.OPEN)) {
@@ -320,9 +320,9 @@ public final class Disputes {
         PaymentsRecord payment = locked.row;
         DisputeReportsRecord deciding = decidingReport(reports);
         String reference = deciding.getDisputeId();
-        Condition itsOutflow = Outflows.hasReference(
+        Condition disputeOutflow = Outflows.hasReference(
                 payment.getProvider(), payment.getProviderAccount(), Outflow.Kind.DISPUTE, reference);
-        if (!hasStatus(deciding, Status.LOST) && !sql.fetchExists(OUTFLOWS, itsOutflow)) {
+        if (!hasStatus(deciding, Status.LOST) && !sql.fetchExists(OUTFLOWS, disputeOutflow)) {
             return false;
         }
         Origin origin = locked.origin(Outflow.Source.EVENT, Origin.Grade.LATEST_PROOF, false);
@@ -331,10 +331,10 @@ public final class Disputes {
         Outflow was = outflow.outflow();
         Instant decidedAt =
                 was.lowersBalance() ? was.confirmedAt() : outflow.row().getReversedAt();
-        boolean isLater = decidedAt != null && reportedOrReceivedAt(deciding).isAfter(decidedAt);
+        boolean isAfterDecision = decidedAt != null && reportedOrReceivedAt(deciding).isAfter(decidedAt);
         boolean isOtherAmount = amount != null && !amount.equals(was.amount());
         if (was.status().overruled()
-                && (hasStatus(deciding, Status.LOST) ? isFreshReport || isOtherAmount : isFreshReport && isLater)) {
+                && (hasStatus(deciding, Status.LOST) ? isFreshReport || isOtherAmount : isFreshReport && isAfterDecision)) {
             outflow.setStatus(new OutflowStatus(
                     was.state(), was.status().proven(), false, was.status().openHint()));
         }

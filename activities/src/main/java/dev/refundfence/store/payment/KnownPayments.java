@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** Finds registered payments. While an uploaded file is validated, it also finds the payments that its earlier lines will register. */
 public interface KnownPayments {
-    /** The payment may be any caller's. */
+    /** Finds a payment by its id at the provider, whichever caller has registered it. */
     Optional<StoredPayment> find(Payment.ProviderRef at);
 
     Optional<StoredPayment> find(Caller caller, String paymentId);

@@ -109,7 +109,7 @@ public final class LockedOutflow {
         row.setConfirmedAt(now);
         row.setBookedAt(now);
         List<@Nullable Object> values = new ArrayList<>();
-        String text = "INSERT INTO outflows" + PlainSql.assignments(values, row)
+        String text = "INSERT INTO outflows" + PlainSql.buildSetClause(values, row)
                 + " ON DUPLICATE KEY UPDATE attempt = attempt + 1";
         payment.books(job.getId());
         // The server counts an inserted row as one and a changed row as two.
@@ -202,7 +202,7 @@ public final class LockedOutflow {
         return true;
     }
 
-    /** Has the provider asked about the outflow once more, because its last answer may be out of date. */
+    /** Requests another look-up of the outflow at the provider, because the provider's last answer may be out of date. */
     public void requestLookUp(Origin origin) {
         setStatusAfterHint(outflow().status().afterHint(Status.PENDING, false, origin.failureIsFinal(), now));
     }
@@ -217,14 +217,13 @@ public final class LockedOutflow {
         boolean onlyFromFileOrOperator = outflow().source().isRefutable() && !row.getOverruled();
         boolean namesPayment = job != null || !report.providerPaymentIds().isEmpty();
         boolean corrects = fromProvider && onlyFromFileOrOperator && namesPayment;
-        // A report that names only one of our refunds does not move an outflow that the provider put on another
-        // payment.
+        // A report that names our refund but no payment does not move an outflow that the provider put on another payment.
         boolean staysOnItsPayment = job != null
                 && report.providerPaymentIds().isEmpty()
                 && !onlyFromFileOrOperator
                 && row.getCaller() != null
                 && !paymentKey(row).equals(List.of(job.getCaller(), job.getPaymentId()));
-        // A line with only one of the two known payment ids must not erase the other, which may be registered later.
+        // A settlement line with only one of the payment's two provider ids must not erase the other, which may be registered later.
         boolean addsNoId = job == null
                 && row.getCaller() == null
                 && Outflows.paymentIds(row).containsAll(report.providerPaymentIds());
@@ -232,10 +231,10 @@ public final class LockedOutflow {
                 ? providerMaySetPayment(report)
                 : !addsNoId && fileMaySetPayment(report, onlyFromFileOrOperator);
         if (namesPayment && !staysOnItsPayment && maySetPayment) {
-            boolean idsDecide = fromProvider
+            boolean preferPaymentIds = fromProvider
                     && job != null
-                    && Outflows.namesAnotherPayment(sql, row, report, job.getCaller(), job.getPaymentId());
-            linkToPayment(report.providerPaymentIds(), job, idsDecide);
+                    && Outflows.namesAnotherRegisteredPayment(sql, row, report, job.getCaller(), job.getPaymentId());
+            linkToPayment(report.providerPaymentIds(), job, preferPaymentIds);
         }
         boolean correctsOperators = fromProvider && row.getOverruled();
         corrects |= correctsOperators && !paymentKey(rowAsLocked).equals(paymentKey(row));
@@ -257,13 +256,13 @@ public final class LockedOutflow {
 
     /**
      * Whether an unchecked webhook or list may change the outflow's payment. An outflow that operators have confirmed moves only to another
-     * registered payment: they may have entered the id of that payment's refund, which must then lower its balance and stop its sends.
+     * registered payment: they may have entered the id of a refund of that other payment, whose balance must then fall and sends stop.
      */
     private boolean providerMaySetPayment(ReportedRefund report) {
         return !row.getOverruled()
                 || !outflow().lowersBalance()
                 || (row.getCaller() != null
-                        && Outflows.namesAnotherPayment(sql, row, report, row.getCaller(), row.getPaymentId()));
+                        && Outflows.namesAnotherRegisteredPayment(sql, row, report, row.getCaller(), row.getPaymentId()));
     }
 
     /**
@@ -279,10 +278,10 @@ public final class LockedOutflow {
                         && Outflows.paymentIds(row).isEmpty());
     }
 
-    /** Links the outflow to {@code job}, or else to the payment with these ids. If they disagree, {@code idsDecide} prefers the ids. */
-    private void linkToPayment(List<String> paymentIds, @Nullable RefundJobsRecord job, boolean idsDecide) {
+    /** Links the outflow to {@code job}, or else to the payment with these ids. If both are given and disagree, the flag decides. */
+    private void linkToPayment(List<String> paymentIds, @Nullable RefundJobsRecord job, boolean preferPaymentIds) {
         boolean onItsPayment = job != null
-                && (!idsDecide
+                && (!preferPaymentIds
                         || paymentIds.isEmpty()
                         || paymentIds.contains(LockedPayment.lockExisting(sql, job.getCaller(), job.getPaymentId())
                                 .row
@@ -320,7 +319,7 @@ public final class LockedOutflow {
         }
     }
 
-    /** For a payment whose provider id is being corrected. Whichever payment is later registered under the old id gets the outflow. */
+    /** Takes the outflow off a payment whose provider id is being corrected. A payment later registered under this old id gets it. */
     void detachFromPayment(String providerPaymentId) {
         if (row.getProviderPaymentId() == null) {
             row.setProviderPaymentId(providerPaymentId);
@@ -340,8 +339,8 @@ public final class LockedOutflow {
         }
         linkToRefund(job);
         row.setAssigned(true);
-        // Operators may have decided (both_owed) that the customer is owed this outflow and the refund separately. A
-        // new counted_at cancels that decision.
+        // Operators may have decided (both_owed) that the customer is owed this outflow and the refund separately. Such a
+        // decision applies only to money that was counted before it, so a new counted_at cancels it.
         row.setCountedAt(now);
     }
 
@@ -385,7 +384,7 @@ public final class LockedOutflow {
         setStatus(status);
     }
 
-    /** Has the provider asked about the outflow periodically from now on, even after it has confirmed the outflow. */
+    /** From now on the outflow is looked up periodically, even after the provider has confirmed it. */
     public void startPolling() {
         row.setWatched(true);
         needsNewLookUp |= row.getNextLookUpAt() == null;
@@ -423,10 +422,10 @@ public final class LockedOutflow {
      */
     public boolean save() {
         Outflow was = Outflows.toOutflow(rowAsLocked);
-        // An outflow may lower the balance only long after we heard of it, so keep the earliest time it existed.
+        // We may hear of an outflow long before it lowers the balance, so remember the earliest time at which it is known to exist.
         if (was.kind() == Outflow.Kind.REFUND) {
             keepEarliestCreationTime(rowAsLocked.getHintedAt());
-            keepEarliestCreationTime(was.countedAt() == null ? Outflows.unexplainedSince(sql, row) : was.countedAt());
+            keepEarliestCreationTime(was.countedAt() == null ? Outflows.unexplainedAmountSince(sql, row) : was.countedAt());
         } else if (was.kind() == Outflow.Kind.TRANSFER) {
             keepEarliestCreationTime(was.countedAt());
         }
@@ -461,10 +460,10 @@ public final class LockedOutflow {
         if (was.isHistory() && was.lowersBalance() && (!is.lowersBalance() || isNew)) {
             row.setSource(Outflow.Source.CALLER.word());
         }
-        boolean wasIdle = rowAsLocked.getNextLookUpAt() == null && !was.status().isOverdue();
+        boolean hadNoLookUpScheduled = rowAsLocked.getNextLookUpAt() == null && !was.status().isOverdue();
         if (!is.needsLookUp() || !mayBelongToRegisteredPayment()) {
             row.setNextLookUpAt(null);
-        } else if (needsNewLookUp || moved || (wasIdle && (changed || !was.needsLookUp()))) {
+        } else if (needsNewLookUp || moved || (hadNoLookUpScheduled && (changed || !was.needsLookUp()))) {
             row.setNextLookUpAt(now);
         }
         // Raising attempt discards the result of a look-up that is under way, which may be older than this change.
@@ -472,17 +471,17 @@ public final class LockedOutflow {
             row.setAttempt(row.getAttempt() + 1);
         }
         if (!row.equals(rowAsLocked)) {
-            updatePayments(changed, moved);
+            updatePaymentBalances(changed, moved);
             row.update();
         }
-        OutsideEvents.publish(sql, rowAsLocked, row, moved, now);
+        OutsideMoneyEvents.publish(sql, rowAsLocked, row, moved, now);
         return changed;
     }
 
-    private void updatePayments(boolean changed, boolean moved) {
-        LockedPayment left = lockPayment(sql, rowAsLocked);
-        if (left != null && moved) {
-            left.markForRecount();
+    private void updatePaymentBalances(boolean changed, boolean moved) {
+        LockedPayment previous = lockPayment(sql, rowAsLocked);
+        if (previous != null && moved) {
+            previous.markForRecount();
         }
         LockedPayment payment = payment();
         if (payment == null) {
@@ -491,7 +490,7 @@ public final class LockedOutflow {
         Long pays = row.getJobId();
         if (!changed) {
             payment.invalidateBooks();
-        } else if (pays != null && (left == null || pays.equals(rowAsLocked.getJobId()))) {
+        } else if (pays != null && (previous == null || pays.equals(rowAsLocked.getJobId()))) {
             payment.applyRefundChange(pays, books -> books.with(outflow()));
         } else {
             payment.markForRecount();
@@ -509,7 +508,7 @@ public final class LockedOutflow {
         }
     }
 
-    /** Whether {@link #save} has left {@code attempt} as it was, so that the report changed no fact and caused no look-up. */
+    /** After {@link #save}: whether it changed no fact and requested no look-up. Either would have raised {@code attempt}. */
     public boolean isUnchanged() {
         return row.getAttempt().equals(rowAsLocked.getAttempt());
     }

@@ -46,7 +46,7 @@ public final class LockedPayment {
     /** The columns that a query must select first, so that {@link #fromLockedRow(DSLContext, ResultSet)} can read its rows. */
     public static final String COLUMNS = PlainSql.columns(PAYMENTS) + ", UTC_TIMESTAMP(6)";
 
-    // MySQL's error for NOWAIT. MariaDB reports a lock-wait time-out.
+    // The errors of FOR UPDATE NOWAIT on a locked row: 3572 in MySQL, and a lock-wait time-out in MariaDB.
     private static final Set<Integer> LOCK_BUSY_ERRORS = Set.of(3572, Transactions.LOCK_WAIT_TIMEOUT);
 
     public final DSLContext sql;
@@ -247,7 +247,7 @@ public final class LockedPayment {
         return any;
     }
 
-    static void setRegistration(PaymentsRecord row, Payment payment) {
+    static void copyRegistrationToRow(PaymentsRecord row, Payment payment) {
         row.setProvider(payment.providerRef().provider());
         row.setProviderAccount(payment.providerRef().account());
         row.setProviderPaymentId(payment.providerRef().providerPaymentId());
@@ -274,7 +274,7 @@ public final class LockedPayment {
             TransactionLocks.of(sql).held.remove(providerRef());
             TransactionLocks.of(sql).held.put(payment.providerRef(), this);
         }
-        setRegistration(row, payment);
+        copyRegistrationToRow(row, payment);
         markForRecount();
         flush();
         if (moves) {
@@ -303,26 +303,26 @@ public final class LockedPayment {
 
     /** As {@link #books()}, but this refund is listed individually. */
     public PaymentBooks books(long refundId) {
-        return books == null || books.find(refundId) == null ? loadBooks(refundId) : books;
+        return books == null || books.findRefund(refundId) == null ? loadBooks(refundId) : books;
     }
 
     /** As {@link #books()}, but every refund is listed individually. */
     public PaymentBooks allBooks() {
-        return canUseSummedBooks() ? PaymentTables.readBooks(sql, row) : books();
+        return canLoadRefundsAsSum() ? PaymentTables.readBooks(sql, row) : books();
     }
 
     private PaymentBooks loadBooks(@Nullable Long refundId) {
-        books = canUseSummedBooks() ? PaymentTables.summedBooks(sql, row, refundId) : PaymentTables.readBooks(sql, row);
+        books = canLoadRefundsAsSum() ? PaymentTables.summedBooks(sql, row, refundId) : PaymentTables.readBooks(sql, row);
         return books;
     }
 
-    private boolean canUseSummedBooks() {
+    private boolean canLoadRefundsAsSum() {
         return row.getPlain() && !needsRecount;
     }
 
-    /** Saves {@link #books} its query. Use it only if the payment has no other refund and no outflow. */
+    /** Builds the {@link #books} from this refund, to avoid a query. Use it only if the payment has no other refund and no outflow. */
     public void preloadOnlyRefund(PaymentBooks.Refund stored) {
-        if (books == null && canUseSummedBooks()) {
+        if (books == null && canLoadRefundsAsSum()) {
             books = PaymentTables.summedBooks(row, List.of(stored), List.of());
         }
     }
@@ -337,7 +337,7 @@ public final class LockedPayment {
      * may have to be read as they were.
      */
     public void applyRefundChange(long refundId, UnaryOperator<PaymentBooks> change) {
-        PaymentBooks after = canUseSummedBooks() ? change.apply(books(refundId)) : null;
+        PaymentBooks after = canLoadRefundsAsSum() ? change.apply(books(refundId)) : null;
         if (after != null && after.isPlain()) {
             books = after;
             PaymentTables.setBalance(row, after);
@@ -346,7 +346,7 @@ public final class LockedPayment {
         }
     }
 
-    /** Has the balance and cases recomputed from all rows before the commit, for changes beyond {@link #applyRefundChange}. */
+    /** Makes {@link #flush} recompute the balance and cases from all rows. For changes that {@link #applyRefundChange} cannot apply. */
     public void markForRecount() {
         needsRecount = true;
         books = null;
@@ -393,7 +393,7 @@ public final class LockedPayment {
         if (row.touched()) {
             List<@Nullable Object> values = new ArrayList<>();
             String text =
-                    "UPDATE payments" + PlainSql.assignments(values, row) + " WHERE caller = ? AND payment_id = ?";
+                    "UPDATE payments" + PlainSql.buildSetClause(values, row) + " WHERE caller = ? AND payment_id = ?";
             Collections.addAll(values, row.getCaller(), row.getPaymentId());
             PlainSql.execute(sql, text, values.toArray());
             row.touched(false);

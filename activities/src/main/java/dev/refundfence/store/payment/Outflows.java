@@ -69,7 +69,7 @@ public final class Outflows {
      */
     public static @Nullable OutflowsRecord newestRefundNotSentByUs(
             DSLContext sql, String provider, String account, Instant since) {
-        // Two statements, so that each reads one range of the index.
+        // One statement for unassigned outflows and one for assigned ones, so that each reads one range of the index.
         return Stream.of(OUTFLOWS.ASSIGNED.eq(false).and(OUTFLOWS.JOB_ID.isNull()), OUTFLOWS.ASSIGNED.eq(true))
                 .flatMap(outside -> Stream.ofNullable(newestConfirmedRefund(sql, provider, account, outside, since)))
                 .max(Comparator.comparing(OutflowsRecord::getConfirmedAt))
@@ -100,7 +100,7 @@ public final class Outflows {
                 || !toOutflow(row).source().isRefutable();
     }
 
-    static boolean namesAnotherPayment(
+    static boolean namesAnotherRegisteredPayment(
             DSLContext sql, OutflowsRecord row, ReportedRefund report, String caller, String paymentId) {
         return sql.fetchExists(
                 PAYMENTS,
@@ -111,7 +111,7 @@ public final class Outflows {
     }
 
     /** For a refund that we did not send: since when its payment has an unexplained amount, which may be that refund. Null if none. */
-    static @Nullable Instant unexplainedSince(DSLContext sql, OutflowsRecord row) {
+    static @Nullable Instant unexplainedAmountSince(DSLContext sql, OutflowsRecord row) {
         return row.getJobId() != null || row.getCaller() == null
                 ? null
                 : sql.fetchValue(
@@ -216,7 +216,7 @@ public final class Outflows {
                     Math.min(locked.books().unexplainedMinor(total.minor()), Money.MAX_MINOR), total.currency());
         }
         // Our records cover the provider's total, but a refund may have come back: the total is then lower than ours,
-        // or a new refund has made up the difference. Only its list of refunds can tell.
+        // or a new refund has made up the difference. Only the provider's list of refunds can tell.
         if (unexplained != null && unexplained.minor() == 0) {
             PaymentReads.request(locked);
             return true;
@@ -317,8 +317,8 @@ public final class Outflows {
                 || (was.amount() != null && was.amount().minor() < unexplained.minor())) {
             outflow.setAmount(unexplained);
         }
-        // All reports with this reference share one row. If operators dismissed an earlier report, this one must still
-        // lower the balance.
+        // All reports with this reference share one row. Start from a fresh status if that row is reversed, so that this report
+        // lowers the balance even if operators dismissed an earlier one.
         OutflowStatus status = was.lowersBalance() ? was.status() : OutflowStatus.NONE;
         outflow.setStatusAfterHint(status.afterHint(Status.UNKNOWN, false, true, outflow.now()));
         outflow.save();

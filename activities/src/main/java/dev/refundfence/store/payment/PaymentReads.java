@@ -116,7 +116,7 @@ public final class PaymentReads {
     }
 
     /** Undoes {@link #request}, so that the payment's refunds can be sent again. */
-    public static void endRequest(LockedPayment payment) {
+    public static void endReadRequest(LockedPayment payment) {
         if (payment.sql
                         .deleteFrom(READ_REQUESTS)
                         .where(PaymentTables.isPayment(READ_REQUESTS, payment.providerRef()))
@@ -126,8 +126,8 @@ public final class PaymentReads {
         }
     }
 
-    static PaymentBooks.ReadState requestState(DSLContext sql, PaymentsRecord payment) {
-        // Every request raises read_version, so a payment with version 0 needs no query.
+    static PaymentBooks.ReadState readRequestState(DSLContext sql, PaymentsRecord payment) {
+        // Requesting a read raises read_version, so a payment with version 0 has no read request and needs no query.
         Boolean overdue = payment.getReadVersion() == 0
                 ? null
                 : sql.fetchValue(
@@ -139,10 +139,10 @@ public final class PaymentReads {
         return overdue ? PaymentBooks.ReadState.OVERDUE : PaymentBooks.ReadState.AWAITED;
     }
 
-    /** A read that is under way. {@code version} and {@code leaseUntil} are the payment's read version and due time as the claim left them. */
+    /** A read that is under way. {@code version}: the payment's read version at the claim. {@code leaseUntil}: when it is due again. */
     public record Claim(Payment payment, long version, Instant leaseUntil) {}
 
-    /** Empty if the read is no longer due, or if the provider offers no such call; operators are then asked about an open request. */
+    /** Empty if no read is due, or if the provider offers no such call. In the second case a {@link #request} goes to operators. */
     public Optional<Claim> claim(String caller, String paymentId, ProviderContract contract) {
         return transactions.write(sql -> {
             LockedPayment payment = LockedPayment.lockExisting(sql, caller, paymentId);
@@ -151,20 +151,20 @@ public final class PaymentReads {
             if (row.getReadDueAt() == null || row.getReadDueAt().isAfter(now)) {
                 return Optional.empty();
             }
-            // A provider that only lists refunds cannot show disputes. So it is read for an open request, but not to
-            // poll a dispute.
+            // A provider that only lists refunds cannot show disputes. So it is read if a requested read is
+            // stopping the payment's sends, but not to poll a dispute.
             if (!contract.capabilities().readsPayment()
-                    && (!contract.showsOutflows() || requestState(sql, row) == PaymentBooks.ReadState.NOT_NEEDED)) {
+                    && (!contract.canReadRefundsOfPayment() || readRequestState(sql, row) == PaymentBooks.ReadState.NOT_NEEDED)) {
                 row.setReadDueAt(null);
                 markRequestOverdue(payment);
                 return Optional.empty();
             }
-            row.setReadDueAt(now.plus(Collections.max(List.of(lease, contract.longestCall()))));
+            row.setReadDueAt(now.plus(Collections.max(List.of(lease, contract.longestCallTimeout()))));
             return Optional.of(new Claim(PaymentTables.toPayment(row), row.getReadVersion(), row.getReadDueAt()));
         });
     }
 
-    /** Ends a read whose refunds and disputes are stored already, and schedules the next one if any is needed. */
+    /** Call it after storing a read's findings. Resumes sends if the read is current and explains all money. May schedule another. */
     public void finish(Claim claim, PaymentRead read, ProviderContract contract) {
         transactions.write(sql -> {
             LockedPayment payment = LockedPayment.lock(sql, claim.payment().providerRef());
@@ -176,7 +176,7 @@ public final class PaymentReads {
                     && shown.coverage() != PaymentRead.RefundCoverage.EXPLAINED) {
                 recordUnlistedAmount(payment, shown.hint());
             } else if (read instanceof PaymentRead.Described && payment.row.getReadVersion() == claim.version()) {
-                endRequest(payment);
+                endReadRequest(payment);
             }
             Instant now = DatabaseClock.read(sql);
             Instant requestedAt = sql.fetchValue(

@@ -52,9 +52,9 @@ public final class PaymentTables {
     private static final Field<Boolean> NO_SEND_EXECUTED = aggregateOfSends(
                     "MIN(COALESCE(outcome, '') IN ('not_sent', 'declined'))", SQLDataType.BOOLEAN)
             .as("turned_away");
-    private static final Field<Boolean> SENT_WITHOUT_KEY =
+    private static final Field<Boolean> SENT_WITHOUT_IDEMPOTENCY_KEY =
             aggregateOfSends("COUNT(refunded_minor) > 0", SQLDataType.BOOLEAN).as("took_turn");
-    private static final Field<Instant> LAST_UNANSWERED_AT = aggregateOfSends(
+    private static final Field<Instant> LAST_UNANSWERED_SEND_AT = aggregateOfSends(
                     "MAX(IF(COALESCE(outcome, 'unknown') = 'unknown', called_at, NULL))",
                     REFUND_JOBS.CREATED_AT.getDataType())
             .as("last_unanswered_at");
@@ -62,8 +62,8 @@ public final class PaymentTables {
     private static final List<Field<?>> REFUND_COLUMNS = List.of(
             NEWEST_REFUND_SHOWN_TO_APPROVER,
             NO_SEND_EXECUTED,
-            SENT_WITHOUT_KEY,
-            LAST_UNANSWERED_AT,
+            SENT_WITHOUT_IDEMPOTENCY_KEY,
+            LAST_UNANSWERED_SEND_AT,
             REFUND_JOBS.ID,
             REFUND_JOBS.PAYMENT_ID,
             REFUND_JOBS.OPERATION_KEY,
@@ -107,7 +107,7 @@ public final class PaymentTables {
         var row = new PaymentsRecord();
         row.setCaller(payment.caller().value());
         row.setPaymentId(payment.paymentId());
-        LockedPayment.setRegistration(row, payment);
+        LockedPayment.copyRegistrationToRow(row, payment);
         row.setReservedMinor(0L);
         row.setRefundedMinor(0L);
         row.setOutsideMinor(0L);
@@ -150,7 +150,7 @@ public final class PaymentTables {
     }
 
     /** The minor units that the payment's refunds reserve while they await an approval. */
-    public static long minorAwaitingApproval(DSLContext sql, PaymentsRecord payment) {
+    public static long sumAwaitingApprovalMinor(DSLContext sql, PaymentsRecord payment) {
         return sql.select(DSL.coalesce(DSL.sum(REFUND_JOBS.AMOUNT_MINOR), BigDecimal.ZERO))
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(refundsOf(payment))
@@ -164,7 +164,7 @@ public final class PaymentTables {
     }
 
     /** The sum of the payment's open and succeeded refunds that need no approval, in minor units. */
-    public static long minorWithoutApproval(DSLContext sql, PaymentsRecord payment) {
+    public static long sumNeedingNoApprovalMinor(DSLContext sql, PaymentsRecord payment) {
         return Objects.requireNonNull(PlainSql.query(
                 sql,
                 "SELECT COALESCE(SUM(amount_minor), 0) FROM refund_jobs FORCE INDEX (ix_refund_jobs_payment) WHERE caller = ?"
@@ -176,7 +176,7 @@ public final class PaymentTables {
 
     /** Changes the row only in memory. */
     public static void setBalance(PaymentsRecord payment, PaymentBooks books) {
-        PaymentBooks.Sums sums = books.sums();
+        PaymentBooks.BalanceBreakdown sums = books.balance();
         payment.setReservedMinor(sums.reserved());
         payment.setRefundedMinor(sums.refunded());
         payment.setOutsideMinor(sums.outside());
@@ -209,13 +209,13 @@ public final class PaymentTables {
         return summedBooks(payment, refunds, outflows);
     }
 
-    // Skips suspect_answers, the operators' decisions on possible double payments, because such a payment has none.
+    // Omits operators' decisions on possible double payments (suspect_answers): a payment with only ordinary refunds needs none.
     static PaymentBooks summedBooks(PaymentsRecord payment, List<PaymentBooks.Refund> refunds, List<Outflow> outflows) {
-        return readBooks(payment, refunds, outflows, List.of(), PaymentBooks.ReadState.NOT_NEEDED)
+        return toBooks(payment, refunds, outflows, List.of(), PaymentBooks.ReadState.NOT_NEEDED)
                 .withStoredBalance(payment.getReservedMinor(), payment.getRefundedMinor());
     }
 
-    private static PaymentBooks readBooks(
+    private static PaymentBooks toBooks(
             PaymentsRecord payment,
             List<PaymentBooks.Refund> refunds,
             List<Outflow> outflows,
@@ -259,12 +259,12 @@ public final class PaymentTables {
         return payments.stream()
                 .collect(Collectors.toMap(
                         PaymentsRecord::getPaymentId,
-                        payment -> readBooks(
+                        payment -> toBooks(
                                 payment,
                                 refunds.getOrDefault(payment.getPaymentId(), List.of()),
                                 outflows.getOrDefault(payment.getPaymentId(), List.of()),
                                 answers.getOrDefault(payment.getPaymentId(), List.of()),
-                                PaymentReads.requestState(sql, payment))));
+                                PaymentReads.readRequestState(sql, payment))));
     }
 
     /** What the provider paid for this refund, as we last reported it to the caller, even if it came back since; null if none. */
@@ -282,11 +282,11 @@ public final class PaymentTables {
                 row,
                 row.get(NEWEST_REFUND_SHOWN_TO_APPROVER),
                 Boolean.TRUE.equals(row.get(NO_SEND_EXECUTED)),
-                row.get(SENT_WITHOUT_KEY),
-                row.get(LAST_UNANSWERED_AT));
+                row.get(SENT_WITHOUT_IDEMPOTENCY_KEY),
+                row.get(LAST_UNANSWERED_SEND_AT));
     }
 
-    /** A row of {@code refund_jobs} as the books have it. {@link PaymentBooks.Refund} explains the other parameters. */
+    /** Converts a row of {@code refund_jobs}. {@link PaymentBooks.Refund} explains the other parameters. */
     // Column by column, because Record.into(REFUND_JOBS) searches slowly for every column that was not selected.
     public static PaymentBooks.Refund toRefund(
             Record row,

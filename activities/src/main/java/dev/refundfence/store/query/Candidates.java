@@ -43,7 +43,7 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
     static final Field<Long> ID = DSL.field(DSL.name("candidates", "id"), Long.class);
     static final Field<Instant> AT = DSL.field(DSL.name("candidates", "at"), OUTFLOWS.BOOKED_AT.getDataType());
 
-    /** {@code table} is named {@code candidates}, with the columns {@link #ID} and {@link #AT}. {@code last}: null if no window follows. */
+    /** {@code table} has the columns {@link #ID} and {@link #AT}. {@code last}: the window's oldest row; null if no window follows. */
     record Window(Table<?> table, @Nullable PageCursor last) {}
 
     /** A range of one index. Either the index orders its rows by time, or they are few enough to sort. */
@@ -110,31 +110,31 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
                 .toList();
     }
 
-    /** The window that follows {@code after}; the first one for null. */
+    /** The next window of refunds older than {@code after}; the newest window if {@code after} is null. */
     Window window(DSLContext sql, @Nullable PageCursor after) {
         Condition rest = period.and(PageCursor.olderThan(after, time, id));
         PageCursor last = ranges.stream()
                 .flatMap(range ->
                         sql
-                                .fetch(rows(range, rest)
+                                .fetch(selectTimeAndId(range, rest)
                                         .orderBy(time.desc(), id.desc())
                                         .limit(1)
                                         .offset(size))
                                 .stream())
                 .map(Records.mapping(PageCursor::new))
-                .max(Comparator.comparing(PageCursor::since).thenComparingLong(PageCursor::id))
+                .max(Comparator.comparing(PageCursor::sortTime).thenComparingLong(PageCursor::id))
                 .orElse(null);
-        PageCursor beyond = last == null ? null : new PageCursor(last.since(), last.id() - 1);
+        PageCursor beyond = last == null ? null : new PageCursor(last.sortTime(), last.id() - 1);
         Table<?> table = ranges.stream()
                 .<Select<Record2<Instant, Long>>>map(
-                        range -> rows(range, rest.and(PageCursor.newerThan(beyond, time, id))))
+                        range -> selectTimeAndId(range, rest.and(PageCursor.newerThan(beyond, time, id))))
                 .reduce(Select::union)
                 .orElseThrow()
                 .asTable("candidates");
         return new Window(table, last);
     }
 
-    private SelectConditionStep<Record2<Instant, Long>> rows(Range range, Condition part) {
+    private SelectConditionStep<Record2<Instant, Long>> selectTimeAndId(Range range, Condition part) {
         return DSL.select(time.as("at"), id.as("id")).from(range.index()).where(range.condition(), part);
     }
 }

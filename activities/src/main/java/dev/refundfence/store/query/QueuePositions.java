@@ -37,11 +37,11 @@ public record QueuePositions(Transactions transactions, Function<String, @Nullab
      * A refund's place among its caller's single or bulk refunds at the same provider account, or among those of its batch.
      *
      * @param position 1 for the next to be sent; at most {@link #MAX_POSITION}
-     * @param expectedSendAt an estimate, by the database's clock; null if sends are paused, if the provider is not configured, or at {@link #MAX_POSITION}
+     * @param expectedSendAt by the database's clock; null if sends are paused, the provider is not configured, or at {@link #MAX_POSITION}
      */
     public record QueuePosition(long position, @Nullable Instant expectedSendAt) {
 
-        /** Exists because the operators' web page reads the constant through this method. */
+        /** Returns {@link #MAX_POSITION}, for the template of the operators' web page. */
         public int maxPosition() {
             return MAX_POSITION;
         }

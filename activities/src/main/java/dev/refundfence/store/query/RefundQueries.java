@@ -88,8 +88,8 @@ public record RefundQueries(Transactions transactions) {
         });
     }
 
-    /** The payment's refunds that are paid or may still be paid. Order: amount equal to {@code firstMinor}, then closed, then largest. */
-    public List<RefundDetails.Refund> paidOrOpen(Caller caller, String paymentId, long firstMinor, int limit) {
+    /** The payment's refunds that are paid or may still be paid. First those of {@code preferredMinor}, then closed, then largest. */
+    public List<RefundDetails.Refund> paidOrOpen(Caller caller, String paymentId, long preferredMinor, int limit) {
         return transactions.read(sql -> {
             PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);
             if (payment == null) {
@@ -102,7 +102,7 @@ public record RefundQueries(Transactions transactions) {
                     .from(REFUND_JOBS.forceIndex("PRIMARY"))
                     .where(REFUND_JOBS.ID.in(ids))
                     .orderBy(
-                            DSL.field(REFUND_JOBS.AMOUNT_MINOR.ne(firstMinor)),
+                            DSL.field(REFUND_JOBS.AMOUNT_MINOR.ne(preferredMinor)),
                             DSL.field(REFUND_JOBS.CLOSED_AT.isNull()),
                             REFUND_JOBS.AMOUNT_MINOR.desc(),
                             REFUND_JOBS.ID.desc())
@@ -118,7 +118,7 @@ public record RefundQueries(Transactions transactions) {
         var transitions = transitions(sql, jobId);
         var resolutions = resolutions(sql, REVIEW_RESOLUTIONS.JOB_ID.eq(jobId));
         // Read the refund's row after the lists above. Otherwise the operators' page could show an old state beside the
-        // newest events, and would consider itself up to date.
+        // newest transitions, and would consider itself up to date.
         return new RefundDetails(
                 selectRefund(sql)
                         .from(REFUND_JOBS)

@@ -67,16 +67,16 @@ public record RefundSearch(Transactions transactions) {
 
     /** At most {@code limit} matches. {@code after} is null for the first page. */
     public Page page(RefundFilter filter, @Nullable PageCursor after, int limit) {
-        return transactions.read(sql -> Plan.of(sql, filter).page(sql, after, limit));
+        return transactions.read(sql -> SearchPlan.of(sql, filter).page(sql, after, limit));
     }
 
     /**
-     * The sums of all matches, by currency. Takes seconds for a million refunds, and is no snapshot.
+     * The sums of all matches, by currency and state. Takes seconds for a million refunds, which may change meanwhile.
      *
      * @param onlyIfQuick whether to return null if more refunds must be searched than one statement examines
      */
     public @Nullable List<Sum> sums(RefundFilter filter, boolean onlyIfQuick) {
-        Plan plan = transactions.read(sql -> Plan.of(sql, filter));
+        SearchPlan plan = transactions.read(sql -> SearchPlan.of(sql, filter));
         Map<String, Sum> sums = new TreeMap<>();
         PageCursor next = null;
         do {
@@ -93,9 +93,9 @@ public record RefundSearch(Transactions transactions) {
         return List.copyOf(sums.values());
     }
 
-    /** Passes each match to {@code reader}, newest first. No connection is held while it runs. This is no snapshot. */
+    /** Passes each match to {@code reader}, newest first. No connection is held while it runs, and refunds may change meanwhile. */
     public void forEach(RefundFilter filter, Consumer<RefundWithExtras> reader) {
-        Plan plan = transactions.read(sql -> Plan.of(sql, filter));
+        SearchPlan plan = transactions.read(sql -> SearchPlan.of(sql, filter));
         PageCursor next = null;
         do {
             PageCursor after = next;
@@ -106,12 +106,12 @@ public record RefundSearch(Transactions transactions) {
     }
 
     /** The payments whose id at the caller or at the provider is exactly {@code id}. */
-    public List<StoredPayment> payments(String id) {
+    public List<StoredPayment> paymentsWithId(String id) {
         return transactions.read(sql -> visiblePayments(sql, Set.of(id)));
     }
 
     /** The payments that {@link RefundFilter#text} finds: by an id in any case, or by the number at its end. */
-    public List<StoredPayment> paymentsLike(String text) {
+    public List<StoredPayment> paymentsMatchingText(String text) {
         return transactions.read(sql -> visiblePayments(sql, SearchText.possibleIds(sql, text)));
     }
 
@@ -133,8 +133,8 @@ public record RefundSearch(Transactions transactions) {
      * How one filter is searched. Each candidate is tested against {@code wanted}, the whole filter, so the choice of
      * candidates affects only the speed.
      */
-    private record Plan(Candidates candidates, Condition wanted) {
-        static Plan of(DSLContext sql, RefundFilter filter) {
+    private record SearchPlan(Candidates candidates, Condition wanted) {
+        static SearchPlan of(DSLContext sql, RefundFilter filter) {
             SearchText text = filter.text() == null ? null : SearchText.of(sql, filter.text());
             List<String> states =
                     filter.states().stream().map(RefundState::word).toList();
@@ -150,7 +150,7 @@ public record RefundSearch(Transactions transactions) {
                     equalIfGiven(REFUND_JOBS.PROVIDER_REFUND_ID, filter.ids().providerRefundId()),
                     bankReference == null
                             ? DSL.noCondition()
-                            : REFUND_JOBS.ID.in(sql.fetchValues(SearchText.withBankReference(bankReference))),
+                            : REFUND_JOBS.ID.in(sql.fetchValues(SearchText.selectRefundIdsByBankReference(bankReference))),
                     filter.ids().batchId() == null
                             ? DSL.noCondition()
                             : REFUND_JOBS.BATCH_ID.eq(filter.ids().batchId()),
@@ -161,7 +161,7 @@ public record RefundSearch(Transactions transactions) {
                             filter.paidOnly() ? REFUND_JOBS.CLOSED_AT : REFUND_JOBS.CREATED_AT,
                             filter.from(),
                             filter.until()));
-            return new Plan(Candidates.of(filter, text, wanted), wanted);
+            return new SearchPlan(Candidates.of(filter, text, wanted), wanted);
         }
 
         Page page(DSLContext sql, @Nullable PageCursor after, int limit) {

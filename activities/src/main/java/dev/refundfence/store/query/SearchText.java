@@ -52,7 +52,7 @@ record SearchText(List<Range> ranges, Condition matches) {
 
     static SearchText of(DSLContext sql, String text) {
         Set<String> ids = possibleIds(sql, text);
-        Condition named = REFUND_JOBS.ID.in(refundsWithId(sql, text, ids));
+        Condition named = REFUND_JOBS.ID.in(refundIdsMatching(sql, text, ids));
         List<Range> ranges = new ArrayList<>(List.of(new Range("PRIMARY", named)));
         List<Condition> matches = new ArrayList<>(List.of(named));
         for (PaymentsRecord payment : payments(sql, ids)) {
@@ -75,7 +75,7 @@ record SearchText(List<Range> ranges, Condition matches) {
      * is appended to the commonest prefixes among the newest refunds.
      */
     static Set<String> possibleIds(DSLContext sql, String text) {
-        Set<String> ids = spellingsIn(sql, PAYMENTS.PROVIDER_PAYMENT_ID, text);
+        Set<String> ids = caseVariantsIn(sql, PAYMENTS.PROVIDER_PAYMENT_ID, text);
         for (String caller : callers(sql)) {
             ids.addAll(
                     CaseInsensitiveLookup.findIgnoringCase(sql, PAYMENTS.PAYMENT_ID, PAYMENTS.CALLER.eq(caller), text));
@@ -120,8 +120,8 @@ record SearchText(List<Range> ranges, Condition matches) {
                 .fetch();
     }
 
-    // The unique keys of payments and refunds begin with the caller, so a search by id lists all callers' names to use
-    // those keys.
+    // The names of all callers. The unique indexes of payments and refunds begin with the caller, so a search by id can
+    // use them only if it lists every caller.
     static List<String> callers(DSLContext sql) {
         // One query for each caller, because SELECT DISTINCT would read the whole primary key in MariaDB.
         UnaryOperator<String> next = last -> sql.select(DSL.min(PAYMENTS.CALLER))
@@ -132,28 +132,28 @@ record SearchText(List<Range> ranges, Condition matches) {
         return Stream.iterate(next.apply(""), Objects::nonNull, next).toList();
     }
 
-    private static List<Long> refundsWithId(DSLContext sql, String text, Set<String> keys) {
+    private static List<Long> refundIdsMatching(DSLContext sql, String text, Set<String> keys) {
         // Banks print a reference with blanks between groups of digits, so it is also tried without them.
-        Set<String> references = spellingsIn(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, text);
-        references.addAll(spellingsIn(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, withoutBlanks(text)));
+        Set<String> references = caseVariantsIn(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, text);
+        references.addAll(caseVariantsIn(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, withoutBlanks(text)));
         Select<Record1<Long>> named = selectRefundIds(
                         REFUND_JOBS.CALLER.in(callers(sql)).and(REFUND_JOBS.OPERATION_KEY.in(keys)))
                 .union(selectRefundIds(
-                        REFUND_JOBS.PROVIDER_REFUND_ID.in(spellingsIn(sql, REFUND_JOBS.PROVIDER_REFUND_ID, text))))
-                .union(selectRefundIds(REFUND_JOBS.PROVIDER_KEY.in(spellingsIn(sql, REFUND_JOBS.PROVIDER_KEY, text))))
-                .union(withBankReference(references.toArray(String[]::new)));
+                        REFUND_JOBS.PROVIDER_REFUND_ID.in(caseVariantsIn(sql, REFUND_JOBS.PROVIDER_REFUND_ID, text))))
+                .union(selectRefundIds(REFUND_JOBS.PROVIDER_KEY.in(caseVariantsIn(sql, REFUND_JOBS.PROVIDER_KEY, text))))
+                .union(selectRefundIdsByBankReference(references.toArray(String[]::new)));
         return sql.fetch(named).map(Record1::value1);
     }
 
     /** The text, and the column's values that differ from it only in case. The column must begin an index. */
-    private static Set<String> spellingsIn(DSLContext sql, TableField<?, String> column, String text) {
+    private static Set<String> caseVariantsIn(DSLContext sql, TableField<?, String> column, String text) {
         Set<String> spellings = new HashSet<>(Set.of(text));
         spellings.addAll(CaseInsensitiveLookup.findIgnoringCase(sql, column, DSL.noCondition(), text));
         return spellings;
     }
 
     /** Selects the ids of the refunds for which the provider has reported one of these bank references. */
-    static Select<Record1<Long>> withBankReference(String... references) {
+    static Select<Record1<Long>> selectRefundIdsByBankReference(String... references) {
         return DSL.select(REFUND_JOBS.ID)
                 .from(PROVIDER_OBSERVATIONS)
                 .straightJoin(REFUND_JOBS)

@@ -39,7 +39,7 @@ public record WorkList(Transactions transactions) {
     /** The {@link OpenReview#cause} of a refund that the provider has refused or queued because the merchant's balance there is too low. */
     public static final String LOW_BALANCE = ReviewReason.INSUFFICIENT_BALANCE.word();
 
-    private static final Set<String> OTHER_LISTED_WAITS = Set.of(
+    private static final Set<String> LISTED_WAIT_REASONS = Set.of(
             WaitingRefunds.RETURNED,
             Reviews.HELD_APPROVAL,
             Waits.waitsForValue(HoldReason.DISPUTED),
@@ -60,7 +60,7 @@ public record WorkList(Transactions transactions) {
     /** The refunds of one cause in one currency. {@code minor}: their sum. */
     public record Total(String cause, String currency, int count, BigDecimal minor) {}
 
-    /** Ties are broken by age. */
+    /** The order of the inbox. Among equal entries, the longest waiting comes first. */
     public enum SortOrder {
         /** The longest waiting first. */
         AGE,
@@ -76,7 +76,7 @@ public record WorkList(Transactions transactions) {
             case MONEY -> List.of(CURRENCY, AMOUNT.desc(), SINCE, ID);
             case CAUSE -> List.of(CAUSE, SINCE, ID);
         };
-        return transactions.read(sql -> sql.selectFrom(Reviews.oldestOpenReviews(sql, OTHER_LISTED_WAITS, null, null))
+        return transactions.read(sql -> sql.selectFrom(Reviews.oldestOpenReviews(sql, LISTED_WAIT_REASONS, null, null))
                 .where(equalIfGiven(CAUSE, cause))
                 .orderBy(fields)
                 .limit(limit)
@@ -103,7 +103,7 @@ public record WorkList(Transactions transactions) {
     public @Nullable OpenReview find(RefundKey key) {
         return transactions
                 .read(sql -> Optional.ofNullable(Jobs.find(sql, key))
-                        .map(refund -> Reviews.openReviewsOf(refund, OTHER_LISTED_WAITS))
+                        .map(refund -> Reviews.openReviewsOf(refund, LISTED_WAIT_REASONS))
                         .flatMap(entries -> sql.selectFrom(entries).limit(1).fetchOptionalInto(OpenReview.class)))
                 .orElse(null);
     }
@@ -111,7 +111,7 @@ public record WorkList(Transactions transactions) {
     public List<Total> totals() {
         Field<String> cause = CAUSE.as("cause");
         return transactions.read(sql -> sql.select(cause, CURRENCY, DSL.count(), DSL.sum(AMOUNT))
-                .from(Reviews.oldestOpenReviews(sql, OTHER_LISTED_WAITS, null, null))
+                .from(Reviews.oldestOpenReviews(sql, LISTED_WAIT_REASONS, null, null))
                 .groupBy(cause, CURRENCY)
                 .orderBy(cause, CURRENCY)
                 .fetch(Records.mapping(Total::new)));

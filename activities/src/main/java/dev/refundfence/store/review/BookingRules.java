@@ -29,17 +29,17 @@ record BookingRules(DecisionFacts facts) {
      */
     boolean needsSecondOperator(Details details, OperatorPermissions permissions) {
         OutflowsRecord row = namedOutflow(details);
-        Money moved = details.moved(facts.requestedAmount());
+        Money moved = details.movedOrRequested(facts.requestedAmount());
         return row == null
                 || !facts.refundRow().getId().equals(row.getJobId())
                 || !Outflows.toOutflow(row).isConfirmed()
                 // The provider has not confirmed the outflow, and only a settlement file or an operator reported it.
                 || (row.getProven() == null && Outflows.toOutflow(row).source().isRefutable())
-                // We keep polling this outflow (watched), as we do once operators have decided on it or relied on it,
-                // and no decision of theirs overrules the provider now.
+                // We still poll the provider about this outflow (watched), for example because its success was only inferred
+                // from a refunded total, and operators have not set its state (overruled).
                 || (row.getWatched() && !row.getOverruled())
                 || !moved.equals(Outflows.toOutflow(row).amount())
-                || facts.books().outflowsOf(facts.refund()).stream().anyMatch(other -> other.id() != row.getId())
+                || facts.books().unreversedOutflowsOf(facts.refund()).stream().anyMatch(other -> other.id() != row.getId())
                 || facts.refund().refused()
                 || Outflows.toOutflow(row).status().proven() == ReportedRefund.Status.PENDING
                 || Holds.lacksApproval(facts.sql(), facts.refundRow(), facts.payment())
@@ -49,7 +49,7 @@ record BookingRules(DecisionFacts facts) {
     }
 
     /** The provider refund id and amount that an operator will probably enter: of the outflow that pays, or may have paid, the refund. */
-    Details likelyDetails() {
+    Details suggestedDetails() {
         Observation unclear = newestUnclearLookUp();
         if (unclear != null
                 && unclear.providerRefundId() != null
@@ -58,7 +58,7 @@ record BookingRules(DecisionFacts facts) {
         }
         return Stream.concat(
                         facts.outflowsPayingRefund(Kind.REFUND).stream(),
-                        facts.suspects().candidatePayouts().stream()
+                        facts.suspects().outflowsThatMayHavePaid().stream()
                                 .filter(outflow -> outflow.kind() == Kind.REFUND && outflow.paysRefundId() == null))
                 .findFirst()
                 .map(outflow -> outflow.amount() == null
@@ -117,7 +117,7 @@ record BookingRules(DecisionFacts facts) {
         }
         // Operators may replace the outflow's amount if the provider has not confirmed it, and they give moved_minor.
         boolean isReportedAmountFinal = outflow.status().proven() != null || details.movedMinor() == null;
-        return reported == null || !isReportedAmountFinal || reported.equals(details.moved(facts.requestedAmount()))
+        return reported == null || !isReportedAmountFinal || reported.equals(details.movedOrRequested(facts.requestedAmount()))
                 ? null
                 : new Refused(
                         Obstacle.MOVED_MINOR_INVALID,
@@ -131,7 +131,7 @@ record BookingRules(DecisionFacts facts) {
                 "the provider's refund of that id belongs to another refund or payment");
     }
 
-    /** Whether our own request made the provider's refund that the operator names. If its amount differs, a person may have made it. */
+    /** Whether our own send made the provider's refund that the operator names. If its amount differs, only our send's reply shows that. */
     boolean isResultOfOurSend(Details details) {
         return facts.outflowsPayingRefund(Kind.REFUND).stream()
                 .anyMatch(outflow -> outflow.reference().equals(details.providerRefundId())

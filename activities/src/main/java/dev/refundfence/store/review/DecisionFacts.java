@@ -66,20 +66,20 @@ record DecisionFacts(
     private static DecisionFacts read(
             DSLContext sql, PaymentsRecord payment, PaymentBooks books, @Nullable RefundHistory job) {
         ReviewResolutionsRecord newest = sql.selectFrom(REVIEW_RESOLUTIONS)
-                .where(isAbout(payment, job), REVIEW_RESOLUTIONS.RESOLUTION.ne(Resolution.SEND_WORD))
+                .where(resolutionsAbout(payment, job), REVIEW_RESOLUTIONS.RESOLUTION.ne(Resolution.SEND_WORD))
                 .orderBy(REVIEW_RESOLUTIONS.ID.desc())
                 .limit(1)
                 .fetchOne();
         return new DecisionFacts(sql, payment, books, Cases.findAll(sql, payment), job, newest);
     }
 
-    DecisionFacts readAgain() {
-        lockedPayment().flush();
-        return of(lockedPayment(), job);
+    DecisionFacts flushAndReadAgain() {
+        lockPayment().flush();
+        return of(lockPayment(), job);
     }
 
     /** Do not call this on facts from {@link #readWithoutLock}: those are for display, which must take no lock. */
-    LockedPayment lockedPayment() {
+    LockedPayment lockPayment() {
         return LockedPayment.lockExisting(sql, payment.getCaller(), payment.getPaymentId());
     }
 
@@ -87,11 +87,11 @@ record DecisionFacts(
         return Disputes.isDisputed(payment);
     }
 
-    Condition isAboutSameSubject() {
-        return isAbout(payment, job);
+    Condition resolutionsAboutSubject() {
+        return resolutionsAbout(payment, job);
     }
 
-    private static Condition isAbout(PaymentsRecord payment, @Nullable RefundHistory job) {
+    private static Condition resolutionsAbout(PaymentsRecord payment, @Nullable RefundHistory job) {
         return REVIEW_RESOLUTIONS
                 .CALLER
                 .eq(payment.getCaller())
@@ -122,7 +122,7 @@ record DecisionFacts(
 
     /** The outflows of this kind that pay the refund, except those that failed, came back or were dismissed. */
     List<Outflow> outflowsPayingRefund(Outflow.Kind kind) {
-        return books.outflowsOf(refund()).stream()
+        return books.unreversedOutflowsOf(refund()).stream()
                 .filter(outflow -> outflow.kind() == kind)
                 .toList();
     }
@@ -144,8 +144,8 @@ record DecisionFacts(
                 .orElse(null);
     }
 
-    /** Whether the refund that this question for operators is about has, by itself, paid the customer less than we told the caller. */
-    boolean isUnderpaid(CasesRecord named) {
+    /** Whether the case is about a refund whose own confirmed outflows paid the customer less than we told the caller. */
+    boolean isAboutUnderpaidRefund(CasesRecord named) {
         return named.getJobId() != null
                 && (books.shortfall(books.refund(named.getJobId()), List.of()) != 0
                         || CaseReason.NOT_PAID_AFTER_ALL.word().equals(named.getReason()));
@@ -179,9 +179,9 @@ record DecisionFacts(
 
     /** The money that a resolution with these details is about. Null if the outflow or the case that they name is gone. */
     @Nullable
-    Money amount(Proposal.Details details) {
+    Money amountAtStake(Proposal.Details details) {
         if (job != null) {
-            return details.moved(Jobs.amount(job.row()));
+            return details.movedOrRequested(Jobs.amount(job.row()));
         }
         Outflow outflow = outflow(details.outflow());
         if (outflow != null) {
@@ -197,7 +197,7 @@ record DecisionFacts(
         return minor == null ? null : new Money(minor, payment.getCurrency());
     }
 
-    private List<Outflow> outflows() {
+    private List<Outflow> outflowsOfSubject() {
         return books.outflows().stream()
                 .filter(outflow -> job == null || job.row().getId().equals(outflow.paysRefundId()))
                 .toList();
@@ -208,7 +208,7 @@ record DecisionFacts(
                 ? List.of()
                 : Stream.concat(
                                 Stream.concat(
-                                        suspects().candidatePayouts().stream(),
+                                        suspects().outflowsThatMayHavePaid().stream(),
                                         suspects().dismissedOutflows().stream()),
                                 books.outflowsAwaitingConfirmation().stream()
                                         .filter(outflow -> !job.row().getId().equals(outflow.paysRefundId())))
@@ -223,13 +223,13 @@ record DecisionFacts(
                         .toList();
     }
 
-    private List<CasesRecord> relevantCases() {
+    private List<CasesRecord> casesOfSubject() {
         return cases.stream()
                 .filter(stored -> job == null || job.row().getId().equals(stored.getJobId()))
                 .toList();
     }
 
-    /** A digest of what an operator sees, to detect stale decisions. It includes times, so it changes if money came back and left again. */
+    /** A digest of these facts, to detect stale decisions. It includes times, so it changes if money came back and left again. */
     String version() {
         List<@Nullable Object> facts = new ArrayList<>();
         Collections.addAll(
@@ -238,13 +238,13 @@ record DecisionFacts(
                 payment.getPaymentId(),
                 disputed(),
                 payment.getReadVersion(),
-                DisputeReports.eventDates(sql, payment),
+                DisputeReports.webhookDates(sql, payment),
                 newestResolution == null ? null : newestResolution.getId(),
-                Stream.concat(outflows().stream(), possibleDuplicateOutflows().stream())
+                Stream.concat(outflowsOfSubject().stream(), possibleDuplicateOutflows().stream())
                         .map(outflow -> outflow.fingerprint() + " " + outflow.confirmedAt())
                         .toList(),
                 possibleDuplicateKeys(),
-                relevantCases().stream()
+                casesOfSubject().stream()
                         .map(stored -> stored.getId() + " " + stored.getAccepted())
                         .toList());
         if (job != null) {
@@ -261,7 +261,7 @@ record DecisionFacts(
         return Sha256.hex(facts.toString()).substring(0, VERSION_LENGTH);
     }
 
-    /** Part of {@link #version}: a new webhook must void an operator's decision even if it changes no outflow: they did not see it. */
+    /** Part of {@link #version}: a webhook that the operator has not seen must void their decision, even if it changes no outflow. */
     private int countOutflowWebhooks() {
         return sql.selectCount()
                 .from(OUTFLOWS)
@@ -285,9 +285,9 @@ record DecisionFacts(
     /**
      * Whether this decision, which waits for a second operator, can still be approved. An operator's proposal lapses when the
      * {@link #version} changes. A refund request that waits for approval stays valid while the refund is open and unchanged, because nobody
-     * would propose it again. If its payment changes, the {@link #effect} that the approver must quote changes instead.
+     * would propose it again. If its payment changes, the effect text that the approver must quote changes instead.
      */
-    boolean isCurrent(ReviewResolutionsRecord proposal) {
+    boolean isStillApprovable(ReviewResolutionsRecord proposal) {
         return switch (proposal.getStatus()) {
             case Resolutions.WAITING -> proposal.getVersion().equals(version());
             case Resolutions.REQUESTED ->
@@ -303,7 +303,7 @@ record DecisionFacts(
     }
 
     /** The text, such as {@code send 15.00 EUR}, that the approver of this proposal must quote to confirm what it does to the money. */
-    String effect(ReviewResolutionsRecord proposal) {
+    String effectText(ReviewResolutionsRecord proposal) {
         return proposal.getStatus().equals(Resolutions.REQUESTED)
                 ? SendProposal.effect(refundRow(), otherMoney())
                 : proposal.getEffect();
@@ -313,12 +313,12 @@ record DecisionFacts(
     private @Nullable ReviewResolutionsRecord approvableProposal() {
         if (job != null && Waits.holdReason(refundRow()) == HoldReason.APPROVAL) {
             return sql.selectFrom(REVIEW_RESOLUTIONS)
-                    .where(isAboutSameSubject(), REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.REQUESTED))
+                    .where(resolutionsAboutSubject(), REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.REQUESTED))
                     .orderBy(REVIEW_RESOLUTIONS.ID.desc())
                     .limit(1)
                     .fetchOne();
         }
-        return newestResolution != null && isCurrent(newestResolution) ? newestResolution : null;
+        return newestResolution != null && isStillApprovable(newestResolution) ? newestResolution : null;
     }
 
     ReviewState reviewState(List<ReviewState.Choice> choices) {
@@ -326,15 +326,15 @@ record DecisionFacts(
         return new ReviewState(
                 version(),
                 choices,
-                outflows().stream().map(books::entry).toList(),
+                outflowsOfSubject().stream().map(books::entry).toList(),
                 possibleDuplicateOutflows().stream().map(books::entry).toList(),
                 possibleDuplicateKeys(),
                 otherMoney(),
                 disputed(),
                 openDisputes(),
-                relevantCases().stream().map(this::toStoredCase).toList(),
+                casesOfSubject().stream().map(this::toStoredCase).toList(),
                 proposal == null ? null : proposal.getId(),
-                proposal == null ? null : effect(proposal));
+                proposal == null ? null : effectText(proposal));
     }
 
     private ReviewState.StoredCase toStoredCase(CasesRecord row) {

@@ -27,7 +27,7 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
     /** For a decision that ends the refund as not paid by the provider, after which it is no longer looked up. */
     @Nullable
     Refused refusalToEndUnpaid() {
-        Refused refused = refusalWhileInFlight();
+        Refused refused = refusalWhileSendMayArrive();
         return refused == null ? refusalUntilLookedUp() : refused;
     }
 
@@ -41,14 +41,14 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
 
     /** For declaring that the provider's refund did not pay. Some providers retry a failed refund when an unanswered send arrives late. */
     @Nullable
-    Refused refusalToDismiss() {
-        return contract.isFailureFinal() || facts().lastUnansweredSendAt().isEmpty() ? null : refusalWhileInFlight();
+    Refused refusalToDismissOutflow() {
+        return contract.isFailureFinal() || facts().lastUnansweredSendAt().isEmpty() ? null : refusalWhileSendMayArrive();
     }
 
     @Nullable
     Refused refusalToResend() {
-        Refused refused = refusalWhileInFlight();
-        return refused == null && isKeyTooOld()
+        Refused refused = refusalWhileSendMayArrive();
+        return refused == null && mayIdempotencyKeyHaveExpired()
                 ? new Refused(
                         Obstacle.KEY_TOO_OLD,
                         "the provider may have forgotten the key: a send now could be a second refund")
@@ -56,10 +56,10 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
     }
 
     /**
-     * Whether the provider has answered neither a send nor any look-up since. Where a look-up needs the provider's refund id: whether a
-     * failover may have lost a send, which no look-up can then find.
+     * Whether a send got no answer, nor did any look-up made after it could have arrived. For a provider that looks refunds up only by its
+     * own id, it is instead whether a failover may have lost our record of a send, which no look-up can then find.
      */
-    boolean isProviderSilent() {
+    boolean isSendOutcomeUnverified() {
         return contract.lookup().findsWithoutId()
                 ? facts().lastUnansweredSendAt()
                         .filter(sent -> !facts().hasAnsweredLookUpSince(latestArrival(sent)))
@@ -67,7 +67,7 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
                 : facts().failoverDoubt() != null;
     }
 
-    private @Nullable Refused refusalWhileInFlight() {
+    private @Nullable Refused refusalWhileSendMayArrive() {
         if (facts().trust().check() == LossCheck.FAILED) {
             return DATABASE_MAY_HAVE_LOST_SEND;
         }
@@ -100,13 +100,13 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
                 : null;
     }
 
-    private boolean isKeyTooOld() {
+    private boolean mayIdempotencyKeyHaveExpired() {
         // After a failure the idempotency key's age does not matter, because the next send uses a new key.
         return (!history.hasRetryableFailure() && facts().isKeyTooOld(contract, history.now()))
                 || facts().trust().mayLostKeyHaveExpired(contract, history.now());
     }
 
-    // Operators need not wait then: RefundPolicy starts such a review only when no recorded send can still be executed.
+    // After a retryable failure operators need not wait: RefundPolicy starts the review only when no recorded send can still be executed.
     private boolean isInReviewAfterFailure() {
         return isInReview() && facts().failoverDoubt() == null && history.hasRetryableFailure();
     }

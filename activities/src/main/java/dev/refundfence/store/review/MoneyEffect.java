@@ -7,9 +7,13 @@ import dev.refundfence.core.Money;
 public enum MoneyEffect implements LowerCaseEnum {
     NONE,
     SEND,
+    /** Declares that other payouts did not settle the refund, but does not send it. */
     OWE,
+    /** Records the refund as paid by the provider. */
     BOOK,
+    /** Ends the refund as unpaid, so that its amount is refundable again. */
     RELEASE,
+    /** Ends the refund as paid another way. */
     CLOSE,
     CONFIRM,
     DISMISS,

@@ -26,16 +26,16 @@ public final class Orphans {
     /** The most provider reports that one query examines. A limit is needed because dismissed orphans stay in the table. */
     public static final int SCAN_LIMIT = 10_000;
 
-    private static final Table<?> OBSERVATIONS_BY_JOB =
+    private static final Table<?> OBSERVATIONS_VIA_JOB_INDEX =
             PROVIDER_OBSERVATIONS.forceIndex("ix_provider_observations_job");
-    private static final ProviderObservations SAME_REFUND = PROVIDER_OBSERVATIONS.as("same_refund");
+    private static final ProviderObservations SAME_REFUND_REPORTS = PROVIDER_OBSERVATIONS.as("same_refund");
 
-    // A webhook says that a refund of another system has failed or was cancelled, so it is not listed for operators.
-    private static final Condition MOVED_NO_MONEY = SAME_REFUND
+    // A webhook saying that another system's refund failed or was cancelled. No money moved, so no report of that refund is listed.
+    private static final Condition IS_FOREIGN_FAILURE_WEBHOOK = SAME_REFUND_REPORTS
             .KIND
             .eq("event")
-            .and(SAME_REFUND.PROVIDER_KEY.isNull())
-            .and(SAME_REFUND.STATUS_WORD.in("failed", "canceled"));
+            .and(SAME_REFUND_REPORTS.PROVIDER_KEY.isNull())
+            .and(SAME_REFUND_REPORTS.STATUS_WORD.in("failed", "canceled"));
 
     /** Selects the open orphans in {@code provider_observations}. Dismissing one closes all with the same provider refund id. */
     public static final Condition IS_OPEN = PROVIDER_OBSERVATIONS
@@ -50,11 +50,11 @@ public final class Orphans {
                     OUTFLOWS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
                     OUTFLOWS.CALLER.isNotNull()))
             .and(notExists(
-                    SAME_REFUND,
-                    SAME_REFUND.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),
-                    SAME_REFUND.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
-                    SAME_REFUND.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID),
-                    MOVED_NO_MONEY.orNot(isUndismissed(SAME_REFUND))));
+                    SAME_REFUND_REPORTS,
+                    SAME_REFUND_REPORTS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),
+                    SAME_REFUND_REPORTS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
+                    SAME_REFUND_REPORTS.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID),
+                    IS_FOREIGN_FAILURE_WEBHOOK.orNot(isUndismissed(SAME_REFUND_REPORTS))));
 
     private Orphans() {}
 
@@ -83,12 +83,12 @@ public final class Orphans {
             Instant receivedAt,
             String payload) {}
 
-    /** {@code next} is the cursor of the next page; null at the end. Even a short page has one if the scan stopped at {@link #SCAN_LIMIT}. */
+    /** {@code next} is the cursor of the next page; null at the end. A short page has one too if the scan hit {@link #SCAN_LIMIT}. */
     public record Page(List<Orphan> items, @Nullable Long next) {}
 
-    /** How many of the newest {@link #SCAN_LIMIT} observations without a refund are open orphans. */
+    /** How many of the newest {@link #SCAN_LIMIT} provider reports that are linked to none of our refunds are open orphans. */
     public static int countRecent(DSLContext sql) {
-        return sql.fetchCount(OBSERVATIONS_BY_JOB, PROVIDER_OBSERVATIONS.ID.gt(idBeforeRecentScan(sql)), IS_OPEN);
+        return sql.fetchCount(OBSERVATIONS_VIA_JOB_INDEX, PROVIDER_OBSERVATIONS.ID.gt(idBeforeRecentScan(sql)), IS_OPEN);
     }
 
     static long idBeforeRecentScan(DSLContext sql) {
@@ -97,7 +97,7 @@ public final class Orphans {
 
     private static @Nullable Long idBeyondScanLimit(DSLContext sql, Condition start, SortOrder order) {
         return sql.select(PROVIDER_OBSERVATIONS.ID)
-                .from(OBSERVATIONS_BY_JOB)
+                .from(OBSERVATIONS_VIA_JOB_INDEX)
                 .where(PROVIDER_OBSERVATIONS.JOB_ID.isNull(), start)
                 .orderBy(PROVIDER_OBSERVATIONS.ID.sort(order))
                 .offset(SCAN_LIMIT)
@@ -109,7 +109,7 @@ public final class Orphans {
         Long end = idBeyondScanLimit(sql, PROVIDER_OBSERVATIONS.ID.gt(after), SortOrder.ASC);
         List<Orphan> items = sql.select(Reviews.OBSERVATION_COLUMNS)
                 .select(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.as("account"))
-                .from(OBSERVATIONS_BY_JOB)
+                .from(OBSERVATIONS_VIA_JOB_INDEX)
                 .where(IS_OPEN)
                 .and(PROVIDER_OBSERVATIONS.ID.gt(after))
                 .and(end == null ? DSL.noCondition() : PROVIDER_OBSERVATIONS.ID.le(end))

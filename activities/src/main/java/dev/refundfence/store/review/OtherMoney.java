@@ -6,8 +6,8 @@ import dev.refundfence.rules.PaymentBooks;
 import java.util.List;
 
 /**
- * What has been or may still be given back from a payment, apart from one refund. That refund's approver is shown this, because it may
- * already pay the customer for the same thing. Amounts are minor units of the payment's currency.
+ * What has been or may still be given back from a payment, apart from one refund. That refund's approver is shown this money, which
+ * may already pay the customer for the same thing. Amounts are minor units of the payment's currency.
  *
  * @param outsideMinor what was given back elsewhere, such as in the provider's dashboard
  * @param refundsMinor the sum of the requested amounts of the other refunds that are {@link #paidOrOpen}
@@ -34,7 +34,7 @@ public record OtherMoney(long outsideMinor, long refundsMinor, long newestRefund
         return books.refunds().stream()
                 .filter(refund -> refund.state() == RefundState.SUCCEEDED
                         || !refund.state().isClosed()
-                        || books.outflowsOf(refund).stream().anyMatch(outflow -> outflow.kind() == Outflow.Kind.REFUND))
+                        || books.unreversedOutflowsOf(refund).stream().anyMatch(outflow -> outflow.kind() == Outflow.Kind.REFUND))
                 .toList();
     }
 }

@@ -31,11 +31,11 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
                     + " here, and have the caller correct the id (POST /v1/payments/{id}/correction); if a refund was sent, the caller must"
                     + " register the right payment anew");
 
-    /** What to ask the provider before this decision; null if nothing, as for a send, which fetches the payment itself. */
+    /** The payment read that this decision needs; null if none. A decision to send needs none, because the send reads the payment. */
     @Nullable
     PaymentQuery query(Resolution resolution, boolean isApproval) {
         long amountMinor = facts.job() == null ? 0 : facts.requestedAmount().minor();
-        return needsRead(resolution, isApproval) && contract.showsOutflows()
+        return needsRead(resolution, isApproval) && contract.canReadRefundsOfPayment()
                 ? PaymentTables.toPayment(facts.payment()).query(amountMinor, null, null)
                 : null;
     }
@@ -50,7 +50,7 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
                             .noneMatch(outflow -> outflow.kind() == Kind.REFUND
                                     && outflow.status().proven() == ReportedRefund.Status.SUCCEEDED);
         }
-        return needsCurrentOutflows(resolution)
+        return needsProvidersCurrentRefunds(resolution)
                 || (resolution == Resolution.CONFIRM_NOTHING_MOVED && hasUnresolvedNonIdempotentSend());
     }
 
@@ -59,7 +59,7 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
     }
 
     // A rise in the payment's refunded total at the provider is our only sign that it executed our send late.
-    private boolean hasTotalChangedSinceLastCall(RefundedTotal total) {
+    private boolean hasRefundedTotalChangedSinceLastCall(RefundedTotal total) {
         return facts.sql()
                 .selectFrom(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(facts.refundRow().getId()), REFUND_ATTEMPTS.REFUNDED_MINOR.isNotNull())
@@ -72,20 +72,20 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
                 .isPresent();
     }
 
-    private boolean needsCurrentOutflows(Resolution resolution) {
+    private boolean needsProvidersCurrentRefunds(Resolution resolution) {
         return (resolution == Resolution.ALREADY_PAID
                         || (resolution == Resolution.PAID_ANOTHER_WAY && !facts.isTransferConfirmed()))
                 && !facts.history().isAccountNoLongerConfigured();
     }
 
-    /** The provider's answer to {@link #query}, and the database's time before the call. The refunds that it lists are stored already. */
+    /** The provider's answer to {@link #query}, whose refunds are stored already, and the database's time before that call. */
     record CompletedRead(PaymentRead answer, Instant askedAt) {}
 
-    /** Why the fetched payment, or a refund that may be under way, forbids the decision; else null. {@code read}: null if not needed. */
+    /** Why the payment read, or a refund that may be under way, forbids the decision; else null. {@code read} is null if not needed. */
     @Nullable
     Refused refusal(Resolution resolution, @Nullable CompletedRead read) {
         Refused refused = read == null ? null : refusal(resolution, read.answer());
-        if (refused != null || resolution != Resolution.PAID_ANOTHER_WAY || !needsCurrentOutflows(resolution)) {
+        if (refused != null || resolution != Resolution.PAID_ANOTHER_WAY || !needsProvidersCurrentRefunds(resolution)) {
             return refused;
         }
         Instant askedAt = read == null ? facts.history().now() : read.askedAt();
@@ -105,7 +105,7 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
 
     private @Nullable Refused refusal(Resolution resolution, RefundedTotal total) {
         if (resolution == Resolution.CONFIRM_NOTHING_MOVED) {
-            return hasTotalChangedSinceLastCall(total)
+            return hasRefundedTotalChangedSinceLastCall(total)
                     ? new Refused(
                             Obstacle.MAY_BE_PAID,
                             "a refund has appeared on the payment since it was last read: decide look_up_again")
@@ -129,7 +129,7 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
         if (read instanceof PaymentRead.Described shown && shown.captured().minor() == 0) {
             return WRONG_PAYMENT_ID;
         }
-        // Refusing is safe, because the transfer has lowered the balance since it was proposed. It stays on the
+        // Refusing the approval is safe, because the transfer has lowered the balance since it was proposed. It stays on the
         // operators' list until the payment's id is verified.
         if (resolution == Resolution.RECORD_TRANSFER) {
             return read instanceof PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent, var hint)

@@ -28,19 +28,19 @@ public record Proposal(
         boolean namesOutflow = resolution == Resolution.ALREADY_PAID
                 || resolution == Resolution.CONFIRM_OUTFLOW
                 || resolution == Resolution.DISMISS_OUTFLOW;
-        requirePresentOnlyIf(word, "provider_refund_id", confirmsSuccess, details.providerRefundId());
-        requirePresentOnlyIf(word, "outflow", namesOutflow, details.outflow());
-        requirePresentOnlyIf(word, "case_id", resolution == Resolution.ACCEPT_DIFFERENCE, details.caseId());
-        requirePresentOnlyIf(word, "dispute_id", resolution == Resolution.CLOSE_DISPUTE, details.disputeId());
+        requirePresentExactlyIf(word, "provider_refund_id", confirmsSuccess, details.providerRefundId());
+        requirePresentExactlyIf(word, "outflow", namesOutflow, details.outflow());
+        requirePresentExactlyIf(word, "case_id", resolution == Resolution.ACCEPT_DIFFERENCE, details.caseId());
+        requirePresentExactlyIf(word, "dispute_id", resolution == Resolution.CLOSE_DISPUTE, details.disputeId());
         if (!confirmsSuccess && resolution != Resolution.CLOSE_DISPUTE) {
-            requirePresentOnlyIf(word, "moved_minor", resolution == Resolution.RECORD_TRANSFER, details.movedMinor());
+            requirePresentExactlyIf(word, "moved_minor", resolution == Resolution.RECORD_TRANSFER, details.movedMinor());
         }
         if (!confirmsSuccess) {
-            requirePresentOnlyIf(word, "moved_currency", false, details.movedCurrency());
+            requirePresentExactlyIf(word, "moved_currency", false, details.movedCurrency());
         }
     }
 
-    private static void requirePresentOnlyIf(String resolution, String field, boolean needed, @Nullable Object value) {
+    private static void requirePresentExactlyIf(String resolution, String field, boolean needed, @Nullable Object value) {
         if (needed != (value != null)) {
             throw new IllegalArgumentException(resolution + (needed ? " needs " : " does not take ") + field);
         }
@@ -72,12 +72,12 @@ public record Proposal(
 
         public static final Details NONE = new Details(null, null, null, null, null, null);
 
-        /** For {@code confirm_succeeded} in the refund's own currency. */
+        /** The details of {@code confirm_succeeded} in the refund's own currency. A null {@code movedMinor} means the requested amount. */
         public static Details booking(String providerRefundId, @Nullable Long movedMinor) {
             return new Details(providerRefundId, movedMinor, null, null, null, null);
         }
 
-        Money moved(Money requested) {
+        Money movedOrRequested(Money requested) {
             return new Money(
                     movedMinor == null ? requested.minor() : movedMinor,
                     movedCurrency == null ? requested.currency() : movedCurrency);

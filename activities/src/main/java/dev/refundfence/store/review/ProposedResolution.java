@@ -34,7 +34,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         row.setVersion(proposal.seenVersion());
         row.setStatus(Resolutions.WAITING);
         row.setResolution(proposal.resolution().word());
-        Money amount = Objects.requireNonNull(facts.amount(details));
+        Money amount = Objects.requireNonNull(facts.amountAtStake(details));
         row.setEffect(effect.text(amount));
         row.setEffectKind(effect.word());
         row.setEffectMinor(amount.minor());
@@ -69,7 +69,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
     }
 
     /** Whether nobody has approved, rejected or replaced it. */
-    boolean isOpen() {
+    boolean isAwaitingApproval() {
         return row.getStatus().equals(Resolutions.WAITING) || row.getStatus().equals(Resolutions.REQUESTED);
     }
 
@@ -79,7 +79,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         return resolution() == Resolution.SEND ? facts.refundRow().getRequestedBy() : row.getProposedBy();
     }
 
-    void close(String status) {
+    void closeWithStatus(String status) {
         row.setStatus(status);
         row.update();
     }
@@ -92,7 +92,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
                     ResolutionAnswer.Obstacle.OWN_RESOLUTION,
                     "another person must approve what you proposed or asked for");
         }
-        return author != null && isOpen() && !permissions.hasRole(author, OperatorPermissions.Role.REVIEWER)
+        return author != null && isAwaitingApproval() && !permissions.hasRole(author, OperatorPermissions.Role.REVIEWER)
                 ? new ResolutionAnswer.Refused(
                         ResolutionAnswer.Obstacle.AUTHOR_REMOVED,
                         author + " is no longer a reviewer; if this is right, a reviewer must propose it anew")
@@ -111,7 +111,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
 
     void writeAuditLog(DecisionFacts facts, OperatorActions.Kind kind, String operator, String reason) {
         RefundHistory job = facts.job();
-        Money amount = facts.amount(details());
+        Money amount = facts.amountAtStake(details());
         ActionTarget about = job == null
                 ? new ActionTarget(row.getCaller(), null, row.getPaymentId(), amount)
                 : ActionTarget.refund(Jobs.key(job.row()), amount);

@@ -15,7 +15,7 @@ public enum Resolution implements LowerCaseEnum {
     SEND_AGAIN,
     /** Another outflow of the payment has already paid the customer this money. The refund ends, and nothing more is paid. */
     ALREADY_PAID,
-    /** The outflows that looked like duplicates of this refund paid for something else. If nothing else stopped the refund, it is sent. */
+    /** The outflows that looked like duplicates of this refund paid for something else. If they caused its review, the refund is sent. */
     BOTH_OWED,
     /** The provider has paid the refund: record it as succeeded, with the amount that really moved. */
     CONFIRM_SUCCEEDED,

@@ -57,16 +57,16 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         }
     }
 
-    /** {@code approver} is null if no approval was needed. */
+    /** Marks the decision as applied and makes its changes. {@code approver} is null if no approval was needed. */
     ResolutionAnswer apply(@Nullable String approver) {
         proposed.markApplied(approver, DatabaseClock.read(sql()));
         ReviewResolutionsRecord row = proposed.row();
         switch (proposed.resolution()) {
             case CONFIRM_OUTFLOW ->
-                setStateByOperators(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.CONFIRMED);
+                saveOutflowInDecidedState(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.CONFIRMED);
             case DISMISS_OUTFLOW ->
-                setStateByOperators(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.REVERSED);
-            case RECORD_TRANSFER -> setStateByOperators(lockOrAddTransfer(), Outflow.State.CONFIRMED);
+                saveOutflowInDecidedState(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.REVERSED);
+            case RECORD_TRANSFER -> saveOutflowInDecidedState(lockOrAddTransfer(), Outflow.State.CONFIRMED);
             case ACCEPT_DIFFERENCE -> acceptCase(row.getCaseId());
             case CLOSE_DISPUTE -> closeDispute(row.getDisputeId(), row.getMovedMinor());
             default ->
@@ -82,12 +82,12 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         DecisionFacts facts = rules.facts();
         CasesRecord accepted = Objects.requireNonNull(facts.storedCase(caseId));
         if (CaseReason.PAYMENT_UNREAD.word().equals(accepted.getReason())) {
-            PaymentReads.endRequest(payment());
+            PaymentReads.endReadRequest(payment());
         }
-        if (facts.isUnderpaid(accepted)) {
+        if (facts.isAboutUnderpaidRefund(accepted)) {
             // The refund paid too little, and other outflows cover the rest. Keep asking the provider about those, in
             // case one bounces.
-            Cases.pollOutflows(payment(), any -> true);
+            Cases.startPollingOutflows(payment(), any -> true);
         }
     }
 
@@ -99,19 +99,19 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
             loss.setPayment(payment.row);
             loss.setAmount(new Money(lostMinor, payment.row.getCurrency()));
             loss.setStatus(loss.outflow().status().withoutPendingProof());
-            setStateByOperators(loss, Outflow.State.CONFIRMED);
+            saveOutflowInDecidedState(loss, Outflow.State.CONFIRMED);
         }
         Disputes.close(payment, disputeId);
         Outflows.markCallerReportedLossesDoubtful(payment);
         Holds.setOrLift(payment);
     }
 
-    private void setStateByOperators(LockedOutflow outflow, Outflow.State state) {
+    private void saveOutflowInDecidedState(LockedOutflow outflow, Outflow.State state) {
         outflow.setStatus(outflow.outflow().status().afterOperatorDecision(state));
         EvidenceApplier.saveOutflow(
                 sql(), locked, outflow, proposed.resolution().word());
         // A dashboard refund may duplicate this transfer. A provider without idempotency keys sends no webhook for
-        // that, so schedule fetching the payment from it.
+        // dashboard refunds, so schedule fetching the payment from that provider.
         if (outflow.outflow().kind() == Outflow.Kind.TRANSFER
                 && state == Outflow.State.CONFIRMED
                 && rules.contract().looksUpByDifference()) {
@@ -128,29 +128,29 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
             case CONFIRM_NOTHING_MOVED -> {
                 Outflow pending = rules.stuckPendingOutflow();
                 if (pending != null) {
-                    setStateByOperators(LockedOutflow.lock(sql(), pending.id()), Outflow.State.REVERSED);
+                    saveOutflowInDecidedState(LockedOutflow.lock(sql(), pending.id()), Outflow.State.REVERSED);
                 }
                 // Tell a caller that asked to cancel "cancelled". After "failed" it might request the money again.
                 if (row.getCancelRequested() && refund.state() == RefundState.MANUAL_REVIEW) {
                     cause = TransitionCause.CANCELLED;
                 } else {
-                    recordFailure(refund, cause);
+                    recordFailureCode(refund, cause);
                 }
             }
             case PAID_ANOTHER_WAY -> {
-                setStateByOperators(lockOrAddTransfer(), Outflow.State.CONFIRMED);
-                recordFailure(refund, cause);
+                saveOutflowInDecidedState(lockOrAddTransfer(), Outflow.State.CONFIRMED);
+                recordFailureCode(refund, cause);
             }
             case ALREADY_PAID -> {
                 LockedOutflow other = LockedOutflow.lock(sql(), proposed.row().getOutflowId());
                 other.setStatus(other.outflow().status().afterOperatorBooking(other.now()));
                 other.save();
                 storeDuplicateVerdict(proposed.row().getOutflowId(), duplicateRefundId(other.outflow()), true);
-                recordFailure(refund, TransitionCause.PAID_ANOTHER_WAY);
+                recordFailureCode(refund, TransitionCause.PAID_ANOTHER_WAY);
             }
             default -> {
                 if (cause == TransitionCause.BOTH_OWED) {
-                    recordNoneIsDuplicate();
+                    recordSuspectsAsNotDuplicates();
                     if (!rules.isInReviewAsPossibleDuplicate()) {
 
                         return;
@@ -170,14 +170,14 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 row.setPendingReason("reviewed: " + cause.word());
             }
         }
-        // The operator's note may be personal, so it stays in the resolution's row, where it can be erased.
+        // The history gets only the decision's id: the operator's note may hold personal data, so it stays where it can be erased.
         Transitions.apply(refund, cause, actor, "resolution " + proposed.row().getId());
     }
 
     private void bookAsSucceeded(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
         String id = Objects.requireNonNull(proposed.details().providerRefundId());
-        Money moved = proposed.details().moved(Jobs.amount(row));
+        Money moved = proposed.details().movedOrRequested(Jobs.amount(row));
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql(), operatorOrigin(), Outflow.Kind.REFUND, id);
         outflow.recordAsPayoutOf(row, refund.state() == RefundState.SUCCEEDED ? row.getClosedAt() : refund.now());
         // If the provider has confirmed an amount meanwhile, keep it. Operators are then asked about any difference.
@@ -195,10 +195,10 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         row.setFailureCode(null);
     }
 
-    private void recordFailure(LockedRefund refund, TransitionCause code) {
+    private void recordFailureCode(LockedRefund refund, TransitionCause code) {
         RefundJobsRecord row = refund.row;
         row.setFailureCode(code.word());
-        // The refund had succeeded, but with a provider refund id that has turned out to be another refund's.
+        // Undo the booking of a succeeded refund: operators have decided that the provider's refund on record did not pay it.
         if (refund.state() == RefundState.SUCCEEDED && code == TransitionCause.CONFIRM_NOTHING_MOVED) {
             Outflows.clearBookedAt(sql(), row);
             row.setProviderRefundId(null);
@@ -209,7 +209,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
 
     /**
      * For {@code already_paid}: the id of our other refund that this outflow pays, which is then recorded as a duplicate of the refund
-     * under decision; else null. Also null if that other refund may have been paid twice: its surplus may be covering a separate request.
+     * under decision; else null. Also null if the payment may have been refunded in excess: the excess may be paying a separate request.
      */
     private @Nullable Long duplicateRefundId(Outflow outflow) {
         PaymentBooks books = rules.facts().books();
@@ -219,12 +219,12 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                         open -> open.reason() == CaseReason.PAID_TWICE || open.reason() == CaseReason.EXCEEDS_CAPTURED);
         return pays == null
                         || mayBeSurplus
-                        || books.outflowsOf(books.refund(pays)).size() > 1
+                        || books.unreversedOutflowsOf(books.refund(pays)).size() > 1
                 ? null
                 : pays;
     }
 
-    private void recordNoneIsDuplicate() {
+    private void recordSuspectsAsNotDuplicates() {
         PaymentBooks books = rules.facts().books();
         PaymentBooks.Refund refund = rules.facts().refund();
         books.suspects(refund)
@@ -277,7 +277,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     }
 
     private LockedPayment payment() {
-        return rules.facts().lockedPayment();
+        return rules.facts().lockPayment();
     }
 
     private DSLContext sql() {

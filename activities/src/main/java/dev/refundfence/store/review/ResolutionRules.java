@@ -49,13 +49,13 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
 
     List<ReviewState.Choice> choices() {
         return Stream.of(Resolution.values())
-                .filter(this::applies)
+                .filter(this::isApplicable)
                 .map(resolution -> {
                     Details likely = resolution == Resolution.CONFIRM_SUCCEEDED
-                            ? bookingRules().likelyDetails()
+                            ? bookingRules().suggestedDetails()
                             : Details.NONE;
                     return new ReviewState.Choice(
-                            resolution, needsSecondOperator(resolution, likely), obstacle(resolution, likely));
+                            resolution, needsSecondOperator(resolution, likely), refusalByCurrentFacts(resolution, likely));
                 })
                 .toList();
     }
@@ -63,7 +63,7 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
     /** Null if the resolution may be applied now. */
     @Nullable
     Refused refusal(Resolution resolution, Details details) {
-        if (!applies(resolution)) {
+        if (!isApplicable(resolution)) {
             return new Refused(
                     Obstacle.NOT_APPLICABLE,
                     resolution.word() + " does not apply as things stand; what applies: "
@@ -72,10 +72,10 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
                                     .toList());
         }
         Refused named = refusalOfDetails(resolution, details);
-        return named == null ? obstacle(resolution, details) : named;
+        return named == null ? refusalByCurrentFacts(resolution, details) : named;
     }
 
-    private boolean applies(Resolution resolution) {
+    private boolean isApplicable(Resolution resolution) {
         if (resolution.isAboutPayment() != (facts.job() == null)) {
             return false;
         }
@@ -95,10 +95,10 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
                         || (closedRefundMismatch() == CaseReason.BOOKING_DIFFERS
                                 && !facts.outflowsPayingRefund(Kind.TRANSFER).isEmpty());
             case ALREADY_PAID ->
-                mayStillBeOwed() && !facts.suspects().candidatePayouts().isEmpty();
+                mayStillBeOwed() && !facts.suspects().outflowsThatMayHavePaid().isEmpty();
             case BOTH_OWED -> mayStillBeOwed() && hasPossibleDuplicates();
             case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
-                facts.books().outflows().stream().anyMatch(outflow -> wouldChange(resolution, outflow));
+                facts.books().outflows().stream().anyMatch(outflow -> wouldChangeOutflow(resolution, outflow));
             case ACCEPT_DIFFERENCE -> facts.cases().stream().anyMatch(ResolutionRules::isOpenAcceptableCase);
             case CLOSE_DISPUTE -> facts.payment().getDisputeOpen();
             case RECORD_TRANSFER -> true;
@@ -110,13 +110,13 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
         return switch (resolution) {
             case CONFIRM_SUCCEEDED -> bookingRules().refusal(details);
             case ALREADY_PAID ->
-                facts.suspects().candidatePayouts().contains(outflow)
+                facts.suspects().outflowsThatMayHavePaid().contains(outflow)
                         ? null
                         : new Refused(
                                 Obstacle.NOT_APPLICABLE,
                                 "outflow must be the id of a confirmed suspect of this refund");
             case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
-                outflow != null && wouldChange(resolution, outflow)
+                outflow != null && wouldChangeOutflow(resolution, outflow)
                         ? null
                         : new Refused(
                                 Obstacle.NOT_APPLICABLE,
@@ -138,15 +138,15 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
         };
     }
 
-    private @Nullable Refused obstacle(Resolution resolution, Details details) {
+    private @Nullable Refused refusalByCurrentFacts(Resolution resolution, Details details) {
         return switch (resolution) {
             case CONFIRM_SUCCEEDED ->
                 bookingRules().isResultOfOurSend(details) ? null : sendRules().refusalToBookOtherRefund();
             case CONFIRM_NOTHING_MOVED, ALREADY_PAID ->
                 firstRefusal(
                         () -> resolution == Resolution.CONFIRM_NOTHING_MOVED && stuckPendingOutflow() != null
-                                ? refusalIfPaid(List.of())
-                                : refusalIfPaid(facts.books().outflowsOf(facts.refund())),
+                                ? refusalIfPaidOrEvidenceUnread(List.of())
+                                : refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund())),
                         () -> resolution == Resolution.ALREADY_PAID
                                 ? refusalIfMayHaveComeBack(facts.outflow(details.outflow()))
                                 : refusalIfReplacedByLaterRefund(),
@@ -154,7 +154,7 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
             case SEND_AGAIN ->
                 firstRefusal(
                         this::refusalIfCancelled,
-                        () -> refusalIfPaid(facts.books().outflowsOf(facts.refund())),
+                        () -> refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund())),
                         () -> refusalIfPossibleDuplicates(
                                 facts.suspects().outflowsBlockingSend(),
                                 facts.suspects().possibleDuplicates().stream()
@@ -164,7 +164,7 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
                         () -> sendRules().refusalToResend());
             case PAID_ANOTHER_WAY ->
                 firstRefusal(
-                        () -> refusalIfPaid(facts.outflowsPayingRefund(Kind.REFUND)),
+                        () -> refusalIfPaidOrEvidenceUnread(facts.outflowsPayingRefund(Kind.REFUND)),
                         () -> facts.isTransferConfirmed()
                                 ? null
                                 : firstRefusal(
@@ -173,27 +173,27 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
                                         this::refusalIfWebhookGap,
                                         () -> sendRules().refusalToEndUnpaid(),
                                         this::refusalIfPossiblyNotOwed));
-            case BOTH_OWED -> refusalIfPaid(facts.books().outflowsOf(facts.refund()));
-            case DISMISS_OUTFLOW -> obstacleToDismissing(facts.outflow(details.outflow()));
-            case ACCEPT_DIFFERENCE -> obstacleToAccepting(facts.storedCase(details.caseId()));
+            case BOTH_OWED -> refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund()));
+            case DISMISS_OUTFLOW -> refusalToDismissOutflow(facts.outflow(details.outflow()));
+            case ACCEPT_DIFFERENCE -> refusalToAcceptCase(facts.storedCase(details.caseId()));
             case SEND, LOOK_UP_AGAIN, CONFIRM_OUTFLOW, CLOSE_DISPUTE, RECORD_TRANSFER -> null;
         };
     }
 
-    private @Nullable Refused obstacleToDismissing(@Nullable Outflow named) {
+    private @Nullable Refused refusalToDismissOutflow(@Nullable Outflow named) {
         if (named == null || named.paysRefundId() == null) {
             return null;
         }
         RefundJobsRecord paid = facts.sql().fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(named.paysRefundId()));
-        return new InFlightSendRules(RefundHistory.read(facts.sql(), paid), contract).refusalToDismiss();
+        return new InFlightSendRules(RefundHistory.read(facts.sql(), paid), contract).refusalToDismissOutflow();
     }
 
     /**
      * Operators may accept that a refund paid too little only if other confirmed outflows cover the rest. A payout that we have no record
      * of does not suffice: if it bounced, nothing would tell operators that the customer is owed money again.
      */
-    private @Nullable Refused obstacleToAccepting(@Nullable CasesRecord named) {
-        if (named == null || !facts.isUnderpaid(named)) {
+    private @Nullable Refused refusalToAcceptCase(@Nullable CasesRecord named) {
+        if (named == null || !facts.isAboutUnderpaidRefund(named)) {
             return null;
         }
         PaymentBooks books = facts.books();
@@ -229,7 +229,7 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
         return null;
     }
 
-    private @Nullable Refused refusalIfPaid(List<Outflow> payouts) {
+    private @Nullable Refused refusalIfPaidOrEvidenceUnread(List<Outflow> payouts) {
         if (!payouts.isEmpty()) {
             return new Refused(
                     Obstacle.OUTFLOW_COUNTS,
@@ -278,8 +278,8 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
         if (!isInReview()) {
             return null;
         }
-        // Check the provider's last refusal too: a later lost reply, failover or outage gives the review another
-        // reason, which hides it.
+        // Check the provider's last refusal too: a later lost reply, failover or outage replaces the review's
+        // reason, which then no longer shows that refusal.
         return Stream.concat(
                         Stream.ofNullable(facts.refundRow().getReviewReason()),
                         Stream.ofNullable(facts.history().lastRefusalReason()).map(ReviewReason::word))
@@ -294,8 +294,8 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
     }
 
     /**
-     * Refuses to declare a refund unpaid that was closed as paid another way, while another refund may pay the customer for the same thing.
-     * The caller would request the money again.
+     * Refuses {@code confirm_nothing_moved} for a refund closed as paid another way, while another refund may pay for the same thing.
+     * Told that this refund is unpaid, the caller would request the money again.
      */
     private @Nullable Refused refusalIfReplacedByLaterRefund() {
         return facts.refund().paidAnotherWay()
@@ -303,9 +303,9 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
                 : null;
     }
 
-    /** Refuses {@code already_paid} if the named outflow may have bounced or, before one is named, if all that could be named may have. */
+    /** Refuses {@code already_paid} if the named outflow may have bounced or, while none is named, if every candidate outflow may have. */
     private @Nullable Refused refusalIfMayHaveComeBack(@Nullable Outflow named) {
-        List<Outflow> suspects = named == null ? facts.suspects().candidatePayouts() : List.of(named);
+        List<Outflow> suspects = named == null ? facts.suspects().outflowsThatMayHavePaid() : List.of(named);
         return suspects.stream().allMatch(Outflow::mayHaveComeBack)
                 ? new Refused(
                         Obstacle.MAY_BE_PAID,
@@ -334,7 +334,7 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
                 .orElse(null);
     }
 
-    /** Whether a second operator must approve. One suffices only to confirm what the provider has reported, and only for a small amount. */
+    /** Whether a second operator must approve. One suffices only for a look-up, or to confirm a provider's report of a small amount. */
     boolean needsSecondOperator(Resolution resolution, Details details) {
         return switch (resolution) {
             case LOOK_UP_AGAIN -> false;
@@ -342,10 +342,10 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
                 !isInReview()
                         || !permissions.mayDecideAlone(facts.requestedAmount())
                         || refusalIfPossiblyNotOwed() != null
-                        || mayHavePaidWithoutId()
+                        || mayHavePaidWithoutRefundId()
                         || stuckPendingOutflow() != null
                         || bookingRules().newestUnclearLookUp() != null
-                        || sendRules().isProviderSilent();
+                        || sendRules().isSendOutcomeUnverified();
             case CONFIRM_SUCCEEDED -> bookingRules().needsSecondOperator(details, permissions);
             default -> true;
         };
@@ -357,14 +357,14 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
      */
     @Nullable
     Outflow stuckPendingOutflow() {
-        List<Outflow> own = facts.books().outflowsOf(facts.refund());
+        List<Outflow> own = facts.books().unreversedOutflowsOf(facts.refund());
         boolean isStuckWithoutLookUp = contract.lookup().ways().isEmpty()
                 && ReviewReason.PENDING_TOO_LONG.word().equals(facts.refundRow().getReviewReason());
         return isStuckWithoutLookUp && own.size() == 1 && own.getFirst().isPending() ? own.getFirst() : null;
     }
 
     // Whether the provider called our refund pending, or showed other details than we sent, but gave no refund id.
-    private boolean mayHavePaidWithoutId() {
+    private boolean mayHavePaidWithoutRefundId() {
         return facts.history().observations().stream()
                 .filter(observation -> observation.providerRefundId() == null)
                 .map(Observation::outcome)
@@ -372,7 +372,6 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
                         outcome instanceof ProviderOutcome.Pending || outcome instanceof ProviderOutcome.Mismatch);
     }
 
-    /** What the resolution does to its {@linkplain DecisionFacts#amount amount}. */
     MoneyEffect effect(Resolution resolution, Details details) {
         return switch (resolution) {
             case LOOK_UP_AGAIN -> MoneyEffect.NONE;
@@ -394,7 +393,7 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
         return ReviewReason.REFUNDED_OUTSIDE.word().equals(facts.refundRow().getReviewReason());
     }
 
-    private static boolean wouldChange(Resolution resolution, Outflow outflow) {
+    private static boolean wouldChangeOutflow(Resolution resolution, Outflow outflow) {
         // This outflow was a placeholder for money that the provider has since listed as a specific refund or dispute.
         // Confirming it would subtract that money from the balance twice.
         if (outflow.kind() == Kind.UNEXPLAINED
@@ -425,7 +424,7 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
     }
 
     private boolean hasPossibleDuplicates() {
-        return !facts.suspects().candidatePayouts().isEmpty()
+        return !facts.suspects().outflowsThatMayHavePaid().isEmpty()
                 || !facts.suspects().dismissedOutflows().isEmpty()
                 || !facts.suspects().possibleDuplicates().isEmpty();
     }

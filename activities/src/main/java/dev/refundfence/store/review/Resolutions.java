@@ -51,7 +51,7 @@ public final class Resolutions {
     /** The {@code status} of a proposal that waits for its approval. */
     public static final String WAITING = "waiting";
 
-    /** The {@code status} of a refund request that waits for approval. Unlike {@link #WAITING}, it survives changes of the payment. */
+    /** The {@code status} of a refund request that waits for approval. Unlike a proposal, it stays valid if the payment changes. */
     public static final String REQUESTED = "requested";
 
     static final String APPLIED = "applied";
@@ -99,7 +99,7 @@ public final class Resolutions {
     public @Nullable ReviewState reviewState(Subject subject) {
         return transactions
                 .read(sql -> Optional.ofNullable(readWithoutLock(sql, subject)).map(facts -> {
-                    ResolutionRules rules = rules(facts);
+                    ResolutionRules rules = rulesIfProviderKnown(facts);
                     return facts.reviewState(rules == null ? List.of() : rules.choices());
                 }))
                 .filter(state -> VisibleCallers.isVisible(subject.caller().value()))
@@ -115,21 +115,21 @@ public final class Resolutions {
             Subject subject = proposal.subject();
             LockedSubject locked = VisibleCallers.isVisible(subject.caller().value()) ? lock(sql, subject, read) : null;
             if (locked == null) {
-                return refuse(new Refused(Obstacle.NOT_FOUND, "there is no such refund or payment"));
+                return rollBackWith(new Refused(Obstacle.NOT_FOUND, "there is no such refund or payment"));
             }
             DecisionFacts facts = locked.facts();
             String hash = Sha256.hex(proposal.toString());
             ReviewResolutionsRecord same = sql.fetchOne(
-                    REVIEW_RESOLUTIONS, facts.isAboutSameSubject(), REVIEW_RESOLUTIONS.REQUEST_HASH.eq(hash));
+                    REVIEW_RESOLUTIONS, facts.resolutionsAboutSubject(), REVIEW_RESOLUTIONS.REQUEST_HASH.eq(hash));
             if (same != null) {
                 return TransactionResult.rollBack(answerForRepeatedRequest(same));
             }
             DecisionStep refused = facts.version().equals(proposal.seenVersion())
-                    ? refusal(facts, proposal.resolution(), proposal.details(), mode, locked.read(), false)
+                    ? refusalOrReadFirst(facts, proposal.resolution(), proposal.details(), mode, locked.read(), false)
                     : FACTS_CHANGED;
             return refused == null
                     ? TransactionResult.commit(storeOrApply(locked, proposal, hash, mode))
-                    : refuse(refused);
+                    : rollBackWith(refused);
         });
         // The operator may pay by bank transfer as soon as this returns. So first copy the number of recorded transfers
         // to Temporal: if a database failover loses this transfer's record, the two numbers will differ.
@@ -141,14 +141,14 @@ public final class Resolutions {
 
     private ResolutionAnswer storeOrApply(LockedSubject locked, Proposal proposal, String hash, DecisionMode mode) {
         DecisionFacts facts = locked.facts();
-        ResolutionRules rules = Objects.requireNonNull(rules(facts));
+        ResolutionRules rules = Objects.requireNonNull(rulesIfProviderKnown(facts));
         Resolution resolution = proposal.resolution();
         boolean needsTwo = rules.needsSecondOperator(resolution, proposal.details())
                 || (mode == DecisionMode.BULK && resolution != Resolution.LOOK_UP_AGAIN);
         facts.sql()
                 .update(REVIEW_RESOLUTIONS)
                 .set(REVIEW_RESOLUTIONS.STATUS, OUTDATED)
-                .where(facts.isAboutSameSubject(), REVIEW_RESOLUTIONS.STATUS.eq(WAITING))
+                .where(facts.resolutionsAboutSubject(), REVIEW_RESOLUTIONS.STATUS.eq(WAITING))
                 .execute();
         ProposedResolution stored =
                 ProposedResolution.add(facts, proposal, hash, rules.effect(resolution, proposal.details()));
@@ -162,12 +162,12 @@ public final class Resolutions {
             return effects.apply(null);
         }
         effects.reserveProposedTransfer();
-        stored.row().setVersion(facts.readAgain().version());
+        stored.row().setVersion(facts.flushAndReadAgain().version());
         stored.row().update();
         return new AwaitingApproval(stored.row().getId());
     }
 
-    /** Applies somebody else's proposal, if its facts are unchanged. {@code effect}: the {@link ReviewState#effect} that the approver was shown. */
+    /** Applies another's proposal, if its facts are unchanged. {@code effect}: the {@link ReviewState#effect} shown to the approver. */
     public ResolutionAnswer approve(long id, String effect, String approver, DecisionMode mode) {
         if (!permissions.hasRole(approver, OperatorPermissions.Role.APPROVER)) {
             return new Refused(Obstacle.ROLE_MISSING, "approving needs the role approver");
@@ -178,24 +178,24 @@ public final class Resolutions {
                     DecisionFacts facts = locked.facts();
                     Refused notThisApprover = stored.refusalOfApprover(stored.author(facts), approver, permissions);
                     if (notThisApprover != null) {
-                        return refuse(notThisApprover);
+                        return rollBackWith(notThisApprover);
                     }
-                    if (!stored.isOpen()) {
+                    if (!stored.isAwaitingApproval()) {
                         // Commit even a repeated approval: the first COMMIT may have gone unconfirmed, and a commit
                         // raises the counter by which we detect that a failover lost it. startsWith, because a send's
                         // stored text is only "send 15.00 EUR", while the approver's also names the payment's other
                         // refunds.
                         return effect.startsWith(row.getEffect())
                                 ? TransactionResult.commit(answerForRepeatedRequest(row))
-                                : refuse(FACTS_CHANGED);
+                                : rollBackWith(FACTS_CHANGED);
                     }
 
-                    if (!facts.isCurrent(row)) {
-                        return markOutdated(locked, stored);
+                    if (!facts.isStillApprovable(row)) {
+                        return closeAsOutdated(locked, stored);
                     }
-                    String now = facts.effect(row);
+                    String now = facts.effectText(row);
                     if (!now.equals(effect)) {
-                        return refuse(new Refused(
+                        return rollBackWith(new Refused(
                                 Obstacle.REVIEW_CHANGED,
                                 "look again: the effect of proposal " + id + " is '" + now
                                         + "', not the one you approved"));
@@ -207,9 +207,9 @@ public final class Resolutions {
                                     facts.otherMoney(),
                                     approver,
                                     limits)
-                            : apply(locked, stored, approver, mode);
+                            : applyUnlessRefused(locked, stored, approver, mode);
                     if (refused != null) {
-                        return refuse(refused);
+                        return rollBackWith(refused);
                     }
                     stored.writeAuditLog(facts, Kind.APPROVE_RESOLUTION, approver, row.getReason());
                     return TransactionResult.commit(new Applied(id, false));
@@ -217,12 +217,12 @@ public final class Resolutions {
     }
 
     /** Applies an approved proposal and returns null, or returns what stops it now. */
-    private @Nullable DecisionStep apply(
+    private @Nullable DecisionStep applyUnlessRefused(
             LockedSubject locked, ProposedResolution stored, String approver, DecisionMode mode) {
         DecisionFacts facts = locked.facts();
-        DecisionStep refused = refusal(facts, stored.resolution(), stored.details(), mode, locked.read(), true);
+        DecisionStep refused = refusalOrReadFirst(facts, stored.resolution(), stored.details(), mode, locked.read(), true);
         if (refused == null) {
-            new ResolutionEffects(Objects.requireNonNull(rules(facts)), locked.refund(), stored).apply(approver);
+            new ResolutionEffects(Objects.requireNonNull(rulesIfProviderKnown(facts)), locked.refund(), stored).apply(approver);
         }
         return refused;
     }
@@ -238,29 +238,29 @@ public final class Resolutions {
         return decideOnProposal(id, (sql, gap) -> WebhookGaps.reject(sql, gap, reason, operator), (locked, stored) -> {
             ReviewResolutionsRecord row = stored.row();
             if (row.getStatus().equals(APPLIED)) {
-                return refuse(new Refused(Obstacle.REVIEW_CHANGED, "look again: proposal " + id + " is applied"));
+                return rollBackWith(new Refused(Obstacle.REVIEW_CHANGED, "look again: proposal " + id + " is applied"));
             }
             if (stored.resolution() == Resolution.SEND && !row.getStatus().equals(REJECTED)) {
-                if (!locked.facts().isCurrent(row)) {
-                    return markOutdated(locked, stored);
+                if (!locked.facts().isStillApprovable(row)) {
+                    return closeAsOutdated(locked, stored);
                 }
                 Refused refused = SendProposal.reject(Objects.requireNonNull(locked.refund()), reason, operator);
                 if (refused != null) {
-                    return refuse(refused);
+                    return rollBackWith(refused);
                 }
             }
-            if (stored.isOpen()) {
-                stored.close(REJECTED);
+            if (stored.isAwaitingApproval()) {
+                stored.closeWithStatus(REJECTED);
                 stored.writeAuditLog(locked.facts(), Kind.REJECT_RESOLUTION, operator, reason);
             }
             return TransactionResult.commit(new Rejected(id));
         });
     }
 
-    private static TransactionResult<DecisionStep> markOutdated(LockedSubject locked, ProposedResolution stored) {
-        stored.close(OUTDATED);
+    private static TransactionResult<DecisionStep> closeAsOutdated(LockedSubject locked, ProposedResolution stored) {
+        stored.closeWithStatus(OUTDATED);
         if (stored.resolution() == Resolution.SEND) {
-            // If the refund is still open, its row was edited by hand. Ask for approval of the new values.
+            // An open refund's request becomes outdated only if its row was edited by hand. Ask for approval of the new values.
             Holds.setOrLift(Objects.requireNonNull(locked.refund()));
         }
         return TransactionResult.commit(FACTS_CHANGED);
@@ -273,7 +273,7 @@ public final class Resolutions {
         return runDecision(null, (sql, read) -> {
             ProposedResolution found = ProposedResolution.find(sql, id);
             if (found == null || !VisibleCallers.isVisible(found.row().getCaller())) {
-                return refuse(new Refused(Obstacle.NOT_FOUND, "there is no resolution of this id"));
+                return rollBackWith(new Refused(Obstacle.NOT_FOUND, "there is no resolution of this id"));
             }
             if (found.row().getProvider() != null) {
                 return TransactionResult.commit(webhookGapAction.apply(sql, found));
@@ -293,14 +293,14 @@ public final class Resolutions {
     }
 
     /** Why the decision is refused, or a request to fetch the payment from its provider first; null if it may be applied. */
-    private @Nullable DecisionStep refusal(
+    private @Nullable DecisionStep refusalOrReadFirst(
             DecisionFacts facts,
             Resolution resolution,
             Details details,
             DecisionMode mode,
             PaymentReadRules.@Nullable CompletedRead read,
             boolean isApproval) {
-        ResolutionRules rules = rules(facts);
+        ResolutionRules rules = rulesIfProviderKnown(facts);
         if (rules == null) {
             return new Refused(
                     Obstacle.PROVIDER_UNKNOWN,
@@ -330,12 +330,12 @@ public final class Resolutions {
         return reads.refusal(resolution, query == null ? null : read);
     }
 
-    private @Nullable ResolutionRules rules(DecisionFacts facts) {
+    private @Nullable ResolutionRules rulesIfProviderKnown(DecisionFacts facts) {
         ProviderContract contract = contracts.apply(facts.payment().getProvider());
         return contract == null ? null : new ResolutionRules(facts, contract, permissions);
     }
 
-    /** If this answers {@link ReadFirst}, it runs again with the provider's view of the payment in {@code read}. */
+    /** One try at a decision. {@code read} is null at first; after a {@link ReadFirst}, it is the payment as the provider shows it. */
     private interface DecisionTransaction {
         TransactionResult<DecisionStep> make(DSLContext sql, PaymentReadRules.@Nullable CompletedRead read);
     }
@@ -357,7 +357,7 @@ public final class Resolutions {
         }
     }
 
-    private static TransactionResult<DecisionStep> refuse(DecisionStep refused) {
+    private static TransactionResult<DecisionStep> rollBackWith(DecisionStep refused) {
         return TransactionResult.rollBack(refused);
     }
 

@@ -43,7 +43,10 @@ public record ReviewState(
      */
     public record Choice(Resolution resolution, boolean needsApproval, ResolutionAnswer.@Nullable Refused obstacle) {}
 
-    /** A question for operators about the payment's money, in its currency. {@code operationKey} and {@code outflow} may be null. */
+    /**
+     * A question for operators about the payment's money, in its currency. {@code operationKey} is null unless it is about a refund, and
+     * {@code outflow} unless it is about an outflow.
+     */
     public record StoredCase(
             long id,
             CaseReason reason,

@@ -108,7 +108,7 @@ public final class Reviews {
 
     /**
      * A table of the refunds in review, the open cases and the other waiting proposals, with the columns of {@link OpenReview}. It has the
-     * {@link WaitingRefunds#MAX_PER_GROUP} oldest of each reason, plus the refunds with the newest proposals, so that approvers always find those.
+     * {@link WaitingRefunds#MAX_PER_GROUP} oldest of each reason, plus the refunds with the newest proposals, which approvers must find.
      *
      * @param otherWaits the {@code waits_for} values of further refunds to list, such as {@code returned}
      * @param provider lists only this provider's cases; null for all
@@ -124,14 +124,14 @@ public final class Reviews {
                                 .and(VisibleCallers.condition(REFUND_JOBS.CALLER)),
                         WaitingRefunds.MAX_PER_GROUP)
                 .union(DSL.select(REFUND_JOBS.ID)
-                        .from(WaitingRefunds.joinRefunds(newestProposals(REVIEW_RESOLUTIONS.JOB_ID)))
+                        .from(WaitingRefunds.joinRefunds(newestWaitingProposals(REVIEW_RESOLUTIONS.JOB_ID)))
                         .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word())));
         Condition cases = PageCursor.newerThan(after, CASES.OPENED_AT, DSL.coalesce(CASES.JOB_ID, DSL.inline(0L)))
                 .and(equalIfGiven(PAYMENTS.PROVIDER, provider));
-        return openReviewsTable(refunds, otherWaits, "ix_cases_open", cases, newestProposals(REVIEW_RESOLUTIONS.ID));
+        return openReviewsTable(refunds, otherWaits, "ix_cases_open", cases, newestWaitingProposals(REVIEW_RESOLUTIONS.ID));
     }
 
-    private static Select<Record1<Long>> newestProposals(Field<Long> column) {
+    private static Select<Record1<Long>> newestWaitingProposals(Field<Long> column) {
         return DSL.select(column)
                 .from(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_status"))
                 .where(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING))
@@ -171,21 +171,21 @@ public final class Reviews {
                 .from(chosen.straightJoin(REVIEW_RESOLUTIONS.forceIndex("PRIMARY"))
                         .on(REVIEW_RESOLUTIONS.ID.eq(chosen.field(REVIEW_RESOLUTIONS.ID)))
                         .straightJoin(PAYMENTS)
-                        .on(isPayment(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
+                        .on(joinsPayment(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
                         .leftJoin(REFUND_JOBS)
                         .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID)))
                 .where(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING), inReview.not(), visible)
                 .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT))
                 .and(Orphans.notExists(
                         CASES,
-                        isPayment(CASES.CALLER, CASES.PAYMENT_ID),
+                        joinsPayment(CASES.CALLER, CASES.PAYMENT_ID),
                         CASES.ACCEPTED.isFalse(),
                         CASES.JOB_ID.isNotDistinctFrom(REVIEW_RESOLUTIONS.JOB_ID)));
         for (CaseReason reason : CaseReason.values()) {
             all = all.unionAll(selectOpenReview(CASES.REASON, CASES.AMOUNT_MINOR, CASES.OPENED_AT, waitingProposalId())
                     .from(CASES.forceIndex(casesIndex)
                             .straightJoin(PAYMENTS)
-                            .on(isPayment(CASES.CALLER, CASES.PAYMENT_ID))
+                            .on(joinsPayment(CASES.CALLER, CASES.PAYMENT_ID))
                             .leftJoin(REFUND_JOBS)
                             .on(REFUND_JOBS.ID.eq(CASES.JOB_ID)))
                     .where(
@@ -207,7 +207,7 @@ public final class Reviews {
         return all.unionAll(selectOpenReview(reason, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.WAITING_SINCE, proposal)
                         .from(WaitingRefunds.joinRefunds(refunds)
                                 .straightJoin(PAYMENTS)
-                                .on(isPayment(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)))
+                                .on(joinsPayment(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)))
                         .where(inReview.or(REFUND_JOBS.WAITS_FOR.in(otherWaits)), visible))
                 .asTable("reviews");
     }
@@ -243,7 +243,7 @@ public final class Reviews {
                         REFUND_JOBS.OPERATION_KEY)
                 .from(REVIEW_RESOLUTIONS)
                 .join(PAYMENTS)
-                .on(isPayment(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
+                .on(joinsPayment(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
                 .leftJoin(REFUND_JOBS)
                 .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
                 .where(REVIEW_RESOLUTIONS.ID.in(ids), VisibleCallers.condition(PAYMENTS.CALLER))
@@ -251,7 +251,7 @@ public final class Reviews {
                 .fetchInto(ProposalSummary.class));
     }
 
-    /** A page of open orphans, the oldest first, which is empty only at the end. {@code after} is the {@code next} of the previous page, or 0. */
+    /** A page of open orphans, oldest first; empty only at the end. {@code after} is the {@code next} of the previous page, or 0. */
     public Orphans.Page orphans(long after, int limit) {
         return transactions.read(sql -> {
             Orphans.Page page = Orphans.page(sql, after, limit);
@@ -262,7 +262,7 @@ public final class Reviews {
         });
     }
 
-    /** The oldest {@code limit} of the open orphans that {@link Orphans#countRecent} counts. */
+    /** The oldest {@code limit} open orphans among the newest {@link Orphans#SCAN_LIMIT} provider reports that have no refund of ours. */
     public List<Orphan> recentOrphans(int limit) {
         return transactions.read(
                 sql -> Orphans.page(sql, Orphans.idBeforeRecentScan(sql), limit).items());
@@ -273,7 +273,7 @@ public final class Reviews {
         return transactions.write(sql -> Orphans.dismiss(sql, ids, operator, reason));
     }
 
-    private static Condition isPayment(Field<String> caller, Field<String> paymentId) {
+    private static Condition joinsPayment(Field<String> caller, Field<String> paymentId) {
         return PAYMENTS.CALLER.eq(caller).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
     }
 
@@ -300,7 +300,7 @@ public final class Reviews {
     private static Field<Long> waitingProposalId() {
         return DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
                 .from(REVIEW_RESOLUTIONS)
-                .where(isPayment(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
+                .where(joinsPayment(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
                 .and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING))
                 .and(REVIEW_RESOLUTIONS.JOB_ID.isNotDistinctFrom(REFUND_JOBS.ID))
                 .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT)));

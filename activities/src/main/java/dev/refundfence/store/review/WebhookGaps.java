@@ -69,11 +69,11 @@ public final class WebhookGaps {
             long id, String effect, String evidence, String reason, String proposedBy, Instant proposedAt) {}
 
     /** The open gaps of all providers that have a payment, ordered by the provider's name. */
-    public List<Gap> open() {
-        return transactions.read(WebhookGaps::open);
+    public List<Gap> listOpen() {
+        return transactions.read(WebhookGaps::listOpen);
     }
 
-    public static List<Gap> open(DSLContext sql) {
+    public static List<Gap> listOpen(DSLContext sql) {
         DatabaseIdentityRecord loss = lastLossOfCommits(sql);
         if (loss == null) {
             return List.of();
@@ -107,7 +107,7 @@ public final class WebhookGaps {
                         row.getProposedBy(),
                         row.getProposedAt()));
         Long closedEpoch = sql.fetchValue(CLOSED_WEBHOOK_GAPS.CLOSED_EPOCH, CLOSED_WEBHOOK_GAPS.PROVIDER.eq(provider));
-        // If an earlier failover's gap is still open, the merged gap's start is unknown: only the latest is stored.
+        // If an earlier failover's gap is still open, the merged gap's start is unknown: only the latest failover's times are stored.
         boolean isStartKnown = Objects.requireNonNullElse(closedEpoch, 0L) >= loss.getEpochBeforeLoss();
         return new Gap(
                 provider, loss.getEpoch(), isStartKnown ? loss.getLostFrom() : null, loss.getLostUntil(), waiting);
@@ -121,7 +121,7 @@ public final class WebhookGaps {
         }
         return transactions.write(sql -> {
             if (find(sql, provider) != null) {
-                lock(sql, provider);
+                lockGap(sql, provider);
             }
             Gap gap = find(sql, provider);
             if (gap == null || gap.version() != version) {
@@ -148,7 +148,7 @@ public final class WebhookGaps {
     }
 
     private static @Nullable Gap find(DSLContext sql, String provider) {
-        return open(sql).stream()
+        return listOpen(sql).stream()
                 .filter(gap -> gap.provider().equals(provider))
                 .findAny()
                 .orElse(null);
@@ -162,7 +162,7 @@ public final class WebhookGaps {
             String approver,
             OperatorPermissions permissions) {
         ReviewResolutionsRecord row = proposal.row();
-        ClosedWebhookGapsRecord closed = lock(sql, row.getProvider());
+        ClosedWebhookGapsRecord closed = lockGap(sql, row.getProvider());
         row.refresh();
         Refused refused = proposal.refusalOfApprover(row.getProposedBy(), approver, permissions);
         if (refused != null) {
@@ -187,10 +187,10 @@ public final class WebhookGaps {
 
     static ResolutionAnswer reject(DSLContext sql, ProposedResolution proposal, String reason, String operator) {
         ReviewResolutionsRecord row = proposal.row();
-        lock(sql, row.getProvider());
+        lockGap(sql, row.getProvider());
         row.refresh();
         if (row.getStatus().equals(Resolutions.WAITING)) {
-            proposal.close(Resolutions.REJECTED);
+            proposal.closeWithStatus(Resolutions.REJECTED);
             writeAuditLog(sql, row, Kind.REJECT_RESOLUTION, operator, reason);
         }
         return row.getStatus().equals(Resolutions.REJECTED) ? new ResolutionAnswer.Rejected(row.getId()) : GAP_CHANGED;
@@ -202,7 +202,7 @@ public final class WebhookGaps {
     }
 
     /** Every change of the provider's gap, or of a proposal about it, takes this lock first. */
-    private static ClosedWebhookGapsRecord lock(DSLContext sql, String provider) {
+    private static ClosedWebhookGapsRecord lockGap(DSLContext sql, String provider) {
         sql.execute(
                 "INSERT INTO closed_webhook_gaps (provider) VALUES (?) ON DUPLICATE KEY UPDATE provider = provider",
                 provider);

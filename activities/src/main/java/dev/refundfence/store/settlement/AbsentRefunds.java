@@ -24,7 +24,7 @@ import org.jooq.Field;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 
-/** Finds the refunds that we have booked (recorded as paid), and their returns, that appear in no settlement file of the account. */
+/** Finds our booked refunds (recorded as paid), and returns (refunds that came back), that no settlement file of the account has. */
 record AbsentRefunds(Transactions transactions, Content account) {
 
     // How many booked refunds one query checks, so that it ends long before the socket's time-out.
@@ -52,7 +52,7 @@ record AbsentRefunds(Transactions transactions, Content account) {
             Table<?> bookings = OUTFLOWS.forceIndex("ix_outflows_booked")
                     .straightJoin(REFUND_JOBS)
                     .on(REFUND_JOBS.ID.eq(OUTFLOWS.JOB_ID));
-            action.accept(transactions.read(sql -> select(sql, bookings, OUTFLOWS.BOOKED_AT.between(from, to), false)));
+            action.accept(transactions.read(sql -> selectAbsent(sql, bookings, OUTFLOWS.BOOKED_AT.between(from, to), false)));
             next = to.plus(1, ChronoUnit.MICROS);
         }
     }
@@ -63,19 +63,19 @@ record AbsentRefunds(Transactions transactions, Content account) {
                 .forceIndex("ix_refund_jobs_provider_state")
                 .straightJoin(OUTFLOWS)
                 .on(Outflows.JOIN_REFUND_TO_ITS_PAYOUT, REFUND_JOBS.STATE.eq(RefundState.RETURNED.word()));
-        return transactions.read(sql -> select(sql, returned, OUTFLOWS.REVERSED_AT.between(since, until), true));
+        return transactions.read(sql -> selectAbsent(sql, returned, OUTFLOWS.REVERSED_AT.between(since, until), true));
     }
 
-    /** The refund with this id if no file has it, and its return (its money coming back) if we recorded one and no file has that. */
-    List<Absent> ofRefund(DSLContext sql, String providerRefundId) {
+    /** What the files lack of this refund: the booked refund itself, its recorded return, both or neither. */
+    List<Absent> absencesOf(DSLContext sql, String providerRefundId) {
         Table<?> bookings = REFUND_JOBS.join(OUTFLOWS).on(Outflows.JOIN_REFUND_TO_ITS_PAYOUT);
         Condition which = REFUND_JOBS.PROVIDER_REFUND_ID.eq(providerRefundId);
         return Stream.of(false, true)
-                .flatMap(isReturn -> select(sql, bookings, which, isReturn).stream())
+                .flatMap(isReturn -> selectAbsent(sql, bookings, which, isReturn).stream())
                 .toList();
     }
 
-    private List<Absent> select(DSLContext sql, Table<?> bookings, Condition which, boolean isReturn) {
+    private List<Absent> selectAbsent(DSLContext sql, Table<?> bookings, Condition which, boolean isReturn) {
         Field<Instant> bookedAt = isReturn ? OUTFLOWS.REVERSED_AT : OUTFLOWS.BOOKED_AT;
         Stream<Status> matchingStatuses = isReturn
                 ? Stream.of(Status.FAILED, Status.RETURNED)

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param linesInAllFiles the dispute's lines in all files of the account, this one included
  * @param outflow the dispute's outflow; null if our records have none
  * @param providerPaymentIds the payment ids that our records have for that outflow
- * @param inBooks null unless that outflow belongs to a registered payment
+ * @param inBooks that outflow's payment, state and amount, for display; null unless it belongs to a registered payment
  */
 record ComparedDispute(
         List<SettlementLine> linesInFile,
@@ -44,7 +44,7 @@ record ComparedDispute(
             Instant chargedBackAt = newestDate(Status.CHARGEBACK);
             Instant back = newestDate(Status.CHARGEBACK_REVERSED);
             boolean isReversed = chargedBackAt != null && back != null && back.isAfter(chargedBackAt);
-            return mayBeOurs && (!isReversed || sum(Status.CHARGEBACK) != sum(Status.CHARGEBACK_REVERSED))
+            return mayBeOurs && (!isReversed || sumMinor(Status.CHARGEBACK) != sumMinor(Status.CHARGEBACK_REVERSED))
                     ? DifferenceKind.CHARGEBACK
                     : null;
         }
@@ -65,7 +65,7 @@ record ComparedDispute(
     }
 
     /**
-     * The lines to record as evidence about the dispute that the provider has yet to confirm. Chargebacks come first, so that one lowers
+     * The lines to record as evidence, which we then check with the provider. Chargebacks come first, so that a chargeback lowers
      * the payment's balance even if the same file reverses it. Lines of unregistered payments are included: they may be registered later.
      */
     List<SettlementLine> linesToStore() {
@@ -118,7 +118,7 @@ record ComparedDispute(
 
     /** Whether the files differ about the payment or the amount of a chargeback, and the provider has not said which is right. */
     private boolean hasConflictingChargebacks() {
-        long payments = lines(Status.CHARGEBACK)
+        long payments = allLinesWith(Status.CHARGEBACK)
                 .map(SettlementLine::providerPaymentIds)
                 .distinct()
                 .count();
@@ -145,15 +145,15 @@ record ComparedDispute(
     /** Whether the files show a second chargeback, and the customer still has its money or a part of it. */
     private boolean isChargedBackAgain() {
         return countDistinctBookings(Status.CHARGEBACK) > 1
-                && (isChargedBack() || sum(Status.CHARGEBACK) > sum(Status.CHARGEBACK_REVERSED));
+                && (isChargedBack() || sumMinor(Status.CHARGEBACK) > sumMinor(Status.CHARGEBACK_REVERSED));
     }
 
     /** Whether our amount equals the files' chargebacks minus reversals, such as 30.00 for 50.00 charged back and 20.00 reversed. */
     private boolean matchesNetChargeback(Money booked) {
-        long back = sum(Status.CHARGEBACK_REVERSED);
+        long back = sumMinor(Status.CHARGEBACK_REVERSED);
         long unreversed = countDistinctBookings(Status.CHARGEBACK) - countDistinctBookings(Status.CHARGEBACK_REVERSED);
         return (unreversed == 0 || (unreversed == 1 && back > 0))
-                && sum(Status.CHARGEBACK) - back == booked.minor()
+                && sumMinor(Status.CHARGEBACK) - back == booked.minor()
                 && linesInAllFiles.stream()
                         .allMatch(line -> line.amount().currency().equals(booked.currency()));
     }
@@ -161,13 +161,13 @@ record ComparedDispute(
     /** The date of the newest line with this status; null if there is none, or if one has no date. */
     private @Nullable Instant newestDate(Status status) {
         List<@Nullable Instant> dates =
-                lines(status).<@Nullable Instant>map(SettlementLine::bookedAt).toList();
+                allLinesWith(status).<@Nullable Instant>map(SettlementLine::bookedAt).toList();
         return dates.isEmpty() || dates.contains(null) ? null : Collections.max(dates);
     }
 
     /** In minor units. Lines with the same provider booking id and amount, as in overlapping files, are added only once. */
-    private long sum(Status status) {
-        return lines(status)
+    private long sumMinor(Status status) {
+        return allLinesWith(status)
                 .map(line -> Map.entry(line.bookingId(), line.amount()))
                 .distinct()
                 .mapToLong(entry -> entry.getValue().minor())
@@ -175,10 +175,10 @@ record ComparedDispute(
     }
 
     private long countDistinctBookings(Status status) {
-        return lines(status).map(SettlementLine::bookingId).distinct().count();
+        return allLinesWith(status).map(SettlementLine::bookingId).distinct().count();
     }
 
-    private Stream<SettlementLine> lines(Status status) {
+    private Stream<SettlementLine> allLinesWith(Status status) {
         return linesInAllFiles.stream().filter(other -> other.status() == status);
     }
 

@@ -24,23 +24,23 @@ record ComparedRefund(
     /** Null if the files agree with our records. */
     @Nullable
     DifferenceKind difference() {
-        if (isRepeated(Status.SUCCEEDED) || isRepeated(Status.RETURNED)) {
+        if (hasSeveralBookings(Status.SUCCEEDED) || hasSeveralBookings(Status.RETURNED)) {
             return DifferenceKind.TWICE;
         }
         if (recorded == null) {
-            // A line says that the refund came back, but no file shows it paid. We know of neither, so report it.
+            // A line says that the refund came back, but neither a file nor our records show it paid. Report it as unknown to us.
             boolean isOnlyReturn = hasLineWithStatus(linesInAllFiles, Status.RETURNED)
                     && !hasLineWithStatus(linesInAllFiles, Status.SUCCEEDED);
             return isOnlyReturn ? DifferenceKind.NOT_IN_BOOKS : differenceWithoutBooking();
         }
-        if (recorded.bookedAt() != null && !isBookedUnderSameId()) {
+        if (recorded.bookedAt() != null && !isBookedUnderFilesRefundId()) {
             // We booked this refund under another provider id. The line's id may be an earlier attempt that came back.
             if (unreversedOutflow == null
                     && hasLineWithStatus(linesInAllFiles, Status.SUCCEEDED)
                     && hasLineWithStatus(linesInAllFiles, Status.RETURNED)) {
                 return amountDifferenceOr(DifferenceKind.CAME_BACK);
             }
-            return movedNothing() ? null : DifferenceKind.TWICE;
+            return areAllLinesFailed() ? null : DifferenceKind.TWICE;
         }
         return switch (recorded.inBooks().state()) {
             case "succeeded" ->
@@ -57,7 +57,7 @@ record ComparedRefund(
         return difference == DifferenceKind.CAME_BACK ? unreversedOutflow != null : difference != null;
     }
 
-    boolean isBookedUnderSameId() {
+    boolean isBookedUnderFilesRefundId() {
         return recorded != null
                 && recorded.bookedAt() != null
                 && linesInFile.getFirst().providerRefundId().equals(recorded.providerRefundId());
@@ -74,8 +74,8 @@ record ComparedRefund(
             // it on another payment than the line names.
             boolean isUnproven =
                     unreversedOutflow != null && unreversedOutflow.status().proven() == null;
-            // Also store it if only our records show that the money came back: the file may be older than that, or the
-            // provider paid anyway.
+            // Also store a paid line if only our records show that the money came back: the file may predate the return,
+            // or the provider paid anyway.
             boolean lacksReturn = recorded != null
                     && recorded.inBooks().state().equals("returned")
                     && !showsFailureOrReturn(linesInAllFiles);
@@ -83,7 +83,7 @@ record ComparedRefund(
                     .filter(line -> (isUnproven || lacksReturn) && line.status() == Status.SUCCEEDED)
                     .toList();
         }
-        if (difference == DifferenceKind.CAME_BACK && isBookedUnderSameId()) {
+        if (difference == DifferenceKind.CAME_BACK && isBookedUnderFilesRefundId()) {
             return linesInFile.stream()
                     .filter(line -> needsAttention() && line.status() != Status.SUCCEEDED)
                     .toList();
@@ -99,7 +99,7 @@ record ComparedRefund(
     }
 
     /** Whether the files have this status under several of the provider's booking ids. Overlapping files harmlessly repeat the same id. */
-    private boolean isRepeated(Status status) {
+    private boolean hasSeveralBookings(Status status) {
         return hasLineWithStatus(linesInFile, status)
                 && linesInAllFiles.stream()
                                 .filter(line -> line.status() == status
@@ -112,7 +112,7 @@ record ComparedRefund(
 
     /** The difference for a refund that we have not booked. If one line says "succeeded", another that says "failed" does not cancel it. */
     private @Nullable DifferenceKind differenceWithoutBooking() {
-        if (movedNothing()) {
+        if (areAllLinesFailed()) {
             return null;
         }
         return hasLineWithStatus(linesInAllFiles, Status.RETURNED)
@@ -120,7 +120,7 @@ record ComparedRefund(
                 : DifferenceKind.NOT_IN_BOOKS;
     }
 
-    private boolean movedNothing() {
+    private boolean areAllLinesFailed() {
         return linesInAllFiles.stream().allMatch(line -> line.status() == Status.FAILED);
     }
 

@@ -27,10 +27,10 @@ import org.jooq.Result;
 /** Pairs each refund and dispute of a stored settlement file with its lines in the account's other files and with our records. */
 record FileComparison(Transactions transactions, SettlementFile file) {
 
-    /** A refund and a dispute are compared separately, even if they have the same id. */
+    /** The refunds and disputes of some of the file's lines. A refund and a dispute stay separate even if they have the same id. */
     record Chunk(List<ComparedRefund> refunds, List<ComparedDispute> disputes) {
 
-        /** Keeps the refunds and disputes whose first line is among these, so that one whose lines span several chunks is handled once. */
+        /** Keeps the refunds and disputes that start at one of these line numbers, so that one spanning chunks is handled once. */
         Chunk withFirstLineIn(Set<Long> lines) {
             Predicate<List<SettlementLine>> within =
                     here -> lines.contains(here.getFirst().line());
@@ -103,7 +103,7 @@ record FileComparison(Transactions transactions, SettlementFile file) {
             Map<String, List<SettlementLine>> everywhere) {
         Map<String, RecordMatcher.Refund> found = matcher.findRefunds(
                 everywhere.values().stream().flatMap(List::stream).toList());
-        Map<String, OutflowsRecord> outflows = matcher.outflows(Outflow.Kind.REFUND, inFile.keySet());
+        Map<String, OutflowsRecord> outflows = matcher.findOutflows(Outflow.Kind.REFUND, inFile.keySet());
         List<ComparedRefund> compared = new ArrayList<>();
         inFile.forEach((id, here) -> {
             OutflowsRecord row = outflows.get(id);
@@ -121,7 +121,7 @@ record FileComparison(Transactions transactions, SettlementFile file) {
             RecordMatcher matcher,
             Map<String, List<SettlementLine>> inFile,
             Map<String, List<SettlementLine>> everywhere) {
-        Map<String, OutflowsRecord> outflows = matcher.outflows(Outflow.Kind.DISPUTE, inFile.keySet());
+        Map<String, OutflowsRecord> outflows = matcher.findOutflows(Outflow.Kind.DISPUTE, inFile.keySet());
         List<ComparedDispute> compared = new ArrayList<>();
         inFile.forEach((id, here) -> {
             OutflowsRecord row = outflows.get(id);

@@ -45,7 +45,7 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
             @Nullable String providerRefundId,
             @Nullable Instant bookedAt) {}
 
-    /** Selects a row of {@code refund_jobs} for display, with the amount that was paid, or the requested one where that is null. */
+    /** Selects a row of {@code refund_jobs} for display, with the given paid amount or, where that is null, the requested amount. */
     static SelectField<InBooks> selectInBooks(Field<Long> bookedMinor, Field<String> bookedCurrency) {
         return DSL.row(
                         REFUND_JOBS.CALLER,
@@ -99,7 +99,7 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
                 amounts.keySet());
         // Add refunds made elsewhere. Skip an outflow that never lowered the balance and that the provider never
         // confirmed: only a file's line about a failed refund has created it.
-        outflows(Outflow.Kind.REFUND, amounts.keySet()).values().stream()
+        findOutflows(Outflow.Kind.REFUND, amounts.keySet()).values().stream()
                 .filter(row -> row.getCaller() != null && (row.getCountedAt() != null || row.getProven() != null))
                 .forEach(row -> found.putIfAbsent(
                         row.getReference(),
@@ -107,8 +107,8 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
         return found;
     }
 
-    /** The outflows that have these ids, by their id. Their payments need not be registered. */
-    Map<String, OutflowsRecord> outflows(Outflow.Kind kind, Collection<String> references) {
+    /** The outflows with these provider's refund or dispute ids, keyed by that id. Their payments need not be registered. */
+    Map<String, OutflowsRecord> findOutflows(Outflow.Kind kind, Collection<String> references) {
         if (references.isEmpty()) {
             return Map.of();
         }

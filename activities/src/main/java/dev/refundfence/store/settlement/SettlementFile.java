@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param uploadedBy the operator who uploaded it first
  * @param uploadedAt the time of that first upload, by the database's clock
  * @param state {@link #STORING}, {@link #INTERRUPTED}, {@link #COMPARING} or {@link #DONE}
- * @param linesDone how many refund lines the current step has finished
+ * @param linesDone how many refund lines have been stored or, once all are, compared
  */
 public record SettlementFile(
         long id, Content content, String uploadedBy, Instant uploadedAt, String state, long linesDone) {

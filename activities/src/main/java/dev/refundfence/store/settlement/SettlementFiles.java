@@ -56,7 +56,7 @@ public final class SettlementFiles {
             if (known == 0) {
                 insert(sql, content, operator);
             }
-            return select(sql, same, 1).getFirst();
+            return selectNewest(sql, same, 1).getFirst();
         });
     }
 
@@ -84,21 +84,21 @@ public final class SettlementFiles {
 
     /** Null if there is no such file. */
     public @Nullable SettlementFile find(long id) {
-        return first(SETTLEMENT_FILES.ID.eq(id));
+        return findNewest(SETTLEMENT_FILES.ID.eq(id));
     }
 
     /** Null if these bytes were never uploaded for this account. */
     public @Nullable SettlementFile find(String provider, String account, String sha256) {
-        return first(hasContent(provider, account, sha256));
+        return findNewest(hasContent(provider, account, sha256));
     }
 
     public List<SettlementFile> newest(int limit) {
-        return transactions.read(sql -> select(sql, DSL.noCondition(), limit));
+        return transactions.read(sql -> selectNewest(sql, DSL.noCondition(), limit));
     }
 
-    /** A stored file whose comparison has stopped, as after a crash; null if there is none. */
+    /** A stored file whose unfinished comparison has made no progress for a minute, as after a crash; null if there is none. */
     public @Nullable SettlementFile findInterruptedComparison() {
-        return first(DSL.and(
+        return findNewest(DSL.and(
                 SETTLEMENT_FILES.STORED_AT.isNotNull(),
                 SETTLEMENT_FILES.COMPARED_AT.isNull(),
                 SETTLEMENT_FILES.PROGRESS_AT.lt(DatabaseClock.nowPlus(INTERRUPTED_AFTER.negated()))));
@@ -164,7 +164,7 @@ public final class SettlementFiles {
      * Records those lines of a stored file that differ from our records as evidence, which we then check with the provider. A line that
      * agrees with what the provider has confirmed causes no write and no call.
      */
-    public void compare(SettlementFile file) {
+    public void compareAndStoreEvidence(SettlementFile file) {
         Content account = file.content();
         new FileComparison(transactions, file).forEachChunk((batch, linesDone) -> {
             for (ComparedRefund refund : batch.refunds()) {
@@ -209,12 +209,12 @@ public final class SettlementFiles {
                 .and(SETTLEMENT_FILES.SHA256.eq(sha256));
     }
 
-    private @Nullable SettlementFile first(Condition condition) {
-        List<SettlementFile> found = transactions.read(sql -> select(sql, condition, 1));
+    private @Nullable SettlementFile findNewest(Condition condition) {
+        List<SettlementFile> found = transactions.read(sql -> selectNewest(sql, condition, 1));
         return found.isEmpty() ? null : found.getFirst();
     }
 
-    private static List<SettlementFile> select(DSLContext sql, Condition condition, int limit) {
+    private static List<SettlementFile> selectNewest(DSLContext sql, Condition condition, int limit) {
         Instant stoppedBefore = DatabaseClock.read(sql).minus(INTERRUPTED_AFTER);
         return sql.select(SETTLEMENT_FILES.fields())
                 .select(SETTLEMENT_FILES.PROVIDER_ACCOUNT.as("account"))

@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A settlement file compared with our records as they are at {@code madeAt}. Times are by the database's clock.
  *
- * @param since refunds that we booked (recorded as paid) from this time on are expected in a file
- * @param until the end of the period that begins with {@code since}
+ * @param since the start of the period in which each refund that we booked (recorded as paid) is expected in a settlement file
+ * @param until the end of that period
  * @param open how many differences still need an operator or an answer from the provider; at zero the file is reconciled
  * @param totals by currency, in alphabetical order
  * @param counts of each kind of difference that occurs, the most urgent first
  * @param differences the most urgent kind first; of a very long list only a part, see {@link Count#notListed}
- * @param refundsBeforeSince refunds of the file that were left out, because they are older than the {@code since} asked for
+ * @param refundsBeforeSince refunds of the file that were left out, because they are older than an explicitly requested start
  * @param bookedAfterLastRow our refunds that were booked shortly after {@code until} (within the provider's reporting delay) and are in no
  *     file; many of them suggest that the file is cut off
  * @param amountsNotCompared refunds that the file has only in another currency than our records
@@ -55,7 +55,7 @@ public record Statement(
             Sum carriedOver) {}
 
     /**
-     * The differences of one kind.
+     * How many differences of one kind the statement has, with the title and advice that operators see for that kind.
      *
      * @param name a {@link DifferenceKind#word}
      * @param notListed how many of them {@link Statement#differences} leaves out
@@ -66,13 +66,13 @@ public record Statement(
      * A difference about one refund, or about one dispute, whose id is then the {@code providerRefundId}.
      *
      * @param name a {@link DifferenceKind#word}
-     * @param open false if it is explained, not due yet, or a return that our records have too
+     * @param open false if an operator has explained it, the provider still has time to report it, or it is a return that we recorded too
      * @param digest changes with the facts of the difference, so that an explanation lapses when they change
-     * @param isReturn whether what is absent from the files is the refund's return
+     * @param isReturn true if we recorded that the refund's money came back (a return), and no settlement file shows that
      * @param line the refund's row in the file; null if the file does not have it
      * @param inFile the amount on that row; null if {@code line} is
      * @param providerPaymentId the payment that the file names; null if it names none
-     * @param inBooks null if our records do not have it
+     * @param inBooks the refund or dispute in our records; null if they do not have it
      * @param explanation null unless a person has explained it
      */
     public record Difference(

@@ -42,7 +42,7 @@ final class StatementBuilder {
     private long refundsBeforeSince;
     private long amountsNotCompared;
     private long bookedAfterLastRow;
-    private @Nullable Instant firstBooking;
+    private @Nullable Instant earliestRecordedPaidAt;
 
     void add(Column column, Money amount) {
         sumsByCurrency
@@ -59,7 +59,7 @@ final class StatementBuilder {
             }
         }
         RecordMatcher.Refund books = refund.recorded();
-        if (books == null || books.bookedAt() == null || !refund.isBookedUnderSameId()) {
+        if (books == null || books.bookedAt() == null || !refund.isBookedUnderFilesRefundId()) {
             return;
         }
         if (ComparedRefund.hasLineWithStatus(refund.linesInFile(), Status.SUCCEEDED)) {
@@ -72,8 +72,8 @@ final class StatementBuilder {
         if (!refund.linesInFile().getFirst().isComparableTo(books.inBooks().amount())) {
             amountsNotCompared++;
         }
-        if (firstBooking == null || books.bookedAt().isBefore(firstBooking)) {
-            firstBooking = books.bookedAt();
+        if (earliestRecordedPaidAt == null || books.bookedAt().isBefore(earliestRecordedPaidAt)) {
+            earliestRecordedPaidAt = books.bookedAt();
         }
     }
 
@@ -98,8 +98,8 @@ final class StatementBuilder {
 
     /** The earliest time at which we recorded one of the file's refunds as paid; null if we recorded none. */
     @Nullable
-    Instant firstBooking() {
-        return firstBooking;
+    Instant earliestRecordedPaidAt() {
+        return earliestRecordedPaidAt;
     }
 
     Statement build(SettlementFile file, Instant now, Instant since, Instant until) {

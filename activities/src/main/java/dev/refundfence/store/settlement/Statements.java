@@ -51,8 +51,8 @@ public final class Statements {
      * Compares the file with our records as they are now.
      *
      * @param delay how long after we recorded it as paid a refund may be absent from all files before it is "missing"
-     * @param since leaves out what is older, in the file and in our records; null for the file's own period, extended back over the
-     *     account's earlier files
+     * @param since leaves out what is older, in the file and in our records; null for the file's own period, plus up to 35 days before it,
+     *     but not back beyond the provider account's first file
      */
     public Statement build(SettlementFile file, Duration delay, @Nullable Instant since) {
         Instant now = transactions.read(DatabaseClock::read);
@@ -60,7 +60,7 @@ public final class Statements {
         new FileComparison(transactions, file).forEachChunk((batch, linesDone) -> {
             List<Difference> found = new ArrayList<>();
             for (ComparedRefund refund : batch.refunds()) {
-                if (isBefore(refund.linesInFile(), since)) {
+                if (allLinesAreBefore(refund.linesInFile(), since)) {
                     builder.countSkippedAsTooOld();
                 } else {
                     builder.add(refund);
@@ -68,12 +68,12 @@ public final class Statements {
                 }
             }
             batch.disputes().stream()
-                    .filter(dispute -> !isBefore(dispute.linesInFile(), since))
+                    .filter(dispute -> !allLinesAreBefore(dispute.linesInFile(), since))
                     .flatMap(Statements::toDifference)
                     .forEach(found::add);
             withExplanations(file.content(), found).forEach(builder::add);
         });
-        Instant periodStart = since == null ? periodFrom(file, builder.firstBooking()) : since;
+        Instant periodStart = since == null ? periodFrom(file, builder.earliestRecordedPaidAt()) : since;
         Instant from = since == null ? carryOverStart(file, periodStart) : since;
         Consumer<List<Absent>> add = found -> {
             found.forEach(refund -> addToTotals(builder, refund, periodStart));
@@ -97,7 +97,7 @@ public final class Statements {
         return builder.build(file, now, from, until);
     }
 
-    private static boolean isBefore(List<SettlementLine> lines, @Nullable Instant since) {
+    private static boolean allLinesAreBefore(List<SettlementLine> lines, @Nullable Instant since) {
         return since != null
                 && lines.stream()
                         .allMatch(line ->
@@ -117,7 +117,7 @@ public final class Statements {
     }
 
     /**
-     * Closes a difference in every statement of the account with an operator's explanation. It changes no amount, and cannot be replaced.
+     * Closes a difference in all statements of the provider account. The operator's explanation changes no amount, and is final.
      *
      * @param digest the {@link Difference#digest} that the operator saw
      * @param reason at most 500 characters
@@ -138,7 +138,7 @@ public final class Statements {
             Optional<Difference> seen = Stream.of(
                             inFile.refunds().stream().flatMap(Statements::toDifference),
                             inFile.disputes().stream().flatMap(Statements::toDifference),
-                            absentRefunds(file).ofRefund(sql, providerRefundId).stream()
+                            absentRefunds(file).absencesOf(sql, providerRefundId).stream()
                                     .map(refund -> toDifference(refund, dueBefore)))
                     .flatMap(differences -> differences)
                     .filter(difference ->
@@ -166,13 +166,13 @@ public final class Statements {
                         new OperatorActions.Action(
                                 operator, OperatorActions.Kind.EXPLAIN_DIFFERENCE, null, detail, reason));
             }
-            dismissOrphans(sql, account, providerRefundId, operator, reason);
+            dismissUnmatchedReports(sql, account, providerRefundId, operator, reason);
             return true;
         });
     }
 
     /** Also dismisses the provider's unmatched reports of this refund, so that operators need not explain the same refund twice. */
-    private static void dismissOrphans(
+    private static void dismissUnmatchedReports(
             DSLContext sql, Content account, String providerRefundId, String operator, String reason) {
         List<Long> ids = sql.select(PROVIDER_OBSERVATIONS.ID)
                 .from(PROVIDER_OBSERVATIONS)
@@ -187,7 +187,10 @@ public final class Statements {
         return new AbsentRefunds(transactions, file.content());
     }
 
-    /** For an empty file this is now, not its upload time: all empty files have the same hash, and so the upload time of the first. */
+    /**
+     * The end of the file's period; if it states none, its upload time. An empty file gets {@code now} instead: all empty files have the
+     * same hash, and so share the upload time of the first.
+     */
     private static Instant periodUntil(SettlementFile file, Instant now) {
         return Objects.requireNonNullElse(
                 file.content().periodUntil(), file.content().refundLines() == 0 ? now : file.uploadedAt());
@@ -198,7 +201,7 @@ public final class Statements {
                 file.content().periodFrom(), Objects.requireNonNullElse(firstBooking, file.uploadedAt()));
     }
 
-    /** The start of the search for absent refunds. Never before the account's first file, because no file covers the time before. */
+    /** From when to look for our refunds that no file lists. Never before the account's first file, as no file covers that time. */
     private Instant carryOverStart(SettlementFile file, Instant periodStart) {
         Instant firstFile = transactions.read(
                 sql -> sql.select(DSL.min(DSL.coalesce(SETTLEMENT_FILES.PERIOD_FROM, SETTLEMENT_FILES.UPLOADED_AT)))
@@ -226,7 +229,7 @@ public final class Statements {
                         kind, true, dispute.linesInFile().getFirst(), dispute.linesInAllFiles(), dispute.inBooks()));
     }
 
-    /** The digest covers the lines of all files, so an explanation of this difference holds in every file's statement. */
+    /** The difference's digest hashes the refund's lines in all files, so an operator's explanation holds in each file's statement. */
     private static Difference toDifference(
             DifferenceKind kind,
             boolean open,

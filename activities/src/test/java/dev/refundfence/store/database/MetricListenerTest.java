@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.MetricEvent.AdmissionExpired;
-import dev.refundfence.store.database.MetricEvent.TakenOver;
+import dev.refundfence.store.database.MetricEvent.ClaimTakenOver;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -35,17 +35,17 @@ class MetricListenerTest {
         Transactions transactions = new Transactions(store.pool, heard::add);
 
         transactions.run(sql -> {
-            Transactions.reportAfterCommit(sql, new TakenOver());
+            Transactions.reportAfterCommit(sql, new ClaimTakenOver());
             return TransactionResult.rollBack("no");
         });
         assertThat(heard).isEmpty();
 
         List<MetricEvent> heardInside = transactions.write(sql -> {
-            Transactions.reportAfterCommit(sql, new TakenOver());
+            Transactions.reportAfterCommit(sql, new ClaimTakenOver());
             return List.copyOf(heard);
         });
         assertThat(heardInside).isEmpty();
-        assertThat(heard).containsExactly(new TakenOver());
+        assertThat(heard).containsExactly(new ClaimTakenOver());
     }
 
     @Test
@@ -55,7 +55,7 @@ class MetricListenerTest {
         });
 
         String answer = transactions.write(sql -> {
-            Transactions.reportAfterCommit(sql, new TakenOver());
+            Transactions.reportAfterCommit(sql, new ClaimTakenOver());
             return "done";
         });
         transactions.report(new AdmissionExpired());

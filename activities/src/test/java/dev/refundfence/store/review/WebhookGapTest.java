@@ -99,7 +99,7 @@ class WebhookGapTest {
         store.resolutions.reject(proposal.id(), "not sent again yet", "bob");
 
         assertThat(obstacle(approve(proposal, "cleo"))).isEqualTo(Obstacle.REVIEW_CHANGED);
-        assertThat(gaps.open()).hasSize(1);
+        assertThat(gaps.listOpen()).hasSize(1);
     }
 
     @Test
@@ -164,8 +164,8 @@ class WebhookGapTest {
     }
 
     private WebhookGaps.WaitingProposal propose() {
-        gaps.propose(LEDGER, gaps.open().getFirst().version(), GROUNDS, "ann");
-        return gaps.open().getFirst().proposal();
+        gaps.propose(LEDGER, gaps.listOpen().getFirst().version(), GROUNDS, "ann");
+        return gaps.listOpen().getFirst().proposal();
     }
 
     private ResolutionAnswer approve(WebhookGaps.WaitingProposal proposal, String approver) {

@@ -28,7 +28,7 @@ class AbsentRefundsTest {
         String id = prefix + store.rows.job(fence.jobId()).getProviderKey();
         store.conclude(fence, NextAction.SEND, new Succeeded(id));
 
-        var absent = store.transactions.read(sql -> new AbsentRefunds(store.transactions, ACCOUNT).ofRefund(sql, id));
+        var absent = store.transactions.read(sql -> new AbsentRefunds(store.transactions, ACCOUNT).absencesOf(sql, id));
 
         assertThat(store.rows.job(fence.jobId()).getProviderRefundId()).isEqualTo(id);
         assertThat(absent).hasSize(missing);

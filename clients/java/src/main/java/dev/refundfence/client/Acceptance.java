@@ -39,8 +39,8 @@ public sealed interface Acceptance {
     record Conflict(String message) implements Acceptance {}
 
     /**
-     * Maps one of the service's error codes to a result. An unknown code gives {@link Deferred}, which is the safe
-     * side: after {@link Refused} a caller might request the money again under a new key.
+     * Maps one of the service's error codes to a result. An unknown code gives {@link Deferred}, which is safer: after {@link Refused} a
+     * caller might request the money again under a new key.
      */
     static Acceptance fromErrorCode(String code, String message) {
         if (code.equals("operation_key_conflict")) {

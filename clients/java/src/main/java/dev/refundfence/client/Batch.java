@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param linesByVerdict the number of lines by their validation result, such as {@code ready} or {@code refused}; empty until the batch is
  *     checked
  * @param linesByOutcome how many lines have each outcome, such as {@code paid} or {@code waiting}
- * @param hasEnded whether every line has its final outcome
+ * @param hasEnded whether every line of the file has its final outcome
  */
 public record Batch(
         long id,

@@ -39,7 +39,7 @@ public final class BatchClient {
     /** The call has taken effect, now or earlier. */
     public record Done(Batch batch) implements Result {}
 
-    /** Nothing was changed. {@code code} is one of docs/reference/errors.md, and {@code detail} names the fix. */
+    /** The service refused the call and changed nothing. {@code code} is in docs/reference/errors.md; {@code detail} names the fix. */
     public record Refused(String code, String detail) implements Result {}
 
     /**
@@ -92,7 +92,7 @@ public final class BatchClient {
     }
 
     /**
-     * Downloads the batch's lines with their current outcomes to {@code file}, at any time after the check. The file is
+     * Downloads the batch's lines with their current outcomes to {@code file}, once the service has checked the upload. The file is
      * replaced only if the download is complete. The result is then {@link Done}, with the batch as it was just before
      * the download.
      *

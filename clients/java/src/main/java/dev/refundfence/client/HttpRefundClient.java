@@ -26,8 +26,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link RefundClient} over the signed HTTP API (docs/how-to/http-api.md). A call that gets no answer, or is asked to wait, is repeated with
- * the same key and a new signature until the time-out. Each request carries the thread's {@link TraceParent}. Thread-safe; create one and share it.
+ * A {@link RefundClient} over the signed HTTP API (docs/how-to/http-api.md). A call that gets no answer, or is asked to wait, is repeated
+ * with the same idempotency key and a new signature until the time-out. Each request carries the thread's {@link TraceParent}. Thread-safe;
+ * create one and share it.
  */
 public final class HttpRefundClient implements RefundClient {
 
@@ -180,7 +181,7 @@ public final class HttpRefundClient implements RefundClient {
                 NoAnswerException failure;
                 long wait = backoff;
                 try {
-                    Reply reply = exchange(request.get(), bodyHandler, end - System.nanoTime());
+                    Reply reply = sendOnce(request.get(), bodyHandler, end - System.nanoTime());
                     if (reply.errorCode().startsWith("signature_")) {
                         throw new CredentialsRefusedException(caller, reply.errorCode() + ": " + reply.detail());
                     }
@@ -231,7 +232,7 @@ public final class HttpRefundClient implements RefundClient {
 
     // Waits on a future, because HttpRequest.timeout ends with the response's headers and would not cover a body that
     // stalls.
-    private Reply exchange(HttpRequest request, HttpResponse.BodyHandler<String> bodyHandler, long nanos)
+    private Reply sendOnce(HttpRequest request, HttpResponse.BodyHandler<String> bodyHandler, long nanos)
             throws ExecutionException, TimeoutException, InterruptedException {
         CompletableFuture<HttpResponse<String>> sent = http.sendAsync(request, bodyHandler);
         try {
@@ -262,7 +263,7 @@ public final class HttpRefundClient implements RefundClient {
     record Reply(int status, String body, long retryAfterSeconds) {
 
         boolean isSuccessFor(String idField, String expectedId) {
-            return (status == 200 || status == 201) && field(idField).equals(expectedId);
+            return (status == 200 || status == 201) && textFieldOrEmpty(idField).equals(expectedId);
         }
 
         // replayed_request is retried, because the JDK's client may itself have sent the signed request twice.
@@ -276,7 +277,7 @@ public final class HttpRefundClient implements RefundClient {
 
         /** The service's error code; empty if this is no error response of the service. */
         String errorCode() {
-            return status >= 400 ? field("code") : "";
+            return status >= 400 ? textFieldOrEmpty("code") : "";
         }
 
         String requireRefusalCode() {
@@ -287,7 +288,7 @@ public final class HttpRefundClient implements RefundClient {
         }
 
         String detail() {
-            return field("detail");
+            return textFieldOrEmpty("detail");
         }
 
         NoAnswerException toNoAnswerException() {
@@ -299,7 +300,7 @@ public final class HttpRefundClient implements RefundClient {
                     null);
         }
 
-        private String field(String name) {
+        private String textFieldOrEmpty(String name) {
             try {
                 return Objects.requireNonNullElse(JsonFields.parse(body).optionalText(name), "");
             } catch (IllegalArgumentException noJson) {

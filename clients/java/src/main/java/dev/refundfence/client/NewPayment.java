@@ -37,7 +37,7 @@ public record NewPayment(
         earlierRefunds = List.copyOf(earlierRefunds);
     }
 
-    /** Creates a payment of the provider's configured account, without earlier refunds. */
+    /** Creates a payment of the merchant account that the service now uses at that provider, without {@link #earlierRefunds}. */
     public NewPayment(String paymentId, String provider, String providerPaymentId, @Nullable Money captured) {
         this(paymentId, provider, null, providerPaymentId, captured, List.of());
     }
@@ -55,7 +55,7 @@ public record NewPayment(
         return new NewPayment(paymentId, provider, providerAccount, providerPaymentId, captured, refunds);
     }
 
-    /** Whether {@code other} has the same provider, account, provider's id and currency. An account or a currency that is left out matches any. */
+    /** Whether {@code other} has the same provider, account, provider payment id and currency. A null account or currency matches any. */
     public boolean isSameAtProviderAs(NewPayment other) {
         return provider.equals(other.provider)
                 && providerPaymentId.equals(other.providerPaymentId)

@@ -25,7 +25,7 @@ public interface RefundClient {
      */
     Registration register(NewPayment payment);
 
-    /** Registers the payment that the refund carries, if any, and requests the refund. Waits until it is stored or refused, not until it is paid. */
+    /** Registers {@link NewRefund#payment}, if set, and requests the refund. Waits until it is stored or refused, not until it is paid. */
     Acceptance request(NewRefund refund);
 
     /** The refund as the service's database has it now; empty if this caller has none with that key. */

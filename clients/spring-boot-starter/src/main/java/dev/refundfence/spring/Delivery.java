@@ -49,7 +49,7 @@ final class Delivery {
         this.pollClosedRefundsFor = pollClosedRefundsFor;
     }
 
-    /** The error message if Refund Fence refused our signature in the latest call; otherwise null. */
+    /** The message with which Refund Fence last refused our signature; null if it never has, or a later call has succeeded. */
     @Nullable
     String credentialsError() {
         return credentialsError;
@@ -77,7 +77,7 @@ final class Delivery {
             if (claim.kind().equals(Outbox.KIND_PAYMENT)) {
                 sendRegistration(claim);
             } else {
-                advanceRefund(claim, OutboxJson.parseRefund(claim.body()));
+                sendOrPollRefund(claim, OutboxJson.parseRefund(claim.body()));
             }
         } catch (CredentialsRefusedException refused) {
             if (credentialsError == null) {
@@ -99,59 +99,58 @@ final class Delivery {
         Registration answer = client.register(OutboxJson.parsePayment(claim.body()));
         credentialsError = null;
         if (answer instanceof Registration.Refused refused) {
-            retryAsRefused(claim, refused.code() + ": " + refused.message());
+            markRefusedAndRetryLater(claim, refused.code() + ": " + refused.message());
         } else {
             outbox.inOwnTransaction(() -> outbox.markDelivered(claim, null, null));
         }
     }
 
-    private void advanceRefund(Claim claim, NewRefund request) {
+    private void sendOrPollRefund(Claim claim, NewRefund request) {
         Optional<Refund> stored = claim.delivered() ? readStatus(request.key()) : Optional.empty();
         if (stored.isPresent()) {
-            markDeliveredAndNotify(claim, stored.get());
+            markDeliveredAndNotifyIfNewOutcome(claim, stored.get());
         } else if (!claim.delivered()) {
             sendRefundRequest(claim, request);
         } else if (claim.lastNotifiedOutcome() == null) {
             // Refund Fence has lost the refund in a database failover. It may have been cancelled before that, which
             // the outbox would not know, so the row only records the problem, and a person decides whether to request
             // it again.
-            retry(
+            recordProblemAndRetryLater(
                     claim,
                     "the refund service no longer knows it; unless it was cancelled, set its column delivered to false");
         } else {
             // Refund Fence has lost the refund after the listeners received its outcome. It is not requested again: if
             // that outcome was FAILED, the listeners may have paid the customer under a new key.
-            retry(
+            recordProblemAndRetryLater(
                     claim,
                     "the refund service no longer knows it, although it had reported " + claim.lastNotifiedOutcome());
         }
     }
 
-    // The listeners get only what client.status() returns, never the result of client.request(). If the client uses
-    // Temporal, only status replies are signed, and a forged "failed" could make the application pay the customer
-    // again.
+    // The listeners get only what client.status() returns, never the result of client.request(). If the client uses Temporal, only status
+    // replies are signed, and a forged refusal of the request could make the application pay the customer again.
     private void sendRefundRequest(Claim claim, NewRefund request) {
         Acceptance answer = client.request(request);
         Optional<Refund> stored = readStatus(request.key());
         if (stored.isPresent() && isSameRefund(request, answer, stored.get())) {
-            markDeliveredAndNotify(claim, stored.get());
+            markDeliveredAndNotifyIfNewOutcome(claim, stored.get());
         } else if (answer instanceof Acceptance.Conflict conflict) {
-            retryAsRefused(claim, "operation_key_conflict: " + conflict.message());
+            markRefusedAndRetryLater(claim, "operation_key_conflict: " + conflict.message());
         } else if (answer instanceof Acceptance.Refused refused) {
-            retryAsRefused(claim, refused.code() + ": " + refused.message());
+            markRefusedAndRetryLater(claim, refused.code() + ": " + refused.message());
         } else if (answer instanceof Acceptance.Deferred deferred
                 && request.payment() != null
                 && Set.of("payment_unknown", "provider_unknown").contains(deferred.code())) {
             // The payment in the request may be wrong. Marking the row as refused lets the application replace it under
             // the same key. Until then the row is still retried.
-            retryAsRefused(claim, deferred.code() + ": " + deferred.message());
+            markRefusedAndRetryLater(claim, deferred.code() + ": " + deferred.message());
         } else if (answer instanceof Acceptance.Deferred deferred) {
             if (deferred.code().equals("payment_unknown")) {
                 outbox.registerAgain(request.paymentId());
             }
-            retry(claim, deferred.code() + ": " + deferred.message());
+            recordProblemAndRetryLater(claim, deferred.code() + ": " + deferred.message());
         } else {
-            retry(claim, "the refund service has accepted it, and does not know it");
+            recordProblemAndRetryLater(claim, "the refund service has accepted it, and does not know it");
         }
     }
 
@@ -177,7 +176,7 @@ final class Delivery {
         return refund;
     }
 
-    private void markDeliveredAndNotify(Claim claim, Refund refund) {
+    private void markDeliveredAndNotifyIfNewOutcome(Claim claim, Refund refund) {
         String outcome = outcomeText(refund);
         Duration next = delayUntilNextRead(claim, outcome != null);
         if (outcome == null || outcome.equals(claim.lastNotifiedOutcome())) {
@@ -216,19 +215,19 @@ final class Delivery {
      */
     private void handleNoAnswer(Claim claim, String problem) {
         if (claim.lastNotifiedOutcome() == null) {
-            retry(claim, problem);
+            recordProblemAndRetryLater(claim, problem);
         } else {
             outbox.inOwnTransaction(
                     () -> outbox.markDelivered(claim, claim.lastNotifiedOutcome(), Duration.ofMinutes(1)));
         }
     }
 
-    private void retry(Claim claim, String problem) {
+    private void recordProblemAndRetryLater(Claim claim, String problem) {
         LOG.warn("{} waits: {}", claim.label(), problem);
         outbox.scheduleRetry(claim, problem, false, retryDelay(claim));
     }
 
-    private void retryAsRefused(Claim claim, String problem) {
+    private void markRefusedAndRetryLater(Claim claim, String problem) {
         LOG.error("{} is refused; correct it under the same key or id: {}", claim.label(), problem);
         outbox.scheduleRetry(claim, problem, true, retryDelay(claim));
     }

@@ -23,19 +23,19 @@ import org.springframework.transaction.support.TransactionTemplate;
  *
  * <p>Spring's {@code isActualTransactionActive} does not answer that. It is still true in an {@code afterCommit} callback, and it is true
  * in a transaction of another database. A write in those places is lost if the pool has auto-commit off. So this class observes the
- * transaction managers, and keeps each connection from its transaction's begin to its commit or rollback.
+ * transaction managers, and remembers each connection from its transaction's begin to its commit or rollback.
  */
 final class OpenTransactions implements TransactionExecutionListener {
 
     private final DataSource database;
-    private final TransactionTemplate joinIfAny;
+    private final TransactionTemplate joinExistingTransaction;
     private final Set<ConnectionHolder> connectionsInTransaction = ConcurrentHashMap.newKeySet();
-    private final Map<TransactionExecution, ConnectionHolder> boundBeforeBegin = new ConcurrentHashMap<>();
+    private final Map<TransactionExecution, ConnectionHolder> connectionsBoundBeforeBegin = new ConcurrentHashMap<>();
 
     OpenTransactions(DataSource database) {
         this.database = database;
-        joinIfAny = new TransactionTemplate(new DataSourceTransactionManager(database));
-        joinIfAny.setPropagationBehavior(TransactionDefinition.PROPAGATION_SUPPORTS);
+        joinExistingTransaction = new TransactionTemplate(new DataSourceTransactionManager(database));
+        joinExistingTransaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_SUPPORTS);
     }
 
     void observe(ConfigurableTransactionManager manager) {
@@ -61,7 +61,7 @@ final class OpenTransactions implements TransactionExecutionListener {
         // In a transaction of another database, JdbcTemplate binds a connection too, which nobody commits. Such a
         // connection is marked as synchronized, but has no transaction. JPA's manager never sets that mark.
         boolean boundByManager = !connection.isSynchronizedWithTransaction()
-                || Boolean.TRUE.equals(joinIfAny.execute(TransactionExecution::hasTransaction));
+                || Boolean.TRUE.equals(joinExistingTransaction.execute(TransactionExecution::hasTransaction));
         String manager = AbstractPlatformTransactionManager.class.getName();
         return boundByManager
                 && TransactionSynchronizationManager.isActualTransactionActive()
@@ -75,13 +75,13 @@ final class OpenTransactions implements TransactionExecutionListener {
     public void beforeBegin(TransactionExecution transaction) {
         ConnectionHolder connection = boundConnection();
         if (connection != null) {
-            boundBeforeBegin.put(transaction, connection);
+            connectionsBoundBeforeBegin.put(transaction, connection);
         }
     }
 
     @Override
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-        ConnectionHolder earlier = boundBeforeBegin.remove(transaction);
+        ConnectionHolder earlier = connectionsBoundBeforeBegin.remove(transaction);
         ConnectionHolder connection = boundConnection();
         // The transaction is on our DataSource only if it has bound a new connection to the thread. A savepoint, or a
         // transaction of another database, binds none.

@@ -22,7 +22,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /**
  * All SQL on the table {@code refund_outbox} in the application's database. A row is a payment registration or a refund request, which
  * background threads (the relay) send to Refund Fence. A row counts as delivered once Refund Fence has stored its request. Times come from
- * the application's clock, and decide only when work is done. Thread-safe.
+ * the application's clock, and affect only the scheduling of work. Thread-safe.
  */
 final class Outbox {
 
@@ -93,8 +93,8 @@ final class Outbox {
         dialect = Dialect.of(String.valueOf(product));
     }
 
-    /** Checks that the table exists. A missing table is created if {@code mayCreate}, and otherwise fails the start. */
-    void requireTable(boolean mayCreate) {
+    /** Creates a missing table if {@code mayCreate}, and otherwise throws for it. Then records which table the relay works on. */
+    void ensureAndLocateTable(boolean mayCreate) {
         var script = new ClassPathResource(dialect.createTableScript, Outbox.class);
         try {
             inOwnTransaction(() -> jdbc.queryForList("SELECT name FROM refund_outbox WHERE FALSE"));
@@ -141,8 +141,8 @@ final class Outbox {
     }
 
     /**
-     * Inserts the row in the application's transaction, and returns the body that is now stored. An existing row with that name is replaced
-     * only if Refund Fence has refused it, or if it is undelivered and Refund Fence has refused its payment's registration.
+     * Inserts a row in the application's transaction, and returns the body that is now stored. An existing row of that kind and name is
+     * replaced only if Refund Fence has refused it, or if it is undelivered and Refund Fence has refused its payment's registration.
      */
     String add(String kind, String name, String paymentId, String body) {
         requireTransaction();
@@ -195,12 +195,12 @@ final class Outbox {
                 paymentId);
     }
 
-    /** Deletes the row in the application's transaction, unless Refund Fence has accepted it since it was read. */
+    /** Deletes this payment registration in the application's transaction, if it is still marked as refused by Refund Fence. */
     void deleteIfRefused(PaymentRow row) {
         jdbc.update("DELETE FROM refund_outbox WHERE kind = 'payment' AND name = ? AND refused", row.name());
     }
 
-    /** Takes the row that has been due longest at {@code dueBy}, and hides it from other relays for {@code lease}; null if none is due. */
+    /** Takes the earliest row that is due by {@code dueBy} (epoch ms), and hides it from other threads for {@code lease}; null if none. */
     @Nullable
     Claim claim(long dueBy, Duration lease) {
         long now = clock.millis();
@@ -235,7 +235,7 @@ final class Outbox {
      * Records in the current transaction that Refund Fence has stored the row's request, and which outcome the {@link RefundListener}s
      * received last.
      *
-     * @param dueIn when to read the refund again; null if nothing is left to do
+     * @param dueIn how soon to poll the refund's status again; null if nothing is left to do
      * @return false, with nothing written, if the row was claimed again or changed since this claim
      */
     boolean markDelivered(Claim claim, @Nullable String lastNotifiedOutcome, @Nullable Duration dueIn) {

@@ -11,7 +11,7 @@ import java.util.Map;
  */
 record OutboxHealth(String status, Map<String, Object> details) {
 
-    /** A longer wait is unhealthy even without an error text, because no error is recorded while no thread sends the rows. */
+    /** An outbox row that waits longer is reported even without an error, because no error is recorded if no thread sends the rows. */
     private static final Duration LONGEST_NORMAL_WAIT = Duration.ofMinutes(5);
 
     static OutboxHealth of(Outbox outbox, Delivery delivery) {

@@ -128,7 +128,7 @@ public final class OutboxRelay implements SmartLifecycle {
         threads = pool;
     }
 
-    /** Interrupts the calls that are under way. Their rows are taken up again, here or by another instance. */
+    /** Interrupts the relay's threads. The outbox rows that they were working on are retried later, by any running instance. */
     @Override
     public void stop() {
         ExecutorService pool = threads;

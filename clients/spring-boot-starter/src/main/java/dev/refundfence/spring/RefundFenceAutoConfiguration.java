@@ -83,11 +83,11 @@ public final class RefundFenceAutoConfiguration {
             }
         }
         Outbox outbox = new Outbox(database, transactions, Clock.systemUTC());
-        outbox.requireTable(settings.outbox().createTable());
+        outbox.ensureAndLocateTable(settings.outbox().createTable());
         return outbox;
     }
 
-    // The listeners are looked up at each call, because one that injects Refunds would otherwise form a cycle of beans.
+    // The RefundListeners are looked up for each outcome, because one that injects Refunds would otherwise form a cycle of beans.
     @Bean
     Delivery refundFenceDelivery(
             Outbox outbox,

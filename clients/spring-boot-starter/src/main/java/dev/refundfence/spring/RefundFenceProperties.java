@@ -6,7 +6,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The settings under {@code refund-fence.*} (docs/how-to/spring-boot.md). The connection's settings are not read if
+ * The settings under {@code refund-fence.*} (docs/how-to/spring-boot.md). Those for reaching the refund service are not read if
  * there is a {@code RefundClient} bean.
  *
  * @param enabled Whether the starter is on. If false, it has no beans, creates no table and sends nothing.
@@ -15,7 +15,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param secret Required. This caller's signing secret.
  * @param timeout How long one call may take, retries included.
  * @param temporal used in place of {@code url} if its target is set
- * @param eventsSecret The secret of the service's events. With it and Spring MVC, {@code POST /refund-fence/events}
+ * @param eventsSecret The secret that signs the service's event webhooks. With it and Spring MVC, {@code POST /refund-fence/events}
  *     receives them. Exempt that path from your login and CSRF check.
  */
 @ConfigurationProperties("refund-fence")
@@ -47,10 +47,10 @@ record RefundFenceProperties(
      * @param threads How many rows this instance works on at once. Set 0 in a process that shares the table but has no
      *     listeners: then only another instance or {@code OutboxRelay.drain} works on them. All that share the table
      *     need the same caller name.
-     * @param lease How long other instances leave a claimed row alone, and so the delay after a crash. Keep it longer
-     *     than three calls.
+     * @param lease How long other instances leave a claimed row alone, and so the delay after a crash. Keep it longer than three times
+     *     {@code refund-fence.timeout}.
      * @param watchFor Up to which age a closed refund is still polled, in case its outcome changes.
-     * @param retention How long the row of a delivered payment, or of a succeeded refund that is no longer read, is kept.
+     * @param retention How long the row of a delivered payment, or of a succeeded refund that is no longer polled, is kept.
      *     The rows of other refunds are never deleted.
      * @param createTable Whether the table {@code refund_outbox} is created at start-up if it is missing.
      */

@@ -65,7 +65,7 @@ public final class Refunds {
     }
 
     /**
-     * Whether the new registration replaces the refused one. One that lists no refunds of other systems never replaces one that does.
+     * Whether the new registration may replace the refused one: it must differ, and list refunds of other systems if the refused one does.
      * Example: a registration says that an old system has paid 30.00 under the key return-1, and is refused for a wrong date. If a
      * registration without that refund replaced it, a request with the key return-1 would pay the 30.00 again.
      */
@@ -81,7 +81,7 @@ public final class Refunds {
     }
 
     /**
-     * Requests a refund. A payment that the request carries is registered when the request is sent.
+     * Requests a refund. Its {@link NewRefund#payment}, if set, is registered when the request is sent.
      *
      * @throws KeyReusedException if the key was used for another payment or amount
      */

@@ -7,9 +7,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * Identifies the table that a connection reaches under the name {@code refund_outbox}. The connection is asked, and not
- * the {@code DataSource}, so it does not matter how the application routes its tenants or which proxies hide the
- * routing.
+ * Identifies the table that a connection reaches under the name {@code refund_outbox}. It is read from the connection, and not from the
+ * {@code DataSource}, so it does not matter how the application routes its tenants or which proxies hide the routing.
  *
  * @param schema the name of the table's database and schema
  * @param server identifies the server that answers

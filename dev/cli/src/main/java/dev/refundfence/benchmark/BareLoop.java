@@ -16,9 +16,9 @@ import java.util.concurrent.Executors;
 final class BareLoop implements BaselineMain.Intake {
     private static final String SELECT_OPEN_REFUNDS =
             "SELECT operation_key, payment_id, amount_minor FROM refund_jobs WHERE state <> 'succeeded'";
-    private static final String CLAIM =
+    private static final String MARK_RUNNING =
             "UPDATE refund_jobs SET state = 'running', attempt = attempt + 1" + BaselineSteps.WHERE_KEY;
-    private static final String MARK_CALL_BEGUN =
+    private static final String MARK_PROVIDER_CALL_BEGUN =
             "UPDATE refund_jobs SET called_at = NOW(6)" + BaselineSteps.WHERE_KEY + " AND called_at IS NULL";
     private static final String RECORD_REPLY = "UPDATE refund_jobs SET receipt = ?" + BaselineSteps.WHERE_KEY;
 
@@ -51,10 +51,10 @@ final class BareLoop implements BaselineMain.Intake {
     private void processInBackground(Refund refund) {
         threads.execute(() -> {
             try {
-                steps.executeAndCommit(CLAIM, refund.key());
-                String receipt = steps.executeAndCommit(MARK_CALL_BEGUN, refund.key())
+                steps.executeAndCommit(MARK_RUNNING, refund.key());
+                String receipt = steps.executeAndCommit(MARK_PROVIDER_CALL_BEGUN, refund.key())
                         ? steps.send(refund)
-                        : steps.lookUp(refund);
+                        : steps.fetchReceiptFromLedger(refund);
                 steps.executeAndCommit(RECORD_REPLY, receipt, refund.key());
                 steps.complete(refund, receipt);
             } catch (SQLException | IOException | InterruptedException e) {

@@ -57,8 +57,8 @@ final class BaselineSteps implements NaiveWorkflow.Steps {
                 "INSERT IGNORE INTO refund_jobs (caller, operation_key, payment_id, amount_minor) VALUES (?, ?, ?, ?)";
         String reserve = "UPDATE payments SET reserved_minor = reserved_minor + ? WHERE payment_id = ?";
         try (Connection connection = pool.getConnection()) {
-            if (update(connection, insert, BenchHttp.CALLER, refund.key(), refund.payment(), refund.amountMinor())) {
-                update(connection, reserve, refund.amountMinor(), refund.payment());
+            if (updateOneRow(connection, insert, BenchHttp.CALLER, refund.key(), refund.payment(), refund.amountMinor())) {
+                updateOneRow(connection, reserve, refund.amountMinor(), refund.payment());
             }
             connection.commit();
         }
@@ -69,7 +69,7 @@ final class BaselineSteps implements NaiveWorkflow.Steps {
         return BaselineMain.usesStripe() ? sendToStripe(refund) : sendToLedger(refund);
     }
 
-    /** Makes one request to Stripe. Refund Fence makes two for each refund, because it first fetches the payment from Stripe. */
+    /** Sends the refund in one request. Refund Fence needs two for each refund, because it first fetches the payment from Stripe. */
     private String sendToStripe(Refund refund) throws IOException, InterruptedException {
         String form = "payment_intent=" + refund.payment() + "&amount=" + refund.amountMinor()
                 + "&metadata[operation_key]=" + refund.key();
@@ -95,7 +95,7 @@ final class BaselineSteps implements NaiveWorkflow.Steps {
         return http.post(providerUrl + FakeLedger.SEND_PATH, refund.key(), body.toString());
     }
 
-    String lookUp(Refund refund) throws IOException, InterruptedException {
+    String fetchReceiptFromLedger(Refund refund) throws IOException, InterruptedException {
         HttpResponse<String> answer = http.get(providerUrl + FakeLedger.LOOK_UP_PATH + refund.key());
         if (answer.statusCode() != 200) {
             throw new IOException("a call was begun, but the provider does not know " + refund.key());
@@ -111,8 +111,8 @@ final class BaselineSteps implements NaiveWorkflow.Steps {
                 "UPDATE payments SET reserved_minor = reserved_minor - ?, refunded_minor = refunded_minor + ?"
                         + " WHERE payment_id = ?";
         try (Connection connection = pool.getConnection()) {
-            if (update(connection, close, receipt, refund.key())) {
-                update(connection, moveToRefunded, refund.amountMinor(), refund.amountMinor(), refund.payment());
+            if (updateOneRow(connection, close, receipt, refund.key())) {
+                updateOneRow(connection, moveToRefunded, refund.amountMinor(), refund.amountMinor(), refund.payment());
             }
             connection.commit();
         }
@@ -121,13 +121,13 @@ final class BaselineSteps implements NaiveWorkflow.Steps {
     /** Runs one statement in its own transaction, and returns whether it matched exactly one row. */
     boolean executeAndCommit(String sql, Object... values) throws SQLException {
         try (Connection connection = pool.getConnection()) {
-            boolean found = update(connection, sql, values);
+            boolean found = updateOneRow(connection, sql, values);
             connection.commit();
             return found;
         }
     }
 
-    private static boolean update(Connection connection, String sql, Object... values) throws SQLException {
+    private static boolean updateOneRow(Connection connection, String sql, Object... values) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             for (int i = 0; i < values.length; i++) {
                 statement.setObject(i + 1, values[i]);

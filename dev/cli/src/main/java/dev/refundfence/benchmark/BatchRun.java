@@ -59,7 +59,7 @@ final class BatchRun {
         servers = new SharedServers(options.bench);
         progress = servers.progress;
         Map<String, String> settings = stripe.settings(options.rateLimit);
-        // Lifts the default limit of 200 requests a second per client, which would cap the single requests.
+        // Lifts the default limit of 200 requests a second per client, which would cap the measured rate of single HTTP requests.
         settings.put("REFUNDS_CALLERS_SHOP_REQUESTS_PER_SECOND", "10000");
         refundFence = new Contender(Design.PRODUCT, servers, settings);
         refundFence.worker.awaitReady();
@@ -72,7 +72,7 @@ final class BatchRun {
         progress.say("warming up");
         uploadAndCheck(writeRefundsCsv(Math.min(options.lines, WARM_UP_LINES)));
         startAndAwaitAcceptance();
-        requestRefundsFor(2 * options.seconds, 8);
+        requestRefundsForSeconds(2 * options.seconds, 8);
 
         List<Row> singles = new ArrayList<>();
         for (int connections : CONNECTION_COUNTS) {
@@ -85,7 +85,7 @@ final class BatchRun {
         // The single requests are measured again, because the JVM is warmer and the tables are larger now.
         singles.add(measureSingleRequests(best, ", afterwards"));
 
-        long reviewsAndCases = servers.database.countReviewsAndCases();
+        long reviewsAndCases = servers.database.countManualReviewsAndCases();
         refundFence.worker.kill();
         stripe.close();
         print(singles, preview, accepted, reviewsAndCases);
@@ -99,7 +99,7 @@ final class BatchRun {
     private Row measureSingleRequests(int connections, String titleSuffix) throws Exception {
         return measureWithProbes(
                 "single requests, " + connections + " connections" + titleSuffix,
-                () -> requestRefundsFor(options.seconds, connections));
+                () -> requestRefundsForSeconds(options.seconds, connections));
     }
 
     /** Times {@code work}, which returns how many refunds it has handled. While it runs, one probe refund a second is timed too. */
@@ -134,7 +134,7 @@ final class BatchRun {
         return Wait.secondsSince(began);
     }
 
-    private long requestRefundsFor(int seconds, int connections) throws Exception {
+    private long requestRefundsForSeconds(int seconds, int connections) throws Exception {
         long began = System.nanoTime();
         List<Long> accepted = Wait.inParallel(connections, connection -> () -> {
             long count = 0;
@@ -157,7 +157,7 @@ final class BatchRun {
         return payment;
     }
 
-    /** Captures a payment at the fake Stripe. Its id also serves as the operation key of its refund. */
+    /** Captures a payment at the fake Stripe, and returns its id, which also serves as the operation key of its refund. */
     private String captureNewPayment() {
         String payment = "pi_" + lastPaymentNumber.incrementAndGet();
         stripe.capture(payment);

@@ -105,7 +105,7 @@ public final class BenchCommand implements Callable<Integer> {
         if (writeToDocs) {
             report.write(Folders.home().resolve("docs"));
         }
-        return report.median(Metric.DUPLICATE_RATE, Design.PRODUCT) > 0 ? 1 : 0;
+        return report.median(Metric.DUPLICATES_PER_THOUSAND_CALLS, Design.PRODUCT) > 0 ? 1 : 0;
     }
 
     String describeOptions() {

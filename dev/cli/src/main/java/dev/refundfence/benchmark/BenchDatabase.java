@@ -37,7 +37,7 @@ final class BenchDatabase {
     }
 
     /**
-     * Copies Refund Fence's row of this refund into a temporary table, as the template for {@link #addCopies}. Throws
+     * Copies Refund Fence's row of this refund into a temporary table, as the template for {@link #addCopiesOfTemplateRefund}. Throws
      * if a worker has already claimed the refund, because the copies must look like refunds that are still waiting.
      */
     synchronized void saveRefundAsTemplate(String key) {
@@ -54,7 +54,7 @@ final class BenchDatabase {
      * Fills the backlog without HTTP: inserts these refunds as copies of the row saved by {@link #saveRefundAsTemplate}, and reserves their
      * amounts on their payments. No other refund may be in state {@code ready}, or its amount would be reserved twice.
      */
-    synchronized void addCopies(List<Refund> refunds) throws JsonProcessingException {
+    synchronized void addCopiesOfTemplateRefund(List<Refund> refunds) throws JsonProcessingException {
         Map<String, String> values = new LinkedHashMap<>();
         for (String column : queryColumn(
                 "SELECT column_name FROM information_schema.columns WHERE table_schema = 'product'"
@@ -113,7 +113,7 @@ final class BenchDatabase {
     }
 
     /** Counts Refund Fence's refunds that ever went to manual review, plus its cases (questions for an operator). */
-    long countReviewsAndCases() {
+    long countManualReviewsAndCases() {
         return queryNumber("SELECT COUNT(DISTINCT job_id) + (SELECT COUNT(*) FROM product.cases)"
                 + " FROM product.refund_transitions WHERE to_state = 'manual_review'");
     }

@@ -24,7 +24,7 @@ final class Benchmark {
     private static final int MAX_IDLE_CPU_MILLIS = 40;
     private static final int MAX_IDLE_WAIT_SECONDS = 3;
 
-    private static final int SAMPLED_WORKFLOWS = 10;
+    private static final int WORKFLOW_HISTORIES_TO_SAMPLE = 10;
 
     /** The number of concurrent clients. Each waits for one refund at a time, so about this many refunds are in progress under load. */
     private static final int CLIENTS = 32;
@@ -45,7 +45,7 @@ final class Benchmark {
     Report run() throws Exception {
         List<Design> designs = options.designs.stream().sorted().toList();
         for (Design design : designs) {
-            generators.add(new LoadGenerator(new Contender(design, servers, settings()), servers));
+            generators.add(new LoadGenerator(new Contender(design, servers, contenderEnvironment()), servers));
         }
         for (LoadGenerator load : generators) {
             load.contender.worker.awaitReady();
@@ -54,8 +54,8 @@ final class Benchmark {
         for (int round = 0; round < options.rounds; round++) {
             servers.progress.say("round " + (round + 1) + " of " + options.rounds);
             for (int turn = 0; turn < generators.size(); turn++) {
-                // Backwards, so that the main baseline, the naive workflow, does not run straight after Refund Fence,
-                // whose leftover background work would slow it.
+                // A round runs the contenders in reverse order, so that the main baseline, the naive workflow, does not run straight after
+                // Refund Fence, whose leftover background work would slow it.
                 measureRound(generators.get(Math.floorMod(round - turn, generators.size())), report);
             }
         }
@@ -81,7 +81,7 @@ final class Benchmark {
     }
 
     /** The contenders' environment variables: the fake ledger as their provider, and limits that they do not reach. */
-    private Map<String, String> settings() {
+    private Map<String, String> contenderEnvironment() {
         return Map.of(
                 "REFUNDS_CALLERS_SHOP_REQUESTSPERSECOND",
                 "" + RATE_LIMIT,
@@ -104,8 +104,8 @@ final class Benchmark {
     private int warmUp() throws Exception {
         long began = System.nanoTime();
         int batch = 2 * CLIENTS;
-        // A single refund goes first and loads the classes. A burst would hold every database connection during that
-        // loading, and requests would be rejected.
+        // A single refund goes first, so that the contender's JVM loads its classes. A burst would hold every database connection during
+        // that loading, and requests would be rejected.
         for (LoadGenerator load : generators) {
             load.runClients(load.preparePayments(1), 1, Long.MAX_VALUE);
             load.awaitFinished();
@@ -153,7 +153,7 @@ final class Benchmark {
         figures.put(Metric.THROUGHPUT, done.size() / seconds);
         figures.put(Metric.REFUNDS_PER_ROUND, (double) done.size());
         figures.put(Metric.IDLE_CONTENDERS_CPU, 100 * othersMillis / (1000 * seconds));
-        load.contender.temporal.ifPresent(server -> figures.putAll(server.sampleHistories(done, SAMPLED_WORKFLOWS)));
+        load.contender.temporal.ifPresent(server -> figures.putAll(server.sampleHistories(done, WORKFLOW_HISTORIES_TO_SAMPLE)));
         servers.progress.say(String.format(
                 Locale.ROOT, "  %s: %.1f refunds a second over %.1f s", load.design, done.size() / seconds, seconds));
         return figures;
@@ -178,7 +178,7 @@ final class Benchmark {
                 Cpu.millis(Optional.of(ProcessHandle.current())),
                 Metric.COMMITS,
                 servers.database.statusCounter("Com_commit"),
-                Metric.STATEMENTS,
+                Metric.SQL_STATEMENTS,
                 servers.database.statusCounter("Questions"));
     }
 
@@ -191,7 +191,7 @@ final class Benchmark {
     }
 
     /**
-     * Waits a few seconds for JIT compilers and servers to go idle. Work that goes on for longer shows in
+     * Waits up to a few seconds for the contenders' JVMs and Temporal servers to go idle. Work that goes on for longer shows in
      * {@link Metric#IDLE_CONTENDERS_CPU}.
      */
     private void awaitIdle() throws InterruptedException {

@@ -38,7 +38,7 @@ final class CountingStripe implements AutoCloseable {
 
     CountingStripe() throws IOException {
         stripe.violate(ContractViolation.IGNORES_KEYS);
-        stripe.observe(this::recordAndDelay);
+        stripe.observeRequestsAndReplies(this::recordAndDelay);
     }
 
     private void recordAndDelay(Request request, Reply reply) {
@@ -83,7 +83,7 @@ final class CountingStripe implements AutoCloseable {
                 () -> stripe.signedWebhook(event).postTo(webhookClient, receiver) / 100 == 2);
     }
 
-    /** When each call between these two {@link System#nanoTime} values arrived, in seconds after {@code from}, ascending. */
+    /** When this fake received each call between these two {@link System#nanoTime} values, in seconds after {@code from}, ascending. */
     List<Double> callTimes(long from, long until) {
         return callNanoTimes.stream()
                 .filter(time -> time - from >= 0 && until - time > 0)

@@ -20,7 +20,7 @@ final class FakeLedger {
     static final String SEND_PATH = "/ledger/v1/refunds";
     static final String LOOK_UP_PATH = "/ledger/v1/transactions/";
 
-    /** How long each measured design waits for this provider's reply. Refund Fence's 30 s lease on a refund allows no longer time-out. */
+    /** How long each measured design waits for this provider's reply. It is the most that fits Refund Fence's 30 s lease on a refund. */
     static final Duration READ_TIMEOUT = Duration.ofSeconds(9);
 
     private static final Duration REPLY_DELAY = Duration.ofMillis(20);

@@ -28,16 +28,16 @@ final class LoadGenerator {
         this.provider = servers.provider;
     }
 
-    /** Returns the operation keys of the next {@code count} refunds, after storing a payment with the same id for each. */
+    /** Returns the operation keys of the next {@code count} refunds, and makes sure that each has a stored payment whose id is its key. */
     List<String> preparePayments(int count) {
         while (paymentCount < requestCount + count) {
-            database.addPayments(design, BenchHttp.CALLER, BenchDatabase.LEDGER_PAYMENT_SQL, keys(paymentCount, 1000));
+            database.addPayments(design, BenchHttp.CALLER, BenchDatabase.LEDGER_PAYMENT_SQL, operationKeys(paymentCount, 1000));
             paymentCount += 1000;
         }
-        return keys(requestCount, count);
+        return operationKeys(requestCount, count);
     }
 
-    private List<String> keys(int first, int count) {
+    private List<String> operationKeys(int first, int count) {
         return IntStream.range(first, first + count)
                 .mapToObj(number -> design + "-" + number)
                 .toList();
@@ -100,15 +100,15 @@ final class LoadGenerator {
     Map<Metric, Double> awaitRecovery(int calls) throws Exception {
         contender.worker.awaitReady();
         awaitFinished();
-        double duplicates = provider.duplicatePayouts(keys(requestCount - calls, calls));
+        double duplicates = provider.duplicatePayouts(operationKeys(requestCount - calls, calls));
         return Map.of(
                 Metric.CALLS_IN_FLIGHT,
                 (double) calls,
-                Metric.RECOVERED,
+                Metric.SUCCEEDED_AFTER_KILL,
                 (double) (database.succeededCount(design) - (requestCount - calls)),
                 Metric.PAID_AGAIN,
                 duplicates,
-                Metric.DUPLICATE_RATE,
+                Metric.DUPLICATES_PER_THOUSAND_CALLS,
                 1000 * duplicates / calls);
     }
 
@@ -128,7 +128,7 @@ final class LoadGenerator {
     }
 
     void requireNoDuplicates() {
-        if (provider.duplicatePayouts(keys(0, requestCount)) > 0) {
+        if (provider.duplicatePayouts(operationKeys(0, requestCount)) > 0) {
             throw new IllegalStateException("a refund was paid twice without a crash, by " + design);
         }
     }

@@ -20,7 +20,7 @@ final class MassPlot {
     // The left y-axis ends at this multiple of the rate limit. The right one is logarithmic: four powers of ten, from
     // 0.1 to 1,000 seconds.
     private static final int MAX_LIMIT_MULTIPLE = 3;
-    private static final int AXIS_DECADES = 4;
+    private static final int AXIS_POWERS_OF_TEN = 4;
 
     private final StringBuilder shapes = new StringBuilder();
     private final int limitPerSecond;
@@ -34,8 +34,8 @@ final class MassPlot {
         MassPlot plot = new MassPlot(limitPerSecond);
         periods.forEach((design, period) -> {
             plot.bottomY += ROW_HEIGHT;
-            plot.drawCalls(design, period);
-            plot.drawWaits(period);
+            plot.drawProviderCallsChart(design, period);
+            plot.drawProbeWaitsChart(period);
         });
         plot.drawLegend();
         return String.format(Locale.ROOT, """
@@ -45,7 +45,7 @@ final class MassPlot {
                 """, plot.bottomY + 66, plot.shapes);
     }
 
-    private void drawCalls(Design design, MeasuredPeriod period) {
+    private void drawProviderCallsChart(Design design, MeasuredPeriod period) {
         drawChartLabels(
                 LEFT_CHART_X,
                 design.title + ": requests a second at the provider (limit " + limitPerSecond + ")",
@@ -55,7 +55,7 @@ final class MassPlot {
         double width = (double) CHART_WIDTH / counts.length;
         for (int second = 0; second < counts.length; second++) {
             double height = CHART_HEIGHT * Math.min(1, (double) counts[second] / (MAX_LIMIT_MULTIPLE * limitPerSecond));
-            draw(
+            appendSvgElement(
                     "<rect x='%.1f' y='%.1f' width='%.1f' height='%.1f' fill='#afb8c1'/>",
                     LEFT_CHART_X + second * width, bottomY - height, width, height);
         }
@@ -68,14 +68,14 @@ final class MassPlot {
         }
     }
 
-    private void drawWaits(MeasuredPeriod period) {
+    private void drawProbeWaitsChart(MeasuredPeriod period) {
         drawChartLabels(RIGHT_CHART_X, "seconds waited, by the time of the request", period);
-        for (int decade = 0; decade <= AXIS_DECADES; decade++) {
+        for (int decade = 0; decade <= AXIS_POWERS_OF_TEN; decade++) {
             String label = decade == 0 ? "0.1" : "1" + "0".repeat(decade - 1);
-            drawGridLine(RIGHT_CHART_X, (double) decade / AXIS_DECADES, label, "#d0d7de");
+            drawGridLine(RIGHT_CHART_X, (double) decade / AXIS_POWERS_OF_TEN, label, "#d0d7de");
         }
         for (Probe probe : period.probes()) {
-            double share = Math.clamp(Math.log10(10 * probe.waitedSeconds()) / AXIS_DECADES, 0, 1);
+            double share = Math.clamp(Math.log10(10 * probe.waitedSeconds()) / AXIS_POWERS_OF_TEN, 0, 1);
             drawDot(
                     RIGHT_CHART_X + CHART_WIDTH * probe.startSecond() / period.seconds(),
                     bottomY - CHART_HEIGHT * share,
@@ -88,31 +88,31 @@ final class MassPlot {
         int x = LEFT_CHART_X;
         for (ProbeKind kind : ProbeKind.values()) {
             drawDot(x, bottomY + 44, kind.colour, true);
-            draw("<text x='%d' y='%d'>%s</text>", x + 10, bottomY + 48, kind.title);
+            appendSvgElement("<text x='%d' y='%d'>%s</text>", x + 10, bottomY + 48, kind.title);
             x += 210;
         }
         drawDot(x, bottomY + 44, "black", false);
-        draw("<text x='%d' y='%d'>still waiting at the end</text>", x + 10, bottomY + 48);
+        appendSvgElement("<text x='%d' y='%d'>still waiting at the end</text>", x + 10, bottomY + 48);
     }
 
     private void drawChartLabels(int left, String title, MeasuredPeriod period) {
-        draw("<text x='%d' y='%d' font-weight='bold'>%s</text>", left, bottomY - CHART_HEIGHT - 14, title);
-        draw("<text x='%d' y='%d'>0 s</text>", left, bottomY + 16);
-        draw("<text x='%d' y='%d' text-anchor='end'>%d s</text>", left + CHART_WIDTH, bottomY + 16, period.seconds());
+        appendSvgElement("<text x='%d' y='%d' font-weight='bold'>%s</text>", left, bottomY - CHART_HEIGHT - 14, title);
+        appendSvgElement("<text x='%d' y='%d'>0 s</text>", left, bottomY + 16);
+        appendSvgElement("<text x='%d' y='%d' text-anchor='end'>%d s</text>", left + CHART_WIDTH, bottomY + 16, period.seconds());
     }
 
     private void drawGridLine(int left, double share, String label, String colour) {
         double y = bottomY - CHART_HEIGHT * share;
-        draw("<path d='M%d %.1f h%d' stroke='%s'/>", left, y, CHART_WIDTH, colour);
-        draw("<text x='%d' y='%.1f' text-anchor='end'>%s</text>", left - 6, y + 4, label);
+        appendSvgElement("<path d='M%d %.1f h%d' stroke='%s'/>", left, y, CHART_WIDTH, colour);
+        appendSvgElement("<text x='%d' y='%.1f' text-anchor='end'>%s</text>", left - 6, y + 4, label);
     }
 
     private void drawDot(double x, double y, String colour, boolean filled) {
-        draw("<circle cx='%.1f' cy='%.1f' r='3' stroke='%s' fill='%s'/>", x, y, colour, filled ? colour : "none");
+        appendSvgElement("<circle cx='%.1f' cy='%.1f' r='3' stroke='%s' fill='%s'/>", x, y, colour, filled ? colour : "none");
     }
 
     @SuppressWarnings("AnnotateFormatMethod")
-    private void draw(String format, Object... values) {
+    private void appendSvgElement(String format, Object... values) {
         shapes.append(String.format(Locale.ROOT, format, values)).append('\n');
     }
 }

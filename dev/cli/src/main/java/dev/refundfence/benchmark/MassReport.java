@@ -17,16 +17,16 @@ final class MassReport {
     /** The rows of the table, in order, each with the format of its cells. */
     enum Row {
         REFUNDS("refunds in the burst", "%,.0f"),
-        SECONDS("watched for", "%,.0f s"),
+        MEASURED_SECONDS("watched for", "%,.0f s"),
         ACCEPTED_PER_SECOND("accepted a second", "%,.0f"),
         RETRIED_REQUESTS("requests repeated after a 429 or 503", "%,.0f"),
-        SHARE_OF_LIMIT("share of the limit used", "%.1f %%"),
+        SHARE_OF_RATE_LIMIT("share of the limit used", "%.1f %%"),
         BUSIEST_INTERVAL("most calls in ten seconds", "%.2f times the limit"),
-        SAME_CALLER("slowest single refund, same caller", "%.1f s"),
-        OTHER_CALLER("slowest single refund, other caller", "%.1f s"),
-        RETURN("slowest notice of a returned refund", "%.1f s"),
+        SLOWEST_SAME_CALLER("slowest single refund, same caller", "%.1f s"),
+        SLOWEST_OTHER_CALLER("slowest single refund, other caller", "%.1f s"),
+        SLOWEST_RETURN_NOTICE("slowest notice of a returned refund", "%.1f s"),
         BILLABLE_ACTIONS("billable actions a refund", "%.1f"),
-        STATEMENTS("statements a refund, in the first burst", "%.1f"),
+        SQL_STATEMENTS("statements a refund, in the first burst", "%.1f"),
         HEAP_BEFORE("live heap before the burst", "%.0f MiB"),
         HEAP_AFTER("live heap at the end", "%.0f MiB"),
         PAID("all refunds: paid", "%,.0f"),
@@ -50,9 +50,9 @@ final class MassReport {
 
     /** The kinds of probe. A probe times an unrelated refund, or how soon a bank's bounce of a paid refund is noticed, during the burst. */
     enum ProbeKind {
-        SAME_CALLER(Row.SAME_CALLER, "single refund, same caller", "#0969da"),
-        OTHER_CALLER(Row.OTHER_CALLER, "single refund, other caller", "#1a7f37"),
-        RETURN(Row.RETURN, "returned refund", "#bc4c00");
+        SAME_CALLER(Row.SLOWEST_SAME_CALLER, "single refund, same caller", "#0969da"),
+        OTHER_CALLER(Row.SLOWEST_OTHER_CALLER, "single refund, other caller", "#1a7f37"),
+        RETURN(Row.SLOWEST_RETURN_NOTICE, "returned refund", "#bc4c00");
 
         final Row row;
         final String title;
@@ -66,7 +66,8 @@ final class MassReport {
     }
 
     /**
-     * {@code startSecond} counts from the burst's start. {@code done} is false if the probe was still waiting when the measurement ended.
+     * One timed probe (see {@link ProbeKind}). {@code startSecond} counts from the burst's start. {@code done} is false if the probe was
+     * still waiting when the measurement ended.
      */
     record Probe(ProbeKind kind, double startSecond, double waitedSeconds, boolean done) {}
 
@@ -88,13 +89,13 @@ final class MassReport {
     }
 
     void put(Design design, Row row, double value) {
-        column(design).put(row, row.format(value));
+        cellsOf(design).put(row, row.format(value));
     }
 
     void add(Design design, MeasuredPeriod period) {
         periods.put(design, period);
-        put(design, Row.SECONDS, period.seconds());
-        put(design, Row.SHARE_OF_LIMIT, 100.0 * callsWithinTheLimit(period) / limitPerSecond / period.seconds());
+        put(design, Row.MEASURED_SECONDS, period.seconds());
+        put(design, Row.SHARE_OF_RATE_LIMIT, 100.0 * callsWithinTheLimit(period) / limitPerSecond / period.seconds());
         put(
                 design,
                 Row.BUSIEST_INTERVAL,
@@ -107,7 +108,7 @@ final class MassReport {
             probes.stream()
                     .max(Comparator.comparingDouble(Probe::waitedSeconds))
                     .ifPresent(
-                            slowest -> column(design).put(kind.row, over + kind.row.format(slowest.waitedSeconds())));
+                            slowest -> cellsOf(design).put(kind.row, over + kind.row.format(slowest.waitedSeconds())));
         }
     }
 
@@ -137,19 +138,19 @@ final class MassReport {
         return most;
     }
 
-    private Map<Row, String> column(Design design) {
+    private Map<Row, String> cellsOf(Design design) {
         return cells.computeIfAbsent(design, any -> new EnumMap<>(Row.class));
     }
 
     String text() {
-        StringBuilder text = new StringBuilder(row("", design -> design.title)).append(row("---", design -> "---:"));
+        StringBuilder text = new StringBuilder(formatTableRow("", design -> design.title)).append(formatTableRow("---", design -> "---:"));
         for (Row row : Row.values()) {
-            text.append(row(row.title, design -> column(design).getOrDefault(row, "-")));
+            text.append(formatTableRow(row.title, design -> cellsOf(design).getOrDefault(row, "-")));
         }
         return text + "\n" + conditionsText;
     }
 
-    private String row(String title, Function<Design, String> cell) {
+    private String formatTableRow(String title, Function<Design, String> cell) {
         return Report.row(String.format(Locale.ROOT, "%-39s", title), cells.keySet(), cell);
     }
 
@@ -158,7 +159,7 @@ final class MassReport {
     }
 
     /** Replaces the mass refund's table in {@code docs/explanation/benchmark.md}, and its picture. */
-    void write(Path docs) throws IOException {
+    void writeToDocs(Path docs) throws IOException {
         String image = "![Calls at the provider and waiting times, during the burst](../images/benchmark-mass.svg)";
         Report.replaceInPage(docs, "mass results", image + "\n\n" + text());
         Files.writeString(docs.resolve("images/benchmark-mass.svg"), plotSvg());

@@ -30,18 +30,18 @@ import java.util.stream.IntStream;
 
 /**
  * Measures how one design (the contender) handles a burst of refunds. A small first burst runs to its end: it warms the JVM up, gives the
- * number of SQL statements per refund, and leaves paid refunds for later use. Then the large burst is requested. While it is being paid,
- * probes time unrelated single refunds, and how soon a return (a paid refund that the bank bounces) is noticed.
+ * number of SQL statements per refund, and leaves paid refunds that can be returned later. Then the large burst is requested. While it is
+ * being paid, probes time unrelated single refunds, and how soon a return (a paid refund that the bank bounces) is noticed.
  */
 final class MassRun {
     private static final int CLIENTS = 8;
-    private static final int SAMPLED_WORKFLOWS = 50;
+    private static final int WORKFLOW_HISTORIES_TO_SAMPLE = 50;
     private static final int PAYMENTS_PER_INSERT = 5000;
 
     // This many refunds of the large burst are for payments that the first burst has partly refunded. Each takes five
     // calls at Stripe instead of two, which tests whether the rate limit still holds.
-    private static final int FOLLOW_UP_REFUNDS = 125;
-    private static final int FIRST_FOLLOW_UP_INDEX = 250;
+    private static final int SECOND_REFUNDS_OF_A_PAYMENT = 125;
+    private static final int SECOND_REFUNDS_START_INDEX = 250;
     private static final int MAX_RETURN_PROBES = 35;
 
     private static final int SECONDS_PER_REFUND_PROBE = 5;
@@ -60,11 +60,11 @@ final class MassRun {
     private final CountingStripe stripe = new CountingStripe();
     private final Contender contender;
     private final List<Instance> instances = new ArrayList<>();
-    private final List<Refund> firstBurst = IntStream.range(0, FOLLOW_UP_REFUNDS + MAX_RETURN_PROBES)
+    private final List<Refund> firstBurst = IntStream.range(0, SECOND_REFUNDS_OF_A_PAYMENT + MAX_RETURN_PROBES)
             .mapToObj(number -> newRefund("first", number, 700))
             .toList();
     private final Set<String> acceptedKeys = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger urlCounter = new AtomicInteger();
+    private final AtomicInteger roundRobinCounter = new AtomicInteger();
     private final AtomicInteger retriedRequests = new AtomicInteger();
     private volatile boolean isMeasuring = true;
 
@@ -103,7 +103,7 @@ final class MassRun {
         List<Refund> copied = burst.subList(0, size - overHttp);
         if (!copied.isEmpty()) {
             progress.say(design + ": copying " + copied.size() + " refunds into the database");
-            database.addCopies(copied);
+            database.addCopiesOfTemplateRefund(copied);
             copied.forEach(refund -> acceptedKeys.add(refund.key()));
         }
         measureBurst(burst, burst.subList(copied.size(), size), seconds);
@@ -112,7 +112,7 @@ final class MassRun {
         List<String> done =
                 burst.stream().map(Refund::key).filter(succeeded::contains).toList();
         if (!done.isEmpty()) {
-            Map<Metric, Double> histories = contender.temporal.orElseThrow().sampleHistories(done, SAMPLED_WORKFLOWS);
+            Map<Metric, Double> histories = contender.temporal.orElseThrow().sampleHistories(done, WORKFLOW_HISTORIES_TO_SAMPLE);
             report.put(design, Row.BILLABLE_ACTIONS, histories.getOrDefault(Metric.BILLABLE_ACTIONS, Double.NaN));
         }
         instances.forEach(Instance::kill);
@@ -123,7 +123,7 @@ final class MassRun {
     private void runFirstBurst(boolean keepTemplate) throws Exception {
         progress.say(design + ": a first burst of " + firstBurst.size() + " refunds, to its end");
         addPayments(BenchHttp.CALLER, firstBurst);
-        // A single refund goes first and loads the classes. A burst would hold every database connection meanwhile.
+        // One refund goes first, so that the contender's JVM loads its classes. A burst would hold every database connection meanwhile.
         request(BenchHttp.CALLER, firstBurst.getFirst(), false);
         Wait.until("the first refund has succeeded", 100, () -> database.succeededCount(design) == 1);
         double before = database.statusCounter("Questions");
@@ -132,7 +132,7 @@ final class MassRun {
             database.saveRefundAsTemplate(firstBurst.getLast().key());
         }
         Wait.until("the first burst has succeeded", 100, () -> database.succeededCount(design) == firstBurst.size());
-        report.put(design, Row.STATEMENTS, (database.statusCounter("Questions") - before) / (firstBurst.size() - 1));
+        report.put(design, Row.SQL_STATEMENTS, (database.statusCounter("Questions") - before) / (firstBurst.size() - 1));
     }
 
     private List<Refund> prepareBurst(int size) {
@@ -141,8 +141,8 @@ final class MassRun {
                 .mapToObj(number -> newRefund("burst", number, 1500))
                 .toList());
         addPayments(BenchHttp.CALLER, burst);
-        int from = Math.min(FIRST_FOLLOW_UP_INDEX, size / 4);
-        for (int i = 0; i < Math.min(FOLLOW_UP_REFUNDS, size / 2); i++) {
+        int from = Math.min(SECOND_REFUNDS_START_INDEX, size / 4);
+        for (int i = 0; i < Math.min(SECOND_REFUNDS_OF_A_PAYMENT, size / 2); i++) {
             Refund own = burst.get(from + i);
             burst.set(from + i, new Refund(own.key(), firstBurst.get(i).payment(), own.amountMinor()));
         }
@@ -163,7 +163,7 @@ final class MassRun {
                         && (!intake.isDone() || second < intake.get() + seconds || options.untilAllPaid)) {
                     second++;
                     TimeUnit.NANOSECONDS.sleep(began + TimeUnit.SECONDS.toNanos(second) - System.nanoTime());
-                    probeDueAt(second, began).ifPresent(probe -> probes.add(threads.submit(probe)));
+                    probeToStartAtSecond(second, began).ifPresent(probe -> probes.add(threads.submit(probe)));
                     long paidNow = burst.stream()
                             .filter(refund -> stripe.hasPaid(refund.key()))
                             .count();
@@ -205,14 +205,14 @@ final class MassRun {
         return probes.stream().filter(probe -> !probe.isDone()).count();
     }
 
-    private Optional<Callable<Probe>> probeDueAt(int second, long began) {
+    private Optional<Callable<Probe>> probeToStartAtSecond(int second, long began) {
         int returns = second / SECONDS_PER_RETURN_PROBE;
         if (second % SECONDS_PER_REFUND_PROBE == 2) {
             return Optional.of(() -> probeSingleRefund(ProbeKind.SAME_CALLER, BenchHttp.CALLER, second, began));
         } else if (second % SECONDS_PER_REFUND_PROBE == 4) {
             return Optional.of(() -> probeSingleRefund(ProbeKind.OTHER_CALLER, BenchHttp.OTHER_CALLER, second, began));
         } else if (second % SECONDS_PER_RETURN_PROBE == 5 && returns < MAX_RETURN_PROBES && design == Design.PRODUCT) {
-            return Optional.of(() -> probeReturn(firstBurst.get(FOLLOW_UP_REFUNDS + returns), began));
+            return Optional.of(() -> probeReturn(firstBurst.get(SECOND_REFUNDS_OF_A_PAYMENT + returns), began));
         }
         return Optional.empty();
     }
@@ -292,7 +292,7 @@ final class MassRun {
             return stripe.duplicatePayouts() == 0;
         }
         database.unfinishedRefundKeys().forEach(unpaid::remove);
-        long reviewsAndCases = database.countReviewsAndCases();
+        long reviewsAndCases = database.countManualReviewsAndCases();
         report.put(design, Row.LOST, unpaid.size());
         report.put(design, Row.NEEDED_A_PERSON, (double) reviewsAndCases);
         return stripe.duplicatePayouts() == 0 && unpaid.isEmpty() && reviewsAndCases == 0;
@@ -334,6 +334,6 @@ final class MassRun {
 
     /** Returns the address of the next application instance, round robin, as a load balancer would. */
     private String nextUrl() {
-        return instances.get(urlCounter.getAndIncrement() % instances.size()).url();
+        return instances.get(roundRobinCounter.getAndIncrement() % instances.size()).url();
     }
 }

@@ -16,13 +16,13 @@ enum Metric {
     LOAD_GENERATOR_CPU("load and provider, CPU ms a refund", 1),
     IDLE_CONTENDERS_CPU("idle contenders, % of one core", 0),
     COMMITS("commits a refund", 1),
-    STATEMENTS("statements a refund", 1),
+    SQL_STATEMENTS("statements a refund", 1),
     HISTORY_EVENTS("history events a refund", 1),
     BILLABLE_ACTIONS("billable actions a refund", 1),
     CALLS_IN_FLIGHT("calls in flight at kill -9", 0),
-    RECOVERED("- refunds succeeded afterwards", 0),
+    SUCCEEDED_AFTER_KILL("- refunds succeeded afterwards", 0),
     PAID_AGAIN("- paid again", 0),
-    DUPLICATE_RATE("duplicates per 1,000 calls in flight", 0);
+    DUPLICATES_PER_THOUSAND_CALLS("duplicates per 1,000 calls in flight", 0);
 
     final String title;
     private final int decimals;

@@ -28,7 +28,7 @@ public final class NaiveWorkflow {
     // High enough that no task waits for a Temporal poller or execution slot, as it would with the default of five
     // pollers.
     private static final int POLLERS = 16;
-    private static final int SLOTS = 500;
+    private static final int EXECUTION_SLOTS = 500;
 
     @WorkflowInterface
     public interface RefundFlow {
@@ -86,9 +86,9 @@ public final class NaiveWorkflow {
                 WorkerOptions.newBuilder()
                         .setMaxConcurrentWorkflowTaskPollers(POLLERS)
                         .setMaxConcurrentActivityTaskPollers(POLLERS)
-                        .setMaxConcurrentWorkflowTaskExecutionSize(SLOTS)
-                        .setMaxConcurrentActivityExecutionSize(SLOTS)
-                        .setMaxConcurrentLocalActivityExecutionSize(SLOTS)
+                        .setMaxConcurrentWorkflowTaskExecutionSize(EXECUTION_SLOTS)
+                        .setMaxConcurrentActivityExecutionSize(EXECUTION_SLOTS)
+                        .setMaxConcurrentLocalActivityExecutionSize(EXECUTION_SLOTS)
                         // A cold JVM can stall for longer than the default of one second. Temporal would then fail the
                         // workflow task and run its local activities again, which pays twice.
                         .setDefaultDeadlockDetectionTimeout(ACTIVITY_TIMEOUT.toMillis())

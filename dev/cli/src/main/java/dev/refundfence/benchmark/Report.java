@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /** The results of {@code ./refunds bench}, as a Markdown table and as an SVG bar chart. */
 final class Report {
     private static final List<Metric> PLOTTED_METRICS =
-            List.of(Metric.THROUGHPUT, Metric.TOTAL_CPU, Metric.DUPLICATE_RATE);
+            List.of(Metric.THROUGHPUT, Metric.TOTAL_CPU, Metric.DUPLICATES_PER_THOUSAND_CALLS);
 
     private record Cell(Metric metric, Design design) {}
 

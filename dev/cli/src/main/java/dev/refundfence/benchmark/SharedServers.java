@@ -26,7 +26,7 @@ final class SharedServers {
     final Progress progress =
             line -> System.err.printf(Locale.ROOT, "%4.0f s  %s%n", Wait.secondsSince(startNanoTime), line);
     final BenchCommand options;
-    final Path folder = Folders.temporary("run");
+    final Path folder = Folders.createTemporary("run");
     final String secret = UUID.randomUUID().toString();
     final BenchHttp http = new BenchHttp(BenchHttp.CALLER, secret, Wait.TIMEOUT);
     final FakeLedger provider = new FakeLedger();

@@ -58,7 +58,7 @@ final class ApplicationTables implements AutoCloseable {
     }
 
     /** How many lines of the uploaded refund file are done. {@code column} is {@code checked_lines} or {@code accepted_lines}. */
-    long batchProgress(long batchId, String column) {
+    long countBatchLinesDone(long batchId, String column) {
         return queryNumber("SELECT " + column + " FROM batches WHERE id = " + batchId);
     }
 
@@ -68,12 +68,12 @@ final class ApplicationTables implements AutoCloseable {
     }
 
     /** Counts the provider calls that were begun, by kind: {@code send} requests a refund, and {@code reconcile} looks its outcome up. */
-    Map<String, Long> calls() {
+    Map<String, Long> providerCalls() {
         return queryCounts("SELECT kind, COUNT(*) FROM refund_attempts WHERE called_at IS NOT NULL GROUP BY kind");
     }
 
     /** That refund's calls and their results, as in {@code attempt 2: look-up, succeeded}. */
-    List<String> calls(String operationKey) {
+    List<String> providerCalls(String operationKey) {
         return queryTexts(
                 "SELECT CONCAT('attempt ', a.attempt, ': ', IF(a.kind = 'send', 'send', 'look-up'), ', ', a.outcome)"
                         + " FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"
@@ -81,7 +81,7 @@ final class ApplicationTables implements AutoCloseable {
                 operationKey);
     }
 
-    String state(String operationKey) {
+    String refundState(String operationKey) {
         return queryTexts("SELECT state FROM refund_jobs WHERE operation_key = ?", operationKey)
                 .getFirst();
     }

@@ -39,7 +39,7 @@ final class CancelledEvent implements AutoCloseable {
     private final FakeStripe stripe = new FakeStripe();
     private final Set<String> ticketsReceived = new HashSet<>();
     private final Set<String> ticketsRefusedForFunds = new HashSet<>();
-    private final Map<String, Long> singlesRequestedAt = new HashMap<>();
+    private final Map<String, Long> waitingSinceNanosBySinglePayment = new HashMap<>();
     private int ticketRequestCount;
     private int lostReplies;
     private int singleRefundCount;
@@ -55,7 +55,7 @@ final class CancelledEvent implements AutoCloseable {
     /**
      * Configures the demo's application for this fake, with a rate limit at which refunding 500 or more tickets takes at least 40 seconds.
      */
-    StackPlan addTo(StackPlan plan) {
+    StackPlan addSettingsTo(StackPlan plan) {
         return plan.with(stripe.environment(PROVIDER))
                 .with("REFUNDS_PROVIDERS_STRIPE_REQUESTS_PER_SECOND", "" + Math.max(25, ticketCount / 20));
     }
@@ -64,18 +64,18 @@ final class CancelledEvent implements AutoCloseable {
     String refundsCsv() {
         return IntStream.range(0, ticketCount)
                 .mapToObj(number -> "ticket-" + number + "," + PROVIDER + "," + TICKET_PREFIX + number + ","
-                        + CAPTURED_MINOR + "," + price(number) + ",EUR\n")
+                        + CAPTURED_MINOR + "," + ticketPriceMinor(number) + ",EUR\n")
                 .collect(Collectors.joining(
                         "", "operation_key,provider,provider_payment_id,captured_minor,amount_minor,currency\n", ""));
     }
 
-    private static long price(int number) {
+    private static long ticketPriceMinor(int number) {
         return PRICES_MINOR.get(number % PRICES_MINOR.size());
     }
 
     private synchronized void onRefundRequest(String payment) {
         if (!payment.startsWith(TICKET_PREFIX)) {
-            Long requestedAt = singlesRequestedAt.remove(payment);
+            Long requestedAt = waitingSinceNanosBySinglePayment.remove(payment);
             if (requestedAt != null) {
                 longestSingleWaitNanos = Math.max(longestSingleWaitNanos, System.nanoTime() - requestedAt);
             }
@@ -83,7 +83,7 @@ final class CancelledEvent implements AutoCloseable {
         }
         ticketsReceived.add(payment);
         if (!stripe.paidOrPendingAmounts(payment).isEmpty()) {
-            stripe.forgetKeys();
+            stripe.forgetIdempotencyKeys();
         }
         if (isBalanceEmpty) {
             ticketsRefusedForFunds.add(payment);
@@ -114,12 +114,12 @@ final class CancelledEvent implements AutoCloseable {
         synchronized (this) {
             payment = "pi_single" + singleRefundCount++;
         }
-        var amount = new Money(price(0), "EUR");
+        var amount = new Money(ticketPriceMinor(0), "EUR");
         stripe.capture(payment, amount.minor(), amount.currency());
         var shop = Demo.client(stack);
         shop.register(new NewPayment(payment, PROVIDER, payment, amount));
         synchronized (this) {
-            singlesRequestedAt.put(payment, System.nanoTime());
+            waitingSinceNanosBySinglePayment.put(payment, System.nanoTime());
         }
         Acceptance answer = shop.request(new NewRefund("return-" + payment, payment, amount));
         if (!(answer instanceof Acceptance.Accepted || answer instanceof Acceptance.AlreadyAccepted)) {
@@ -128,7 +128,7 @@ final class CancelledEvent implements AutoCloseable {
     }
 
     synchronized boolean haveSinglesReachedStripe() {
-        return singlesRequestedAt.isEmpty();
+        return waitingSinceNanosBySinglePayment.isEmpty();
     }
 
     synchronized int singleRefundCount() {
@@ -157,7 +157,7 @@ final class CancelledEvent implements AutoCloseable {
     record Comparison(
             RefundTotal atProvider, RefundTotal inFile, Map<String, Long> outcomes, long paidTwice, long differences) {}
 
-    Comparison compareWith(Path result) {
+    Comparison compareWithResultFile(Path result) {
         List<CsvRow> lines = ExampleFile.read(result);
         Map<String, CsvRow> byPayment =
                 lines.stream().collect(Collectors.toMap(line -> line.text("provider_payment_id"), line -> line));

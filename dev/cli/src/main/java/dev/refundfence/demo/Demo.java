@@ -110,26 +110,26 @@ final class Demo implements Callable<Integer> {
 
     /**
      * Runs the demo, and returns whether the requested, paid and recorded refunds agree and none is unfinished. With {@code leaveReviews}
-     * it also leaves two refunds in manual review, for the user to decide in the operators' web UI.
+     * a passed run at the ledger also leaves two refunds in manual review, for the user to decide in the operators' web UI.
      */
     boolean run(PrintStream out, boolean leaveReviews) throws IOException {
-        StackPlan plan = plan(Folders.home().resolve(".cache/demo/" + System.currentTimeMillis()));
+        StackPlan plan = temporaryStackPlan(Folders.home().resolve(".cache/demo/" + System.currentTimeMillis()));
         if (mass) {
             try (CancelledEvent event = new CancelledEvent(refundCount())) {
-                return runOnNewStack(event.addTo(plan), out, stack -> runMassDemo(event, stack, plan.folder(), out));
+                return runOnNewStack(event.addSettingsTo(plan), out, stack -> runMassDemo(event, stack, plan.folder(), out));
             }
         }
         try (DemoFakeProvider fake = provider.equals(LEDGER) ? null : new DemoFakeProvider(provider)) {
             return runOnNewStack(
-                    fake == null ? plan : fake.addTo(plan), out, stack -> runFaultDemo(stack, fake, leaveReviews, out));
+                    fake == null ? plan : fake.addSettingsTo(plan), out, stack -> runFaultDemo(stack, fake, leaveReviews, out));
         }
     }
 
-    private interface Script {
+    private interface DemoOnStack {
         boolean play(Stack stack) throws IOException;
     }
 
-    private boolean runOnNewStack(StackPlan plan, PrintStream out, Script script) throws IOException {
+    private boolean runOnNewStack(StackPlan plan, PrintStream out, DemoOnStack script) throws IOException {
         long started = System.nanoTime();
         Path folder = plan.folder();
         boolean passed;
@@ -164,7 +164,7 @@ final class Demo implements Callable<Integer> {
         }
     }
 
-    static StackPlan plan(Path folder) {
+    static StackPlan temporaryStackPlan(Path folder) {
         // Shortens how long a refund stays assigned to a dead worker (lease) or waits for a worker to pick it up
         // (admission time-out), so that the restarted application takes over within seconds of the kill.
         return StackPlan.temporary(folder).with("REFUNDS_LEASE", "15s").with("REFUNDS_ADMISSION_TIMEOUT", "5s");

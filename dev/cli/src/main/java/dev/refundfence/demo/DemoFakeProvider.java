@@ -37,18 +37,18 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
 
     private record Fault(Map<String, Object> spec, AtomicLong timesInjected) {
 
-        boolean applies(String payment, long request) {
-            if (timesInjected.get() >= number("times", Long.MAX_VALUE)) {
+        boolean applies(String payment, long requestNumber) {
+            if (timesInjected.get() >= numericField("times", Long.MAX_VALUE)) {
                 return false;
             }
-            return spec.containsKey("every") ? request % number("every", 1) == 0 : isFor(payment);
+            return spec.containsKey("every") ? requestNumber % numericField("every", 1) == 0 : isFor(payment);
         }
 
         boolean isFor(String payment) {
             return payment.equals(spec.get("for_ref_tx"));
         }
 
-        long number(String field, long otherwise) {
+        long numericField(String field, long otherwise) {
             return ((Number) spec.getOrDefault(field, otherwise)).longValue();
         }
     }
@@ -68,17 +68,17 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
     }
 
     /** Configures the demo's application for this fake, with waiting times cut from minutes and hours to seconds. */
-    StackPlan addTo(StackPlan plan) {
+    StackPlan addSettingsTo(StackPlan plan) {
         String contract = "REFUNDS_PROVIDERS_" + name.toUpperCase(Locale.ROOT) + "_CONTRACT_";
         // ONLY_REFUNDER declares that nobody else refunds at the provider. The application may then take a rise of the
         // provider's refunded total for a payment as proof that its own refund was paid.
         return (hasIdempotencyKeys() ? plan : plan.with(contract + "ONLY_REFUNDER", "true"))
                 .with(fake.environment(name))
-                // The fault "hide" makes one look-up miss a paid refund, so only two misses may lead to a resend.
+                // The fault "hide" makes one look-up miss a paid refund, so the application may resend only after two "not found" answers.
                 .with(contract + "NOT_FOUND_TIMES", "2")
                 .with(contract + "POLLING", "2s")
-                // How long the provider may still execute a request; a resend waits that long. After the default of one
-                // hour Mollie has forgotten the idempotency key, so operators would decide interrupted refunds.
+                // How long the provider may still execute a request; a resend waits that long. With the default of one hour, Mollie
+                // would have forgotten the idempotency key by then, and interrupted refunds would need a manual review.
                 .with(contract + "MAX_IN_FLIGHT", "10s");
     }
 
@@ -162,11 +162,11 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
 
     @Override
     public void capture(ShopPayment payment) {
-        fake.capture(payment.providerReference(), payment.capturedMinor(), payment.currency());
+        fake.capture(payment.idAtProvider(), payment.capturedMinor(), payment.currency());
     }
 
     @Override
-    public synchronized void inject(List<FaultScenario> scenarios) {
+    public synchronized void setFaultScenarios(List<FaultScenario> scenarios) {
         faults = scenarios.stream()
                 .flatMap(scenario -> scenario.faults().stream())
                 .map(spec -> new Fault(spec, new AtomicLong()))
@@ -180,8 +180,8 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
     }
 
     private synchronized void injectDueFaults(String payment) {
-        // Faults that hit every n-th request skip a payment that has faults of its own, because a lost reply could hide
-        // the effect of those.
+        // Faults that hit every n-th request skip a payment that has faults of its own, because losing the reply could hide
+        // what its own faults are meant to show, such as a wrong amount.
         List<Fault> own = faults.stream().filter(fault -> fault.isFor(payment)).toList();
         if (own.isEmpty()) {
             requestCount++;
@@ -189,13 +189,13 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
         for (Fault fault : own.isEmpty() ? faults : own) {
             if (fault.applies(payment, requestCount)) {
                 fault.timesInjected().incrementAndGet();
-                apply(payment, fault);
+                injectIntoFake(payment, fault);
             }
         }
     }
 
-    private void apply(String payment, Fault fault) {
-        Duration time = Duration.ofMillis(fault.number("ms", 0));
+    private void injectIntoFake(String payment, Fault fault) {
+        Duration time = Duration.ofMillis(fault.numericField("ms", 0));
         switch (String.valueOf(fault.spec().get("do"))) {
             case "cut_reply" -> fake.injectFaults(payment, REPLY_IS_LOST);
             case "answer_502" -> fake.injectFaults(payment, BAD_GATEWAY);
@@ -227,7 +227,7 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
         return payments.stream()
                 .collect(Collectors.toMap(
                         ShopPayment::paymentId,
-                        payment -> amounts.apply(payment.providerReference()).stream()
+                        payment -> amounts.apply(payment.idAtProvider()).stream()
                                 .reduce(RefundTotal.ZERO, RefundTotal::plusRefund, RefundTotal::plus)));
     }
 

@@ -37,7 +37,7 @@ final class DemoLedger implements FaultyProvider {
         post("/ledger/v1/wallets", null, Map.of("account_id", account, "currency", currency, "balance_minor", amount));
         post(
                 "/ledger/v1/debits",
-                payment.providerReference(),
+                payment.idAtProvider(),
                 Map.of("account_id", account, "amount_minor", amount, "currency", currency));
     }
 
@@ -50,7 +50,7 @@ final class DemoLedger implements FaultyProvider {
     }
 
     @Override
-    public void inject(List<FaultScenario> scenarios) {
+    public void setFaultScenarios(List<FaultScenario> scenarios) {
         replaceFaults(scenarios.stream()
                 .flatMap(scenario -> scenario.faults().stream())
                 .toList());
@@ -110,7 +110,7 @@ final class DemoLedger implements FaultyProvider {
         for (ShopPayment payment : payments) {
             // The first page is enough: it holds 100 refunds, and the demo makes at most three for a payment.
             RefundTotal sum =
-                    get(RefundPage.class, "/ledger/v1/debits/{debit}/refunds", payment.providerReference())
+                    get(RefundPage.class, "/ledger/v1/debits/{debit}/refunds", payment.idAtProvider())
                             .items()
                             .stream()
                             .filter(wanted)

@@ -121,7 +121,7 @@ final class DemoOperators {
             body.put("provider_refund_id", providerRefundId);
         }
         ResolutionResponse proposed =
-                Objects.requireNonNull(resolve(review, body).body(ResolutionResponse.class));
+                Objects.requireNonNull(proposeResolution(review, body).body(ResolutionResponse.class));
         if (!proposed.status().equals("applied")) {
             String effect = (providerRefundId == null ? "release " : "book ") + amount;
             post(approver, "/resolutions/{id}/approve", Map.of("effect", effect), proposed.id())
@@ -144,7 +144,7 @@ final class DemoOperators {
                 "reason", "the full amount was paid; only the answer was wrong");
         openReviews().stream()
                 .filter(review -> review.operation_key().equals(request.operationKey()))
-                .forEach(review -> resolve(review, resolution).toBodilessEntity());
+                .forEach(review -> proposeResolution(review, resolution).toBodilessEntity());
     }
 
     /** Restarts the refund's workflow, which is safe in any state. */
@@ -163,14 +163,14 @@ final class DemoOperators {
                 "resolution", "look_up_again",
                 "evidence", "the demo's list of injected faults",
                 "reason", "the provider answers correctly now");
-        resolve(review, resolution)
+        proposeResolution(review, resolution)
                 // A 409 means that a webhook or a look-up has ended the review since it was listed. If the review opens
                 // again, the next poll finds it.
                 .onStatus(HttpStatus.CONFLICT::isSameCodeAs, (request, changed) -> {})
                 .toBodilessEntity();
     }
 
-    private RestClient.ResponseSpec resolve(Review review, Map<String, ?> resolution) {
+    private RestClient.ResponseSpec proposeResolution(Review review, Map<String, ?> resolution) {
         Map<String, Object> body = new HashMap<>(resolution);
         body.put("version", review.version());
         return post(proposer, "/reviews/{caller}/{key}/resolutions", body, review.caller(), review.operation_key());

@@ -27,7 +27,7 @@ final class ExampleFile {
             return providerPaymentId.substring(0, providerPaymentId.indexOf('/'));
         }
 
-        String providerReference() {
+        String idAtProvider() {
             return provider.equals("ledger")
                     ? providerPaymentId.substring(providerPaymentId.indexOf('/') + 1)
                     : providerPaymentId;

@@ -42,8 +42,8 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
                 requests,
                 shopPayments,
                 payments -> provider.hasIdempotencyKeys()
-                        ? FaultScenario.withIdempotencyKeys(requests, payments, provider.hasLookUp())
-                        : FaultScenario.withoutIdempotencyKeys());
+                        ? FaultScenario.forProviderWithKeys(requests, payments, provider.hasLookUp())
+                        : FaultScenario.forProviderWithoutKeys());
     }
 
     /** Like the other {@code run}, with the faults that {@code plan} chooses for the payments. */
@@ -65,7 +65,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
                 requests.size(),
                 kill ? " Half way, the application is killed." : "");
         List<FaultScenario> scenarios = plan.apply(payments);
-        provider.inject(scenarios);
+        provider.setFaultScenarios(scenarios);
 
         RefundSubmitter.Result submitted = submit(requests, kill ? this::killAndRestart : () -> {});
         try (ApplicationTables tables = new ApplicationTables(stack.applicationSchema())) {
@@ -76,7 +76,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
             List<Long> injectionCounts = provider.injectionCounts();
             // Clears the faults, because one of them hides refunds from the provider's answers, and the report must
             // count those too.
-            provider.inject(List.of());
+            provider.setFaultScenarios(List.of());
             Map<String, String> currencies =
                     payments.stream().collect(Collectors.toMap(ShopPayment::paymentId, ShopPayment::currency));
             Report report = new Report(
@@ -103,7 +103,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
                 new ShopPayment("pay-9002", "ledger", "shopper-9002/order-9002", 6_450, "GBP"));
         payments.forEach(provider::capture);
         register(payments);
-        provider.inject(payments.stream().map(FaultScenario::causingReview).toList());
+        provider.setFaultScenarios(payments.stream().map(FaultScenario::causingReview).toList());
         List<RefundRequest> requests = payments.stream()
                 .map(payment -> new RefundRequest(
                         stack.caller().caller(),
@@ -150,8 +150,8 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
     }
 
     /**
-     * Waits until all accepted refunds have ended, and {@code returned} of them have failed or were sent back by the bank. Meanwhile it
-     * plays the operators who decide manual reviews.
+     * Waits until all accepted refunds have ended, and at least {@code returned} of them have failed or were sent back by the bank, or
+     * until {@link #TIME_LIMIT}. Meanwhile it plays the operators who decide manual reviews.
      */
     private void decideReviewsUntilAllEnded(ApplicationTables tables, List<RefundRequest> accepted, long returned) {
         DemoOperators operators = new DemoOperators(stack);
@@ -183,12 +183,12 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
         }
     }
 
-    private void requestReplacements(List<RefundRequest> unsent) {
-        if (!unsent.isEmpty()) {
-            unsent.forEach(request ->
+    private void requestReplacements(List<RefundRequest> replacements) {
+        if (!replacements.isEmpty()) {
+            replacements.forEach(request ->
                     out.println("a request never left, and operators have ended its refund; the shop asks again: "
                             + request.operationKey()));
-            submit(unsent, () -> {});
+            submit(replacements, () -> {});
         }
     }
 
@@ -207,7 +207,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
                     "kill of the application",
                     tables.countCallsWithoutResult() + " calls that it had begun were never heard of, and looked up");
         }
-        Map<String, Long> calls = tables.calls();
+        Map<String, Long> calls = tables.providerCalls();
         out.printf(
                 Locale.ROOT,
                 "The provider was called for %d sends and %d look-ups.%n",

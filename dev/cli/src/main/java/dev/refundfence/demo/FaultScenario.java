@@ -32,7 +32,7 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
     }
 
     /** The scenarios for a provider with idempotency keys. Some hit every n-th request; the others each hit one of {@code payments}. */
-    static List<FaultScenario> withIdempotencyKeys(
+    static List<FaultScenario> forProviderWithKeys(
             List<RefundRequest> requests, List<ShopPayment> payments, boolean hasLookUp) {
         List<FaultScenario> scenarios = new ArrayList<>(List.of(
                 new FaultScenario(
@@ -41,7 +41,7 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
                         Map.of("do", "delay_after", "ms", LATE_REPLY_MILLIS, "every", 37),
                         "answers that came too late",
                         LOOKED_UP_OUTCOME)));
-        List<String> single = debitsWithOneRefund(requests, payments);
+        List<String> single = paymentsWithOneRefund(requests, payments);
         if (single.size() >= 5) {
             scenarios.addAll(oneTimeScenarios(single));
         }
@@ -50,12 +50,12 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
                 : scenarios.stream()
                         .filter(scenario ->
                                 !"hide".equals(scenario.faults().getFirst().get("do")))
-                        .map(FaultScenario::withoutLookUp)
+                        .map(FaultScenario::rewordedForProviderWithoutLookUp)
                         .toList();
     }
 
     /** The scenarios for a provider without idempotency keys, which can only be asked how much of a payment is refunded in total. */
-    static List<FaultScenario> withoutIdempotencyKeys() {
+    static List<FaultScenario> forProviderWithoutKeys() {
         String recognised = "told by the rise of the payment's total";
         return List.of(
                 new FaultScenario(
@@ -66,7 +66,7 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
                         recognised));
     }
 
-    private FaultScenario withoutLookUp() {
+    private FaultScenario rewordedForProviderWithoutLookUp() {
         String recognised = outcome.replace(LOOKED_UP_OUTCOME, "told by its webhook, or by a resend with the same key")
                 .replace("a look-up", "its webhook")
                 .replace("looked up, and never booked: failed", "told by two webhooks: failed or returned");
@@ -112,12 +112,12 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
     }
 
     /** The provider's ids of the payments with exactly one refund, so that a fault for such a payment affects only that refund. */
-    private static List<String> debitsWithOneRefund(List<RefundRequest> requests, List<ShopPayment> payments) {
+    private static List<String> paymentsWithOneRefund(List<RefundRequest> requests, List<ShopPayment> payments) {
         Map<String, Long> refunds = requests.stream()
                 .collect(Collectors.groupingBy(RefundRequest::paymentId, HashMap::new, Collectors.counting()));
         return payments.stream()
                 .filter(payment -> refunds.getOrDefault(payment.paymentId(), 0L) == 1)
-                .map(ShopPayment::providerReference)
+                .map(ShopPayment::idAtProvider)
                 .toList();
     }
 
@@ -134,11 +134,11 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
                                 "by_minor",
                                 -500,
                                 "for_ref_tx",
-                                payment.providerReference(),
+                                payment.idAtProvider(),
                                 "times",
                                 1),
-                        Map.of("do", "hide", "for_ref_tx", payment.providerReference(), "times", 1),
-                        Map.of("do", "webhook_never", "for_ref_tx", payment.providerReference())),
+                        Map.of("do", "hide", "for_ref_tx", payment.idAtProvider(), "times", 1),
+                        Map.of("do", "webhook_never", "for_ref_tx", payment.idAtProvider())),
                 "answer with a wrong amount",
                 "waits for a person");
     }

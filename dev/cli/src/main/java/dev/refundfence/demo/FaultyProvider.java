@@ -20,7 +20,7 @@ interface FaultyProvider {
     }
 
     /** Makes the provider fail as these scenarios say, in place of any earlier ones. */
-    void inject(List<FaultScenario> scenarios);
+    void setFaultScenarios(List<FaultScenario> scenarios);
 
     /** How often each fault was injected, in the order of the scenarios. */
     List<Long> injectionCounts();

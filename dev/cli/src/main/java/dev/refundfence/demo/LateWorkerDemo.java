@@ -58,20 +58,20 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
     boolean run() {
         out.printf("%nOne worker stalls, and wakes too late%n");
         ledger.capture(PAYMENT);
-        ledger.setFaults(PAYMENT.providerReference(), List.of(Map.of("do", "webhook_never")));
+        ledger.setFaults(PAYMENT.idAtProvider(), List.of(Map.of("do", "webhook_never")));
         Demo.client(stack)
                 .register(new NewPayment(PAYMENT_ID, PAYMENT.provider(), PAYMENT.providerPaymentId(), AMOUNT));
         SchemaAccess schema = stack.applicationSchema();
         try (HikariDataSource pool =
                 Databases.pool(new DatabaseLogin(schema.url(), schema.user(), schema.password()), "late-worker", 1)) {
-            return stallAndWake(
+            return playStallingWorker(
                     new Transactions(pool),
                     new RefundKey(new Caller(stack.caller().caller()), new OperationKey(PAYMENT_ID)));
         }
     }
 
-    private boolean stallAndWake(Transactions database, RefundKey key) {
-        ProviderGateway provider = openProvider();
+    private boolean playStallingWorker(Transactions database, RefundKey key) {
+        ProviderGateway provider = openLedgerGateway();
         var calls = new FencedCalls(database, any -> provider.contract(), any -> provider.account(), LEASE);
         // Blocks worker B for five seconds, so that B cannot claim the new refund before A does.
         tables.useUpRateLimit(PAYMENT.provider(), Duration.ofSeconds(5));
@@ -94,12 +94,12 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
                 "" + LEASE.toSeconds());
 
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
-        while (!tables.state(PAYMENT_ID).equals("succeeded") && System.nanoTime() < deadline) {
+        while (!tables.refundState(PAYMENT_ID).equals("succeeded") && System.nanoTime() < deadline) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         out.printf(
                 "  Worker B takes over, and asks the ledger before it sends anything (%s).%n",
-                String.join("; ", tables.calls(PAYMENT_ID)));
+                String.join("; ", tables.providerCalls(PAYMENT_ID)));
 
         FencedCalls.StoreOutcome stored =
                 calls.store(new CallResult(key, fence, NextAction.SEND, sent.outcome(), sent.reply()));
@@ -113,11 +113,11 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
         RefundTotal paid = ledger.paidByPayment(List.of(PAYMENT)).getOrDefault(PAYMENT_ID, RefundTotal.ZERO);
         out.printf(
                 "  The refund is %s. Refunds at the ledger: %s, of %s in all.%n",
-                tables.state(PAYMENT_ID), "" + paid.count(), new Money(paid.totalMinor(), AMOUNT.currency()));
+                tables.refundState(PAYMENT_ID), "" + paid.count(), new Money(paid.totalMinor(), AMOUNT.currency()));
         return kept && refused && paid.equals(new RefundTotal(1, AMOUNT.minor()));
     }
 
-    private ProviderGateway openProvider() {
+    private ProviderGateway openLedgerGateway() {
         var type = new LedgerProvider();
         return type.open(new ProviderSettings(
                 URI.create(stack.ledger().url()),

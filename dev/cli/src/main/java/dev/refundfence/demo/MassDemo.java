@@ -26,7 +26,7 @@ import org.springframework.web.client.RestClient;
  */
 final class MassDemo {
 
-    /** The phases of a batch in which the demo can kill the application. */
+    /** When the demo can kill the application: while it checks the file's lines, accepts them as refunds, or sends those to Stripe. */
     enum Phase {
         CHECK,
         ACCEPTANCE,
@@ -41,7 +41,7 @@ final class MassDemo {
     private static final Map<String, Long> EXPECTED_OPERATOR_ACTIONS =
             Map.of("upload_batch", 1L, "approve_batch", 1L, "pause_batch", 1L, "resume_batch", 1L, "report_top_up", 1L);
 
-    private record Progress(Map<String, Long> outcomes, Map<String, Long> needs_person) {}
+    private record BatchProgress(Map<String, Long> outcomes, Map<String, Long> needs_person) {}
 
     private record Batch(
             long id,
@@ -49,7 +49,7 @@ final class MassDemo {
             @Nullable String pause,
             @Nullable String digest,
             @Nullable String ended_at,
-            Progress progress) {
+            BatchProgress progress) {
 
         long paid() {
             return progress.outcomes().getOrDefault("paid", 0L);
@@ -132,17 +132,17 @@ final class MassDemo {
     }
 
     void approve() {
-        await("the check", () -> tables.batchProgress(batchId, "checked_lines") == event.ticketCount);
-        post(
+        await("the check", () -> tables.countBatchLinesDone(batchId, "checked_lines") == event.ticketCount);
+        postAsApprover(
                 "/batches/" + batchId + "/start",
                 Map.of("digest", Objects.requireNonNull(readBatch().digest())));
         printProgress("a second operator has approved the preview; Stripe loses a fifth of its replies");
     }
 
     private void killDuring(String phase, String counterColumn, int afterLines) {
-        await(phase, () -> tables.batchProgress(batchId, counterColumn) >= afterLines);
+        await(phase, () -> tables.countBatchLinesDone(batchId, counterColumn) >= afterLines);
         stack.application().kill();
-        long reached = tables.batchProgress(batchId, counterColumn);
+        long reached = tables.countBatchLinesDone(batchId, counterColumn);
         if (reached == event.ticketCount) {
             throw new IllegalStateException(phase + " had ended before the kill; use more lines");
         }
@@ -151,48 +151,48 @@ final class MassDemo {
     }
 
     void awaitPercentPaid(int percent) {
-        watchUntil(batch -> 100 * batch.paid() >= (long) percent * event.ticketCount);
+        requestSinglesAndWatchUntil(batch -> 100 * batch.paid() >= (long) percent * event.ticketCount);
     }
 
     /** Pauses the batch, sends several single refunds, and resumes it. Returns whether no refund of the batch began during the pause. */
     private boolean pauseAndResume() {
-        post("/batches/" + batchId + "/pause", Map.of("reason", "the organiser is on the phone"));
+        postAsApprover("/batches/" + batchId + "/pause", Map.of("reason", "the organiser is on the phone"));
         // A request begun just before the pause may still reach Stripe. Waiting for one single refund gives the
         // application time to record such requests, so that they are counted as begun before the pause.
-        sendSingleRefund();
+        requestSingleRefundAndWait();
         long begun = tables.countSendsBegun(batchId);
         for (int i = 1; i < SINGLES_DURING_PAUSE; i++) {
-            sendSingleRefund();
+            requestSingleRefundAndWait();
         }
         long further = Math.max(0, event.ticketsReceivedByStripe() - begun);
-        post("/batches/" + batchId + "/resume", Map.of());
+        postAsApprover("/batches/" + batchId + "/resume", Map.of());
         printProgress("paused and resumed; meanwhile Stripe got " + SINGLES_DURING_PAUSE + " single refunds and "
                 + further + " further lines");
         return further == 0;
     }
 
-    private void sendSingleRefund() {
+    private void requestSingleRefundAndWait() {
         event.requestSingleRefund(stack);
         await("a single refund", event::haveSinglesReachedStripe);
     }
 
     private void emptyBalanceAndTopUp() {
         event.emptyBalance();
-        watchUntil(batch -> "low_balance".equals(batch.pause()));
+        requestSinglesAndWatchUntil(batch -> "low_balance".equals(batch.pause()));
         int refused = event.topUp();
-        post("/low-balances/stripe/topped-up", Map.of("reason", "transfer from the bank"));
+        postAsApprover("/low-balances/stripe/topped-up", Map.of("reason", "transfer from the bank"));
         printProgress("the balance ran out, and the batch paused itself after " + refused
                 + " refusals; one top-up is reported");
     }
 
     void cancel() {
-        post("/batches/" + batchId + "/cancel", Map.of("reason", "the event takes place after all"));
+        postAsApprover("/batches/" + batchId + "/cancel", Map.of("reason", "the event takes place after all"));
         printProgress("cancelled after " + event.ticketsReceivedByStripe() + " lines");
     }
 
     /** Waits for the batch's end, saves its result file, and prints how it compares with Stripe's records. */
     Comparison awaitEndAndCompare(Path result) throws IOException {
-        watchUntil(batch -> batch.ended_at() != null);
+        requestSinglesAndWatchUntil(batch -> batch.ended_at() != null);
         await("the single refunds", event::haveSinglesReachedStripe);
         printProgress("the batch has ended");
         Files.write(
@@ -201,7 +201,7 @@ final class MassDemo {
                         .uri("/batches/{id}/result", batchId)
                         .retrieve()
                         .body(byte[].class)));
-        Comparison comparison = event.compareWith(result);
+        Comparison comparison = event.compareWithResultFile(result);
         out.printf(
                 Locale.ROOT,
                 """
@@ -223,7 +223,7 @@ final class MassDemo {
     }
 
     /** Until {@code isDone} holds, shows the batch's progress and requests a single refund every few seconds. */
-    private void watchUntil(Predicate<Batch> isDone) {
+    private void requestSinglesAndWatchUntil(Predicate<Batch> isDone) {
         long movedAt = System.nanoTime();
         long singleAt = movedAt;
         try (ProgressDisplay bar = new ProgressDisplay("paid", event.ticketCount)) {
@@ -262,7 +262,7 @@ final class MassDemo {
                 uploader.get().uri("/batches/{id}", batchId).retrieve().body(Batch.class));
     }
 
-    private void post(String path, Map<String, String> body) {
+    private void postAsApprover(String path, Map<String, String> body) {
         DemoOperators.post(approver, path, body).toBodilessEntity();
     }
 

@@ -82,7 +82,7 @@ final class RefundSubmitter implements AutoCloseable {
                 ExecutorService halfWayExecutor = Executors.newSingleThreadExecutor()) {
             List<? extends Future<?>> asked = requests.stream()
                     .map(request -> shop.submit(() -> {
-                        refusalReason(request(request, halfWayTask))
+                        refusalReason(requestWithRetries(request, halfWayTask))
                                 .ifPresentOrElse(
                                         reason -> refusals.add(request.operationKey() + ": " + reason),
                                         () -> accepted.add(request));
@@ -110,7 +110,7 @@ final class RefundSubmitter implements AutoCloseable {
         };
     }
 
-    private Acceptance request(RefundRequest request, Future<?> halfWayTask) {
+    private Acceptance requestWithRetries(RefundRequest request, Future<?> halfWayTask) {
         for (int tries = 1; ; tries++) {
             // Fails at once if the half-way action (the application's restart) has failed; a time-out would hide why.
             if (halfWayTask.state() == Future.State.FAILED) {

@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
         })
 final class TestPaymentCommand implements Callable<Integer> {
 
-    enum Fate {
+    enum RefundFate {
         SUCCEEDS,
         REPLY_LOST,
         DECLINED,
@@ -59,7 +59,7 @@ final class TestPaymentCommand implements Callable<Integer> {
     private String currency;
 
     @Option(names = "--fate", defaultValue = "succeeds", description = "See below (default: ${DEFAULT-VALUE}).")
-    private Fate fate;
+    private RefundFate fate;
 
     @Override
     public Integer call() {
@@ -84,8 +84,8 @@ final class TestPaymentCommand implements Callable<Integer> {
                 instanceof Registration.Refused refused) {
             throw new IllegalArgumentException(refused.message());
         }
-        ledger.setFaults(id, faults());
-        if (fate == Fate.DECLINED) {
+        ledger.setFaults(id, ledgerFaultsForFate());
+        if (fate == RefundFate.DECLINED) {
             ledger.settleDebit(id);
         }
         System.out.printf(
@@ -94,7 +94,7 @@ final class TestPaymentCommand implements Callable<Integer> {
         return ExitStatus.SUCCESS;
     }
 
-    private List<Map<String, Object>> faults() {
+    private List<Map<String, Object>> ledgerFaultsForFate() {
         Map<String, Object> noWebhook = Map.of("do", "webhook_never");
         return switch (fate) {
             case SUCCEEDS, DECLINED -> List.of();

@@ -64,7 +64,7 @@ class MassReportTest {
                 <!-- end of mass results -->""");
         report.add(Design.PRODUCT, new MeasuredPeriod(1, List.of(0.1, 0.6), List.of()));
 
-        report.write(docs);
+        report.writeToDocs(docs);
 
         assertThat(page).content().contains("kept", "100.0 %").doesNotContain("stale");
         assertThat(images.resolve("benchmark-mass.svg")).content().contains("Refund Fence: requests a second");

@@ -81,7 +81,7 @@ class FirstRefundIT {
 
     @Test
     void the_python_example_refunds_once() throws Exception {
-        Optional<Path> python = PythonPackages.pythonWith(
+        Optional<Path> python = PythonPackages.findOrInstallPythonWith(
                 "python-client", Files.readAllLines(Folders.home().resolve("examples/python/requirements.txt")));
         assumeTrue(python.isPresent(), "there is no python3 on the PATH");
 

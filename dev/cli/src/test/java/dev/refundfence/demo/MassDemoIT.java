@@ -42,7 +42,7 @@ class MassDemoIT {
             boolean clean =
                     new MassDemo(stack, event, records, System.out).run(EnumSet.allOf(MassDemo.Phase.class), result);
 
-            Comparison comparison = event.compareWith(result);
+            Comparison comparison = event.compareWithResultFile(result);
             assertThat(comparison.paidTwice()).as("paid twice").isZero();
             assertThat(comparison.differences()).as("differences").isZero();
             assertThat(comparison.outcomes()).isEqualTo(Map.of("paid", (long) LINES));
@@ -74,7 +74,7 @@ class MassDemoIT {
             // Whatever the application still had under way has reached Stripe after this.
             stack.application().stop();
 
-            Comparison comparison = event.compareWith(result);
+            Comparison comparison = event.compareWithResultFile(result);
             assertThat(comparison.outcomes()).containsOnlyKeys("paid", "cancelled");
             assertThat(comparison.differences()).as("differences").isZero();
             assertThat(comparison.atProvider()).isEqualTo(comparison.inFile());
@@ -99,6 +99,6 @@ class MassDemoIT {
     }
 
     private Stack start(CancelledEvent event) {
-        return Stack.start(Progress.printingTo(System.out), event.addTo(Demo.plan(folder)), DatabaseStartup::migrate);
+        return Stack.start(Progress.printingTo(System.out), event.addSettingsTo(Demo.temporaryStackPlan(folder)), DatabaseStartup::migrate);
     }
 }

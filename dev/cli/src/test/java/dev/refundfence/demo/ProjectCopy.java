@@ -15,7 +15,7 @@ record ProjectCopy(Path folder, int shopPort) {
 
     /** Shares only the downloaded servers with the project. */
     static ProjectCopy make() throws IOException, InterruptedException {
-        ProjectCopy copy = new ProjectCopy(Folders.temporary("refunds-copy"), Ports.reserveFree());
+        ProjectCopy copy = new ProjectCopy(Folders.createTemporary("refunds-copy"), Ports.reserveFree());
         copy.run("""
                 (cd '%1$s' && tar -c --exclude=target --exclude=.cache --exclude=.git --exclude=node_modules .) | tar -x
                 mkdir -p .cache '%1$s/.cache/conda-forge'
@@ -47,7 +47,7 @@ record ProjectCopy(Path folder, int shopPort) {
 
     /** Returns what the script has printed. */
     String run(String script) throws IOException, InterruptedException {
-        Path output = Files.createTempFile(Folders.temporary("refunds-output"), "sh", ".log");
+        Path output = Files.createTempFile(Folders.createTemporary("refunds-output"), "sh", ".log");
         Process process = shell(script).redirectOutput(output.toFile()).start();
         if (!process.waitFor(15, TimeUnit.MINUTES)) {
             process.descendants().forEach(ProcessHandle::destroy);

@@ -86,7 +86,7 @@ public final class ChildProcess {
 
     static void run(List<String> command, Map<String, String> environment, Path log, Duration atMost) {
         ChildProcess child = start(new Command(command.getFirst(), command, environment, log), Duration.ofSeconds(5));
-        if (child.await(atMost) != 0) {
+        if (child.awaitExitOrStop(atMost) != 0) {
             throw new ServiceMissingException(String.join(" ", command) + " failed: " + child.errorSummary());
         }
     }
@@ -105,7 +105,7 @@ public final class ChildProcess {
 
     /** The first three errors in the process's log, for a message about its failure; without any, the log's last line. */
     String errorSummary() {
-        List<String> lines = Folders.lines(log(), logSizeAtStart);
+        List<String> lines = Folders.readLines(log(), logSizeAtStart);
         List<String> errors = lines.stream()
                 .filter(line -> line.contains("[ERROR]") || line.contains("ERROR:") || line.contains("rror:"))
                 .map(line -> line.replaceFirst("^.*\\[ERROR] ", "").strip())
@@ -118,7 +118,7 @@ public final class ChildProcess {
     }
 
     /** Waits for it to exit and returns its status. On a time-out it is stopped and {@code -1} is returned. */
-    public int await(Duration atMost) {
+    public int awaitExitOrStop(Duration atMost) {
         try {
             if (process.waitFor(atMost.toMillis(), TimeUnit.MILLISECONDS)) {
                 AtExit.remove(stopAtExit);

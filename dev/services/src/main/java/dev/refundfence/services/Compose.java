@@ -33,20 +33,20 @@ final class Compose {
         if (!Files.exists(name)) {
             Folders.write(name, "refund-fence-up-" + Randoms.alphanumeric(8));
         }
-        projectName = Folders.lines(name).getFirst();
+        projectName = Folders.readLines(name).getFirst();
         // The checkout's .env file is not used, because its secrets belong to a "docker compose up" run by hand.
         variables = readOrCreateSecrets(plan.folder().resolve("compose.env"), log);
         plan.ports().forEach((port, number) -> variables.put(port.variable(), "" + number));
     }
 
     /** Prepares for {@link #up} by removing any containers that a killed run left on our ports. Empty without Docker or Compose. */
-    static Optional<Compose> prepare(Progress progress, StackPlan plan) {
+    static Optional<Compose> removeLeftoversAndPrepare(Progress progress, StackPlan plan) {
         if (!ServerSource.allowed().contains(ServerSource.DOCKER) || !Containers.isDockerUsable(progress)) {
             return Optional.empty();
         }
         Compose compose = new Compose(plan);
         ChildProcess down = compose.startCompose("down");
-        if (down.await(DOWN_TIMEOUT) != 0) {
+        if (down.awaitExitOrStop(DOWN_TIMEOUT) != 0) {
             progress.say("docker: skipped, compose says: " + down.errorSummary());
             return Optional.empty();
         }
@@ -61,11 +61,11 @@ final class Compose {
     Optional<Servers> up(Progress progress) {
         progress.say("docker: compose brings up database and temporal (log " + log + ")");
         // If the start below is interrupted, there is no server object to close, so remove the containers at exit.
-        AtExit.add(() -> startCompose("down").await(DOWN_TIMEOUT));
+        AtExit.add(() -> startCompose("down").awaitExitOrStop(DOWN_TIMEOUT));
         ChildProcess up = startCompose("up", "--detach", "--wait", "database", "temporal");
-        if (up.await(UP_TIMEOUT) != 0) {
+        if (up.awaitExitOrStop(UP_TIMEOUT) != 0) {
             progress.say("docker: skipped, compose says: " + up.errorSummary());
-            startCompose("down").await(DOWN_TIMEOUT);
+            startCompose("down").awaitExitOrStop(DOWN_TIMEOUT);
             return Optional.empty();
         }
         Folders.write(plan.folder().resolve(HAS_DATA_MARKER), "");
@@ -81,7 +81,7 @@ final class Compose {
     }
 
     private ServerControl stopControl(String service) {
-        return () -> startCompose("down", service).await(DOWN_TIMEOUT);
+        return () -> startCompose("down", service).awaitExitOrStop(DOWN_TIMEOUT);
     }
 
     /** Reads the secrets in the file, after generating the missing ones. */
@@ -89,7 +89,7 @@ final class Compose {
         ChildProcess.run(
                 List.of("sh", "" + Folders.home().resolve("deploy/make-secrets"), "" + file), log, DOWN_TIMEOUT);
         Map<String, String> secrets = new HashMap<>();
-        Folders.lines(file).stream()
+        Folders.readLines(file).stream()
                 .filter(line -> line.matches("STACK_\\w+_(PASSWORD|SECRET|KEY)=.+"))
                 .map(line -> line.split("=", 2))
                 .forEach(pair -> secrets.put(pair[0], pair[1]));

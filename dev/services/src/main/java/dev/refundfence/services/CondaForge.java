@@ -27,11 +27,11 @@ public enum CondaForge {
             .replace(" ", "");
 
     private final String packageName;
-    private final String program;
+    private final String programName;
 
-    CondaForge(String packageName, String program) {
+    CondaForge(String packageName, String programName) {
         this.packageName = packageName;
-        this.program = program;
+        this.programName = programName;
     }
 
     /** Prints the path of the program that the first argument names, such as {@code HELM}. The script {@code .ci/release} runs this. */
@@ -43,7 +43,7 @@ public enum CondaForge {
 
     /** The program on the PATH, or else conda-forge's build; empty if that must be installed and the PATH has no installer. */
     public Optional<Path> findOnPathOrInstall(Progress progress) {
-        return Processes.findOnPath(program).or(() -> program(progress));
+        return Processes.findOnPath(programName).or(() -> findOrInstall(progress));
     }
 
     /**
@@ -51,14 +51,14 @@ public enum CondaForge {
      *
      * @throws ServiceMissingException if the installation fails, or no checksums are pinned for this platform
      */
-    Optional<Path> program(Progress progress) {
+    Optional<Path> findOrInstall(Progress progress) {
         Optional<Path> installer = Stream.of("micromamba", "mamba", "conda")
                 .flatMap(name -> Processes.findOnPath(name).stream())
                 .findFirst();
-        return program(progress, Folders.cache().resolve("conda-forge"), installer);
+        return findOrInstall(progress, Folders.cache().resolve("conda-forge"), installer);
     }
 
-    Optional<Path> program(Progress progress, Path root, Optional<Path> installer) {
+    Optional<Path> findOrInstall(Progress progress, Path root, Optional<Path> installer) {
         List<String> pins = pins(PLATFORM);
         // Each set of pinned versions gets its own folder, because a server may still be running from an older set.
         Path folder = root.resolve(packageName + "-" + Integer.toHexString(pins.hashCode()));
@@ -80,7 +80,7 @@ public enum CondaForge {
                 // This marker file is written last, so that an interrupted installation is repeated.
                 Folders.write(installedMarker, "");
             }
-            return Optional.of(prefix.resolve("bin").resolve(program));
+            return Optional.of(prefix.resolve("bin").resolve(programName));
         }
     }
 
@@ -90,7 +90,7 @@ public enum CondaForge {
         try (InputStream lock = CondaForge.class.getResourceAsStream(file)) {
             if (lock == null) {
                 throw new ServiceMissingException("no checksums of " + packageName + " are pinned for " + platform
-                        + "; install it yourself and put " + program + " on the PATH");
+                        + "; install it yourself and put " + programName + " on the PATH");
             }
             return new String(lock.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
@@ -124,7 +124,7 @@ public enum CondaForge {
         for (String pin : pins) {
             String build = pin.replaceFirst("==(.*)\\[build=(.*),.*", "-$1-$2");
             String sha256 = pin.replaceFirst(".*sha256=(.*)]", "\"sha256\": \"$1\"");
-            if (Folders.lines(prefix.resolve("conda-meta/" + build + ".json")).stream()
+            if (Folders.readLines(prefix.resolve("conda-meta/" + build + ".json")).stream()
                     .noneMatch(line -> line.contains(sha256))) {
                 throw new ServiceMissingException(build + " does not have the pinned checksum");
             }

@@ -36,12 +36,12 @@ final class Containers {
     }
 
     /** Starts MySQL in a container. Empty without Docker, or if the data must outlive this JVM. */
-    static Optional<DatabaseServer> mysql(Progress progress, DatabaseOptions options) {
+    static Optional<DatabaseServer> startMysql(Progress progress, DatabaseOptions options) {
         if (options.persistent() || !isDockerUsable(progress)) {
             return Optional.empty();
         }
         progress.say("database: starting a container; the first time, Docker downloads its image");
-        int port = Ports.orFree(options.port());
+        int port = Ports.reserveFreeIfZero(options.port());
         String password = Randoms.alphanumeric(24);
         // Testcontainers gives this password to MySQL's root too, which is the user that we log in as.
         MySQLContainer container = new MySQLContainer(byDigest(MYSQL_IMAGE)).withPassword(password);
@@ -53,13 +53,13 @@ final class Containers {
     }
 
     /** Starts Temporal's development server in a container. Empty without Docker, or if the data must outlive this JVM. */
-    static Optional<TemporalServer> temporal(Progress progress, TemporalOptions options) {
+    static Optional<TemporalServer> startTemporal(Progress progress, TemporalOptions options) {
         if (options.storage() == TemporalOptions.Storage.FILE_WITH_UI || !isDockerUsable(progress)) {
             return Optional.empty();
         }
         progress.say("temporal: starting a container; the first time, Docker downloads its image");
-        int port = Ports.orFree(options.port());
-        int uiPort = Ports.orFree(options.uiPort());
+        int port = Ports.reserveFreeIfZero(options.port());
+        int uiPort = Ports.reserveFreeIfZero(options.uiPort());
         GenericContainer<?> container = new GenericContainer<>(byDigest(TEMPORAL_IMAGE));
         container.setCommand(TemporalProcess.arguments("0.0.0.0", port, options.withUi() ? uiPort : 0)
                 .toArray(String[]::new));

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A running database server that we started, in a container or as a child process. It creates schemas with their own users, so that many tests
- * can share one server. Thread-safe.
+ * A running database server that we started, in a container or as a child process. It creates schemas with their own users, so that many
+ * tests can share one server. Thread-safe.
  */
 public final class DatabaseServer implements AutoCloseable {
     /** Names that need no quoting. At most 24 characters, because a user's name adds {@code _migrate}, and MySQL allows 32. */
@@ -38,7 +38,7 @@ public final class DatabaseServer implements AutoCloseable {
      * stopped when the JVM ends.
      */
     public static DatabaseServer shared() {
-        return Shared.SERVER;
+        return SharedServerHolder.SERVER;
     }
 
     /**
@@ -56,26 +56,26 @@ public final class DatabaseServer implements AutoCloseable {
                 "Start Docker, or install MySQL 8.4 or newer so that mysqld is on the PATH.",
                 progress,
                 source -> switch (source) {
-                    case DOCKER -> Containers.mysql(progress, options);
+                    case DOCKER -> Containers.startMysql(progress, options);
                     case PATH ->
                         Processes.findOnPath("mysqld")
                                 .map(mysqld -> InstalledDatabase.start(progress, options, mysqld, source));
                     case CONDA_FORGE ->
                         CondaForge.MYSQL
-                                .program(progress)
+                                .findOrInstall(progress)
                                 .map(mysqld -> InstalledDatabase.start(progress, options, mysqld, source));
                     case EMBEDDED -> Optional.of(EmbeddedDatabase.start(progress, options));
                 });
     }
 
     /**
-     * Creates the schema and two users, one for migrations and one for the application. Idempotent. After a restart of the server the
-     * schema remains, and its users get new passwords.
+     * Creates the schema and two users, one for migrations and one for the application. Idempotent. If an earlier run left the
+     * schema in the data folder, it is kept, and its users get new passwords.
      *
      * @param name small letters, digits and underscores, at most 24
      */
     public synchronized SchemaAccess createSchema(String name) {
-        return schemas.computeIfAbsent(name, this::create);
+        return schemas.computeIfAbsent(name, this::createSchemaAndUsers);
     }
 
     public SchemaAccess freshSchema() {
@@ -117,9 +117,9 @@ public final class DatabaseServer implements AutoCloseable {
         control.stop();
     }
 
-    private static final class Shared {
+    private static final class SharedServerHolder {
         static final DatabaseServer SERVER = start(
-                Progress.printingTo(System.out), DatabaseOptions.nonDurable(Folders.temporary("refunds-database")));
+                Progress.printingTo(System.out), DatabaseOptions.nonDurable(Folders.createTemporary("refunds-database")));
     }
 
     /** A connection as the administrator, for tests that lock the server or change its accounts. */
@@ -127,7 +127,7 @@ public final class DatabaseServer implements AutoCloseable {
         return address.connect();
     }
 
-    private SchemaAccess create(String schema) {
+    private SchemaAccess createSchemaAndUsers(String schema) {
         if (!SCHEMA_NAME.matcher(schema).matches()) {
             throw new IllegalArgumentException(
                     "a schema's name has small letters, digits and underscores, 24 at most: " + schema);
@@ -167,7 +167,7 @@ public final class DatabaseServer implements AutoCloseable {
             String name = version.toLowerCase(Locale.ROOT).contains("mariadb") ? "MariaDB " : "MySQL ";
             return name + version.replaceFirst("-.*", "");
         } catch (SQLException e) {
-            throw unreachable(e);
+            throw toServiceMissing(e);
         }
     }
 
@@ -178,11 +178,11 @@ public final class DatabaseServer implements AutoCloseable {
                 statement.execute(sql);
             }
         } catch (SQLException e) {
-            throw unreachable(e);
+            throw toServiceMissing(e);
         }
     }
 
-    private ServiceMissingException unreachable(SQLException e) {
+    private ServiceMissingException toServiceMissing(SQLException e) {
         return new ServiceMissingException(
                 "the database at " + hostAndPort() + " refuses us as user " + address.user() + ": " + e.getMessage(),
                 e);

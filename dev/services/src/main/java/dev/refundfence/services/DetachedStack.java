@@ -36,7 +36,7 @@ public final class DetachedStack {
             // Checked before reading the log, so that the last lines of an owner that exited are not lost.
             boolean alive = owner.isAlive();
             Optional<StackState> state = StackState.findRunning(folder);
-            List<String> lines = Folders.lines(log);
+            List<String> lines = Folders.readLines(log);
             // Indented lines list the stack's addresses. They are skipped, because "./refunds up" prints them itself.
             lines.stream()
                     .skip(linesRead)

@@ -62,7 +62,7 @@ public final class Folders {
     }
 
     /** Creates a temporary folder. It is deleted when this JVM ends, after the services that use it have stopped. */
-    public static Path temporary(String name) {
+    public static Path createTemporary(String name) {
         try {
             Path folder = Files.createTempDirectory(name);
             AtExit.add(() -> delete(folder));
@@ -72,7 +72,7 @@ public final class Folders {
         }
     }
 
-    /** Deletes the folder and everything in it; a folder that is not there is fine. */
+    /** Deletes a file, or a folder and everything in it. Does nothing if the path does not exist. */
     static void delete(Path folder) {
         if (!Files.exists(folder)) {
             return;
@@ -106,11 +106,11 @@ public final class Folders {
     }
 
     /** The lines of a text file; empty if it does not exist. Invalid UTF-8 is replaced, because logs may contain any bytes. */
-    static List<String> lines(Path file) {
-        return lines(file, 0);
+    static List<String> readLines(Path file) {
+        return readLines(file, 0);
     }
 
-    static List<String> lines(Path file, long skippedBytes) {
+    static List<String> readLines(Path file, long skippedBytes) {
         try {
             byte[] all = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
             int from = (int) Math.min(skippedBytes, all.length);
@@ -122,7 +122,7 @@ public final class Folders {
         }
     }
 
-    static Properties properties(Path file) {
+    static Properties readProperties(Path file) {
         try (Reader reader = Files.newBufferedReader(file)) {
             Properties properties = new Properties();
             properties.load(reader);

@@ -17,7 +17,7 @@ final class InstalledDatabase {
         DatabaseOptions options = root.inSubfolder("mysql");
         return MysqlProcess.start(options, source, () -> {
             DatabaseOptions template = MysqlProcess.templateOptions(
-                    "mysql-" + Integer.toHexString(version(mysqld, options).hashCode()));
+                    "mysql-" + Integer.toHexString(readVersionRejectingMariaDb(mysqld, options).hashCode()));
             MysqlProcess.ensureDataFolder(options, template, () -> initialiseDataFolder(progress, mysqld, template));
             // mysqld accepts --no-defaults only as its first argument.
             return new MysqlProcess.Program(List.of("" + mysqld, "--no-defaults"), Map.of(), true);
@@ -28,12 +28,12 @@ final class InstalledDatabase {
      * The output of {@code mysqld --version}. Throws if the program is really MariaDB, whose data folder is initialised differently, so
      * that the next {@link ServerSource} is tried.
      */
-    private static String version(Path mysqld, DatabaseOptions options) {
+    private static String readVersionRejectingMariaDb(Path mysqld, DatabaseOptions options) {
         Path log = options.folder().resolve("version.log");
         // The log may be from another mysqld that was tried before.
         Folders.delete(log);
         ChildProcess.run(List.of("" + mysqld, "--version"), log, INITIALISE_TIMEOUT);
-        String version = String.join(" ", Folders.lines(log));
+        String version = String.join(" ", Folders.readLines(log));
         if (version.toLowerCase(Locale.ROOT).contains("mariadb")) {
             throw new ServiceMissingException(mysqld + " is MariaDB's: " + version);
         }

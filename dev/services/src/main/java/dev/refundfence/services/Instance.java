@@ -128,7 +128,7 @@ public final class Instance {
     }
 
     private String lastLogLines() {
-        List<String> lines = Folders.lines(spec.log()).stream()
+        List<String> lines = Folders.readLines(spec.log()).stream()
                 .filter(line -> !line.startsWith("\tat "))
                 .toList();
         return String.join("\n", lines.subList(Math.max(0, lines.size() - 12), lines.size()));

@@ -42,12 +42,12 @@ public final class LoginFile {
 
     /** The secret with which the example shop, the stack's only client, signs its requests to the refund application. */
     public static String callerSecret(Path folder) {
-        return Folders.properties(path(folder)).getProperty("caller." + StackCaller.NAME, "");
+        return Folders.readProperties(path(folder)).getProperty("caller." + StackCaller.NAME, "");
     }
 
     /** The secret that signs requests to the ledger (the stack's payment provider) under the client name {@code refunds}. */
     public static String ledgerSecret(Path folder) {
-        return Folders.properties(path(folder)).getProperty("ledger.secret", "");
+        return Folders.readProperties(path(folder)).getProperty("ledger.secret", "");
     }
 
     /** The path of a shell script that exports the address and secrets with which a client program can request refunds from this stack. */
@@ -80,7 +80,7 @@ public final class LoginFile {
 
     /** The saved environment variables with the URL and login of the ledger's database. */
     static Map<String, String> ledgerVariables(Path folder) {
-        Properties logins = Folders.properties(path(folder));
+        Properties logins = Folders.readProperties(path(folder));
         return logins.stringPropertyNames().stream()
                 .filter(name -> name.startsWith("LEDGER_"))
                 .collect(Collectors.toMap(name -> name, logins::getProperty));

@@ -29,7 +29,7 @@ public final class MysqlNode implements AutoCloseable {
 
     private MysqlNode(Path mysqld, String password) {
         this.mysqld = mysqld;
-        this.folder = Folders.temporary("refunds-node");
+        this.folder = Folders.createTemporary("refunds-node");
         this.password = password;
     }
 
@@ -94,7 +94,7 @@ public final class MysqlNode implements AutoCloseable {
     /** Kills the server and copies its data folder. The returned action kills it again and restores that copy. */
     public Runnable killAndBackUp() {
         close();
-        Path backup = Folders.temporary("refunds-backup").resolve("data");
+        Path backup = Folders.createTemporary("refunds-backup").resolve("data");
         Folders.copyDataFolder(data(), backup);
         return () -> {
             close();
@@ -111,7 +111,7 @@ public final class MysqlNode implements AutoCloseable {
     }
 
     /** Runs the statements in one session, and returns the first value of the last one's result; null if it has none. */
-    public @Nullable String run(String... statements) {
+    public @Nullable String executeSql(String... statements) {
         try (Connection connection = address(port).connect();
                 Statement statement = connection.createStatement()) {
             connection.setNetworkTimeout(Runnable::run, (int) TIMEOUT.toMillis());

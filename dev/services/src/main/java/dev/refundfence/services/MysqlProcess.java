@@ -35,14 +35,14 @@ final class MysqlProcess implements ServerControl {
         this.program = program;
         this.options = options;
         this.lock = lock;
-        this.port = Ports.orFree(options.port());
+        this.port = Ports.reserveFreeIfZero(options.port());
         this.address = new DatabaseAddress(port, ADMIN_USER, Randoms.alphanumeric(24));
     }
 
     /**
      * Locks the folder, starts the server and waits until it accepts connections. Closing the server releases the lock.
      *
-     * @param prepare initialises the data folder if necessary
+     * @param prepare runs under the lock; it creates the data folder if that is missing, and returns the server program to start
      */
     static DatabaseServer start(DatabaseOptions options, ServerSource source, Supplier<Program> prepare) {
         FolderLock lock = FolderLock.acquire(options.folder());
@@ -187,7 +187,7 @@ final class MysqlProcess implements ServerControl {
 
     /** Stops a server that a killed run left behind. Two servers on one data folder would corrupt it. */
     private void stopLeftoverServer() {
-        Optional<ProcessHandle> leftover = Folders.lines(options.folder().resolve("server.pid")).stream()
+        Optional<ProcessHandle> leftover = Folders.readLines(options.folder().resolve("server.pid")).stream()
                 .map(String::strip)
                 .findFirst()
                 .filter(pid -> pid.matches("\\d{1,10}"))

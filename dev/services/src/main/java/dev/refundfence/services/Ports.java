@@ -47,7 +47,7 @@ public final class Ports {
         }
     }
 
-    static int orFree(int port) {
+    static int reserveFreeIfZero(int port) {
         return port == 0 ? reserveFree() : port;
     }
 

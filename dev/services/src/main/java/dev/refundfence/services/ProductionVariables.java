@@ -34,7 +34,7 @@ public final class ProductionVariables {
 
     private ProductionVariables() {}
 
-    /** Removes the production variables from this modifiable environment, and returns their names, sorted. */
+    /** Removes the production variables from this map, adds {@link #IGNORE_SETTINGS_FILES}, and returns the removed names, sorted. */
     static List<String> removeFrom(Map<String, String> environment) {
         List<String> names = productionNamesIn(environment);
         names.forEach(environment::remove);
@@ -52,7 +52,7 @@ public final class ProductionVariables {
      */
     public static List<String> removeFromThisJvm() {
         System.getenv().entrySet().stream()
-                .flatMap(ProductionVariables::propertiesIn)
+                .flatMap(ProductionVariables::settingPropertyNamesIn)
                 .forEach(System::clearProperty);
         try {
             // The field of Collections.UnmodifiableMap that holds the real map.
@@ -74,7 +74,7 @@ public final class ProductionVariables {
         }
     }
 
-    /** The variables that begin with {@code TEST_}, without that prefix: {@code TEST_REFUNDS_LEASE} gives {@code REFUNDS_LEASE}. */
+    /** Our settings that are given with {@code TEST_}, without that prefix: {@code TEST_REFUNDS_LEASE} gives {@code REFUNDS_LEASE}. */
     static Map<String, String> testSettingsIn(Map<String, String> environment) {
         return environment.entrySet().stream()
                 .filter(variable -> variable.getKey().startsWith(TEST_PREFIX))
@@ -86,7 +86,7 @@ public final class ProductionVariables {
     private static List<String> productionNamesIn(Map<String, String> environment) {
         return environment.entrySet().stream()
                 .filter(variable -> SETTING_NAME.matcher(variable.getKey()).matches()
-                        || propertiesIn(variable).findAny().isPresent())
+                        || settingPropertyNamesIn(variable).findAny().isPresent())
                 .filter(variable -> !variable.getValue().equals(IGNORE_SETTINGS_FILES.get(variable.getKey())))
                 .map(Map.Entry::getKey)
                 .sorted()
@@ -94,7 +94,7 @@ public final class ProductionVariables {
     }
 
     /** The names of the system properties in a variable such as {@code JAVA_TOOL_OPTIONS=-Drefunds.db.url=…} that are our settings. */
-    private static Stream<String> propertiesIn(Map.Entry<String, String> variable) {
+    private static Stream<String> settingPropertyNamesIn(Map.Entry<String, String> variable) {
         return PROPERTY_OPTION
                 .matcher(JVM_VARIABLES.contains(variable.getKey()) ? variable.getValue() : "")
                 .results()

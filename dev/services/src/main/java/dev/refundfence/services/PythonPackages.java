@@ -19,12 +19,12 @@ public final class PythonPackages {
      * @param pinned the lines of a requirements file, with hashes. They must include all dependencies.
      * @throws ServiceMissingException if the installation fails
      */
-    public static Optional<Path> pythonWith(String name, List<String> pinned) {
+    public static Optional<Path> findOrInstallPythonWith(String name, List<String> pinned) {
         // Each set of pinned versions gets its own folder, because pip does not check the hashes of installed packages.
         Path folder = Folders.cache().resolve(name + "-" + Integer.toHexString(pinned.hashCode()));
         Path installed = folder.resolve("installed.txt");
         Path python = folder.resolve("bin/python");
-        if (Folders.lines(installed).equals(pinned)) {
+        if (Folders.readLines(installed).equals(pinned)) {
             return Optional.of(python);
         }
         return Processes.findOnPath("python3").map(found -> {

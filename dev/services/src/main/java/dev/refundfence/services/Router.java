@@ -21,7 +21,7 @@ public final class Router implements AutoCloseable {
     private volatile int targetPort;
     private volatile boolean partitioned;
 
-    /** {@code roundTripDelay} is slept before each chunk of bytes from a client is forwarded. */
+    /** {@code roundTripDelay} simulates a slow network: each chunk of bytes from a client waits that long before it is forwarded. */
     public Router(int targetPort, Duration roundTripDelay) throws IOException {
         this.targetPort = targetPort;
         this.roundTripDelay = roundTripDelay;

@@ -9,7 +9,7 @@ package dev.refundfence.services;
  */
 public record SchemaAccess(String url, String migrationUser, String migrationPassword, String user, String password) {
 
-    /** Creates the application's tables and grants {@code user} its rights. This module has no access to the application's migrations. */
+    /** Creates the application's tables and grants {@code user} its rights. A callback, because this module cannot see the migrations. */
     @FunctionalInterface
     public interface Migration {
         void run(String url, String migrationUser, String migrationPassword, String user, String password);

@@ -14,7 +14,7 @@ enum ServerSource {
     /** A server program that is installed on the PATH. */
     PATH,
     CONDA_FORGE,
-    /** MariaDB from a Maven artifact, and Temporal's test server inside the JVM. They need only a JDK. */
+    /** MariaDB from a Maven artifact, and Temporal's test server inside the JVM. Both need only a JDK. */
     EMBEDDED;
 
     /** The environment variable that limits and orders the sources, as in {@code TEST_SERVERS=docker,conda-forge}. */
@@ -41,11 +41,11 @@ enum ServerSource {
     }
 
     /**
-     * Returns the server of the first allowed source that works.
+     * Tries the {@link #allowed} sources in order, and returns the first server that starts.
      *
      * @param server {@code database} or {@code temporal}, for messages
      * @param fix what to do if no source works, for the message
-     * @param start returns empty if the source is not there, and throws {@link ServiceMissingException} if it is there but fails
+     * @param start starts a server; returns empty if this machine lacks the source, throws {@link ServiceMissingException} if it fails
      */
     static <T> T startFirstAvailable(
             String server, String fix, Progress progress, Function<ServerSource, Optional<T>> start) {

@@ -81,10 +81,9 @@ public final class Stack implements AutoCloseable {
 
     private static Stack startDatabaseAndTemporal(Progress progress, StackPlan plan, Deque<Runnable> stopActions) {
         Folders.createPrivate(plan.folder());
-        boolean persistent = plan.temporal() == TemporalOptions.Storage.FILE_WITH_UI;
-        Optional<Compose> compose = persistent ? Compose.prepare(progress, plan) : Optional.empty();
-        // A server that already listens on one of our ports is never used, because it may be a real one. Example: a
-        // tunnel to a production Temporal server on port 7233.
+        boolean persistent = plan.temporalStorage() == TemporalOptions.Storage.FILE_WITH_UI;
+        Optional<Compose> compose = persistent ? Compose.removeLeftoversAndPrepare(progress, plan) : Optional.empty();
+        // Fail if a port is taken, rather than use the server behind it. Example: port 7233 may be a tunnel to a production Temporal.
         requireFreePorts(plan);
         Optional<Compose.Servers> containers = compose.flatMap(prepared -> prepared.up(progress));
         if (containers.isPresent()) {
@@ -100,9 +99,9 @@ public final class Stack implements AutoCloseable {
                 Folders.create(plan.folder().resolve("temporal")),
                 plan.port(StackPort.TEMPORAL),
                 plan.port(StackPort.TEMPORAL_UI),
-                plan.temporal());
-        // Temporal and the database start in parallel. Closing the executor waits for Temporal's start, so that it is
-        // in the list of things to stop even if the database has failed.
+                plan.temporalStorage());
+        // Temporal and the database start in parallel. Closing the executor waits for Temporal's start, so that Temporal is in stopActions
+        // even if the database fails to start.
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             var temporal = CompletableFuture.supplyAsync(
                     () -> {
@@ -134,7 +133,7 @@ public final class Stack implements AutoCloseable {
         }
     }
 
-    /** The first instance of the application as a process. It receives the ledger's webhooks. */
+    /** The application's first instance, as a child process, which this method does not start. It receives the ledger's webhooks. */
     public synchronized Instance application() {
         if (application == null) {
             application = new Instance(progress, settings.applicationSpec(applicationVariables));

@@ -6,7 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * The only client service that may request refunds from a local stack. The commands {@code submit}, {@code get} and similar ones sign their
+ * The only client service that may request refunds from a local stack. Commands such as {@code ./refunds submit} sign their
  * requests as this caller. Each start of the stack generates new secrets.
  *
  * @param caller the caller's name; without a dash, because it becomes part of an environment variable's name

@@ -10,29 +10,29 @@ import java.util.stream.Collectors;
  * The configuration of a local stack: database, Temporal, the ledger (this project's own payment provider) and the refund application.
  *
  * @param folder where the stack keeps its data, logs and state
- * @param temporal the storage and UI of its Temporal server
+ * @param temporalStorage the storage and UI of its Temporal server
  * @param settings additional environment variables for the application
- * @param program the Java arguments that run the application (class path and main class); empty for the packaged jar
+ * @param javaArguments the Java arguments that run the application (class path and main class); empty for the packaged jar
  */
 public record StackPlan(
         Path folder,
         Map<StackPort, Integer> ports,
-        TemporalOptions.Storage temporal,
+        TemporalOptions.Storage temporalStorage,
         Map<String, String> settings,
-        List<String> program) {
+        List<String> javaArguments) {
 
     /** The environment variable from which every JVM reads additional options. */
     static final String JAVA_OPTIONS_VARIABLE = "JAVA_TOOL_OPTIONS";
 
     private static final String SHORT_LIVED_JVM_OPTIONS =
-            Folders.lines(Folders.home().resolve(".mvn/short-lived.options")).stream()
+            Folders.readLines(Folders.home().resolve(".mvn/short-lived.options")).stream()
                     .filter(line -> !line.startsWith("#"))
                     .collect(Collectors.joining(" "));
 
     public StackPlan {
         ports = Map.copyOf(ports);
         settings = Map.copyOf(settings);
-        program = List.copyOf(program);
+        javaArguments = List.copyOf(javaArguments);
     }
 
     /** A plan that runs the application's packaged jar. */
@@ -45,9 +45,8 @@ public record StackPlan(
     }
 
     /**
-     * The plan of {@code ./refunds up}: default ports, and data that survives a restart. It reads the port settings
-     * from the environment, and also the application's settings that begin with {@code TEST_}, such as
-     * {@code TEST_REFUNDS_PROVIDERS_STRIPE_API_KEY}.
+     * The plan of {@code ./refunds up}: default ports, and data that survives a restart. Environment variables may override the ports. Any
+     * with the prefix {@code TEST_}, such as {@code TEST_REFUNDS_PROVIDERS_STRIPE_API_KEY}, become settings of the application.
      */
     public static StackPlan persistent(Path folder) {
         return new StackPlan(
@@ -79,11 +78,11 @@ public record StackPlan(
     public StackPlan with(Map<String, String> variables) {
         Map<String, String> more = new HashMap<>(settings);
         more.putAll(variables);
-        return new StackPlan(folder, ports, temporal, more, program);
+        return new StackPlan(folder, ports, temporalStorage, more, javaArguments);
     }
 
-    public StackPlan withProgram(List<String> program) {
-        return new StackPlan(folder, ports, temporal, settings, program);
+    public StackPlan withJavaArguments(List<String> program) {
+        return new StackPlan(folder, ports, temporalStorage, settings, program);
     }
 
     int port(StackPort port) {

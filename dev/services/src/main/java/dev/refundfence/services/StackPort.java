@@ -54,6 +54,6 @@ public enum StackPort {
         if (!text.matches("\\d{1,5}") || Integer.parseInt(text) > 65_535) {
             throw new IllegalArgumentException(variable() + " must be a port, 0 to 65535, but is " + text);
         }
-        return Ports.orFree(Integer.parseInt(text));
+        return Ports.reserveFreeIfZero(Integer.parseInt(text));
     }
 }

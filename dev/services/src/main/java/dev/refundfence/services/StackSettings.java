@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * The secrets and environment variables that connect a local stack's services: database, Temporal, the ledger (this project's own payment
  * provider) and the refund application. docker-compose.yml sets the same variables. Each start generates new secrets, which works because
- * the stack starts both sides of every connection.
+ * every service that must know them is started with them.
  */
 final class StackSettings {
 
@@ -51,7 +51,7 @@ final class StackSettings {
                 "REFUNDS_CALLERS_" + StackCaller.NAME.toUpperCase(Locale.ROOT) + "_BEARERKEYHASHES_0",
                 caller.bearerKeyHash());
         temporal.uiUrl().ifPresent(url -> environment.put("REFUNDS_DESK_TEMPORAL_UI", url));
-        // The application looks for plugins beside its jar, but it runs from a copy of that jar.
+        // By default the application looks for plugins beside its jar. Here it runs from a copy, so name the build's plugin folder.
         environment.put("REFUNDS_PLUGINS", "" + Folders.home().resolve("src/target/plugins"));
         environment.putAll(LISTEN_ON_LOOPBACK);
         environment.putAll(plan.settings());
@@ -60,9 +60,9 @@ final class StackSettings {
 
     /** How to run the application as a process. It needs the packaged jar, unless the plan names another program. */
     Instance.LaunchSpec applicationSpec(Map<String, String> environment) {
-        List<String> program = plan.program().isEmpty()
+        List<String> program = plan.javaArguments().isEmpty()
                 ? List.of("-jar", "" + Jars.unpack(Jars.application(), plan.folder()))
-                : plan.program();
+                : plan.javaArguments();
         return new Instance.LaunchSpec(
                 "application",
                 Stream.concat(program.stream(), Stream.of("serve")).toList(),

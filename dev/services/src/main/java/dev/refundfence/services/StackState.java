@@ -60,7 +60,7 @@ public record StackState(long pid, long startedAt, Map<String, String> addresses
         }
     }
 
-    /** Sends SIGTERM to the owner and waits up to two minutes. Returns false if it is still alive. */
+    /** Sends SIGTERM to the owner process, waits up to two minutes, and deletes the state file. Returns false if the process lives on. */
     public boolean stop(Path folder) {
         if (!owner().map(owner -> Processes.terminate(owner, STOP_TIMEOUT)).orElse(true)) {
             return false;
@@ -88,7 +88,7 @@ public record StackState(long pid, long startedAt, Map<String, String> addresses
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        Properties properties = Folders.properties(file);
+        Properties properties = Folders.readProperties(file);
         Map<String, String> addresses = new LinkedHashMap<>();
         properties.stringPropertyNames().stream()
                 .filter(name -> name.startsWith("address."))

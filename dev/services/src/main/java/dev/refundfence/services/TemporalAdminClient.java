@@ -28,20 +28,20 @@ final class TemporalAdminClient {
     /** Whether the server answers and already has the namespace {@link TemporalServer#NAMESPACE}. */
     boolean hasNamespace() {
         var request = DescribeNamespaceRequest.newBuilder().setNamespace(TemporalServer.NAMESPACE);
-        return statusOf(2, server -> server.describeNamespace(request.build())) == Status.Code.OK;
+        return callAndGetStatus(2, server -> server.describeNamespace(request.build())) == Status.Code.OK;
     }
 
-    /** Registers the namespace. Returns true if it exists afterwards, and false if the request fails, as while the server is starting. */
+    /** Registers {@link TemporalServer#NAMESPACE}. True if it exists afterwards; false if the request fails, as while the server starts. */
     boolean tryToRegisterNamespace() {
         var request = RegisterNamespaceRequest.newBuilder().setNamespace(TemporalServer.NAMESPACE);
         request.getWorkflowExecutionRetentionPeriodBuilder()
                 .setSeconds(Duration.ofDays(1).toSeconds());
-        Status.Code status = statusOf(10, server -> server.registerNamespace(request.build()));
+        Status.Code status = callAndGetStatus(10, server -> server.registerNamespace(request.build()));
         return status == Status.Code.OK || status == Status.Code.ALREADY_EXISTS;
     }
 
     /** Makes one request on a new connection, and returns its gRPC status. */
-    private Status.Code statusOf(int timeoutSeconds, Consumer<WorkflowServiceBlockingStub> request) {
+    private Status.Code callAndGetStatus(int timeoutSeconds, Consumer<WorkflowServiceBlockingStub> request) {
         WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(
                 WorkflowServiceStubsOptions.newBuilder().setTarget(address).validateAndBuildWithDefaults());
         try {
@@ -55,25 +55,25 @@ final class TemporalAdminClient {
     }
 
     /**
-     * Registers the refund workflow's search attributes, and {@code moreKeywords} with the type Keyword. It sends one request for each,
-     * because the server refuses a whole list if it already knows one of the names.
+     * Registers the refund workflow's search attributes, and {@code moreKeywords} with the type Keyword. It sends one request per
+     * attribute, because the server refuses a whole list if it already knows one of the names.
      */
     void registerSearchAttributes(String... moreKeywords) {
         OperatorServiceStubs stubs = OperatorServiceStubs.newServiceStubs(
                 OperatorServiceStubsOptions.newBuilder().setTarget(address).validateAndBuildWithDefaults());
         try {
             for (Map.Entry<String, String> attribute : TemporalServer.SEARCH_ATTRIBUTES.entrySet()) {
-                register(stubs, attribute.getKey(), attribute.getValue());
+                registerSearchAttribute(stubs, attribute.getKey(), attribute.getValue());
             }
             for (String name : moreKeywords) {
-                register(stubs, name, "Keyword");
+                registerSearchAttribute(stubs, name, "Keyword");
             }
         } finally {
             stubs.shutdownNow();
         }
     }
 
-    private void register(OperatorServiceStubs stubs, String name, String type) {
+    private void registerSearchAttribute(OperatorServiceStubs stubs, String name, String type) {
         try {
             stubs.blockingStub()
                     .withDeadlineAfter(10, TimeUnit.SECONDS)

@@ -22,7 +22,7 @@ public final class TemporalCluster implements AutoCloseable {
 
     private final Path binFolder;
     private final MysqlNode database;
-    private final Path folder = Folders.temporary("refunds-temporal-cluster");
+    private final Path folder = Folders.createTemporary("refunds-temporal-cluster");
     private final List<Integer> frontendPorts = new ArrayList<>();
     private final Map<Integer, ChildProcess> nodes = new HashMap<>();
 
@@ -38,7 +38,7 @@ public final class TemporalCluster implements AutoCloseable {
      */
     public static TemporalCluster start(Progress progress, int size) {
         var cluster = new TemporalCluster(
-                compileOnce(progress),
+                compileServerIfMissing(progress),
                 MysqlNode.initialise(progress)
                         .orElseThrow(() -> new ServiceMissingException("Temporal's production server needs a mysqld")));
         progress.say("temporal: starting " + size + " production nodes on MySQL, logs in " + cluster.folder);
@@ -54,7 +54,7 @@ public final class TemporalCluster implements AutoCloseable {
         return cluster;
     }
 
-    private static Path compileOnce(Progress progress) {
+    private static Path compileServerIfMissing(Progress progress) {
         Path folder = Folders.create(Folders.cache().resolve("temporal-server"));
         if (!Files.exists(folder.resolve("bin/sql"))) {
             progress.say("compiling Temporal's server into " + folder + ", about ten minutes (once)");
@@ -67,7 +67,7 @@ public final class TemporalCluster implements AutoCloseable {
     }
 
     private void createSchema(String name, String schema) {
-        database.run("CREATE DATABASE " + name);
+        database.executeSql("CREATE DATABASE " + name);
         for (String step : List.of("setup-schema -v 0.0", "update-schema --schema-name " + schema)) {
             String options = "--ep 127.0.0.1 -p %s -u %s --pl mysql8 --db %s %s"
                     .formatted(database.port(), MysqlNode.USER, name, step);

@@ -12,8 +12,8 @@ final class TemporalProcess implements ServerControl {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     /**
-     * Settings that differ from the defaults. Without the higher poll rate, each workflow step waits 50 ms. With one partition, a task
-     * queue's rate limit is applied evenly; a benchmark relies on that.
+     * Temporal server settings that differ from its defaults. Without the higher poll rate, each workflow step waits 50 ms. With one
+     * partition, a task queue's rate limit is applied evenly, which a benchmark needs.
      */
     static final List<String> DYNAMIC_CONFIG = List.of(
             "history.transferProcessorMaxPollRPS=2000",
@@ -33,8 +33,8 @@ final class TemporalProcess implements ServerControl {
     }
 
     static TemporalServer start(Path program, TemporalOptions options, ServerSource source) {
-        int port = Ports.orFree(options.port());
-        int uiPort = options.withUi() ? Ports.orFree(options.uiPort()) : 0;
+        int port = Ports.reserveFreeIfZero(options.port());
+        int uiPort = options.withUi() ? Ports.reserveFreeIfZero(options.uiPort()) : 0;
         List<String> commandLine = new ArrayList<>(List.of(program.toString()));
         commandLine.addAll(arguments("127.0.0.1", port, uiPort));
         if (options.storage() == TemporalOptions.Storage.FILE_WITH_UI) {

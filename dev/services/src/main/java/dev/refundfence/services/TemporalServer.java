@@ -56,11 +56,11 @@ public final class TemporalServer implements AutoCloseable {
                 "Start Docker, or put Temporal's command-line tool on the PATH.",
                 progress,
                 source -> switch (source) {
-                    case DOCKER -> Containers.temporal(progress, options);
+                    case DOCKER -> Containers.startTemporal(progress, options);
                     case PATH ->
                         Processes.findOnPath("temporal").map(tool -> TemporalProcess.start(tool, options, source));
                     case CONDA_FORGE ->
-                        CondaForge.TEMPORAL.program(progress).map(tool -> TemporalProcess.start(tool, options, source));
+                        CondaForge.TEMPORAL.findOrInstall(progress).map(tool -> TemporalProcess.start(tool, options, source));
                     case EMBEDDED -> Optional.of(inJvm(options.port()));
                 });
     }
@@ -70,7 +70,7 @@ public final class TemporalServer implements AutoCloseable {
      * reset workflows. A {@code port} of 0 takes a free one.
      */
     public static TemporalServer inJvm(int port) {
-        return InJvmTemporal.startAt(Ports.orFree(port));
+        return InJvmTemporal.startAt(Ports.reserveFreeIfZero(port));
     }
 
     /** Whether this is Temporal's in-JVM test server, which cannot list, reset or delete workflows, add namespaces or limit a rate. */
@@ -119,6 +119,6 @@ public final class TemporalServer implements AutoCloseable {
     private static final class Shared {
         static final TemporalServer SERVER = start(
                 Progress.printingTo(System.out),
-                new TemporalOptions(Folders.temporary("refunds-temporal"), 0, 0, TemporalOptions.Storage.MEMORY));
+                new TemporalOptions(Folders.createTemporary("refunds-temporal"), 0, 0, TemporalOptions.Storage.MEMORY));
     }
 }

@@ -12,7 +12,7 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Prepares every JVM that runs tests with this module on its class path, under Maven or in an IDE. It removes the {@link
+ * Prepares every JVM that runs tests with this module on its class path, under Maven or in an IDE. It unsets the {@link
  * ProductionVariables} before the first test starts, and prints the name of each skipped test. JUnit finds it in {@code META-INF/services}.
  */
 public final class TestSession implements TestExecutionListener {
@@ -29,7 +29,7 @@ public final class TestSession implements TestExecutionListener {
             announce("no test is run: " + stillThere.getMessage());
             System.exit(1);
         }
-        // Folders caches the project's root at first use; that must happen before a test changes refunds.home.
+        // Make Folders cache the project's root now, before any test changes the system property refunds.home from which it is read.
         Folders.home();
     }
 

@@ -55,7 +55,7 @@ class CondaForgeTest {
     }
 
     private Optional<Path> program(Optional<Path> installer) {
-        return CondaForge.MYSQL.program(line -> {}, folder, installer);
+        return CondaForge.MYSQL.findOrInstall(line -> {}, folder, installer);
     }
 
     private Optional<Path> installer(String script) throws IOException {

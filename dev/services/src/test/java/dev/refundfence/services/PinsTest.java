@@ -26,7 +26,7 @@ class PinsTest {
     @Test
     void conda_packages_have_a_version_a_build_and_a_checksum() throws IOException {
         try (Stream<Path> locks = Files.list(Folders.home().resolve("dev/services/src/main/resources/conda-forge"))) {
-            assertThat(locks.flatMap(lock -> Folders.lines(lock).stream()))
+            assertThat(locks.flatMap(lock -> Folders.readLines(lock).stream()))
                     .isNotEmpty()
                     .allMatch(line -> line.matches("[\\w-]+==[\\w.]+\\[build=\\w+,sha256=" + SUM + "]"));
         }
@@ -65,6 +65,6 @@ class PinsTest {
     }
 
     private static List<String> lines(String file) {
-        return Folders.lines(Folders.home().resolve(file));
+        return Folders.readLines(Folders.home().resolve(file));
     }
 }

@@ -43,7 +43,7 @@ class ProductionVariablesTest {
         public static void main(String[] arguments) {
             Path log = Path.of(arguments[0]);
             ChildProcess.run(List.of("env"), Map.of("REFUNDS_DB_URL", "our-database"), log, Duration.ofMinutes(1));
-            System.out.println(Folders.lines(log));
+            System.out.println(Folders.readLines(log));
         }
     }
 

@@ -116,13 +116,13 @@ class StackTest {
         while (owner.isAlive() && !isUp()) {
             Processes.sleepBetweenPolls();
         }
-        assertThat(Folders.lines(home.resolve("owner.log"))).anyMatch(line -> line.startsWith("stack is up"));
+        assertThat(Folders.readLines(home.resolve("owner.log"))).anyMatch(line -> line.startsWith("stack is up"));
         Folders.delete(home.resolve("owner.log"));
         return owner.descendants().toList();
     }
 
     private boolean isUp() {
-        return Folders.lines(home.resolve("owner.log")).stream().anyMatch(line -> line.startsWith("stack is up"));
+        return Folders.readLines(home.resolve("owner.log")).stream().anyMatch(line -> line.startsWith("stack is up"));
     }
 
     private static void assertGone(List<ProcessHandle> processes) throws Exception {
@@ -133,7 +133,7 @@ class StackTest {
     }
 
     private List<String> log(String name) {
-        return Folders.lines(home.resolve("stack").resolve(name));
+        return Folders.readLines(home.resolve("stack").resolve(name));
     }
 
     private long stopTime(String name) {

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class Bookkeeper {
 
     /**
-     * A refund that finds no debit inserts a tombstone (a cancelled entry) under the debit's key. If the debit arrives just before that,
-     * the insert fails, and the next try finds the debit.
+     * How often a request is tried after a duplicate key that is not its own. A refund that finds no debit inserts a cancelled entry under
+     * the debit's key. If the debit arrives just before, that insert fails, and the next try finds the debit.
      */
     private static final int MAX_BOOKING_TRIES = 3;
 
@@ -58,8 +58,8 @@ public final class Bookkeeper {
                 if (repeatResult.isPresent()) {
                     return repeatResult.get();
                 }
-                // The duplicate key was not this request's own. The debit arrived just before this refund inserted a
-                // tombstone under the debit's key, so the refund is tried again.
+                // The duplicate key was the debit's: this refund found no debit and tried to store it as cancelled, but the debit arrived
+                // first. Try the refund again.
                 if (tries == MAX_BOOKING_TRIES) {
                     throw duplicate;
                 }
@@ -101,7 +101,7 @@ public final class Bookkeeper {
     }
 
     /**
-     * A page of a debit's refunds, including those that paid nothing, ordered by key. Empty if this caller has no such debit.
+     * A page of a debit's refunds, including refused and failed ones, ordered by key. Empty if this caller has no such debit.
      *
      * @param afterTxId the last key of the previous page; null for the first page
      * @param limit the most entries to return, at least 1
@@ -144,7 +144,7 @@ public final class Bookkeeper {
         /** Timed out waiting for a concurrent request with the same key to finish. This request changed nothing. */
         record InProgress() implements BookingResult {}
 
-        /** The request is invalid; nothing was booked or stored. */
+        /** The request is invalid, or its key was used for a different request; nothing was booked or stored. */
         record Refused(Refusal refusal) implements BookingResult {}
     }
 

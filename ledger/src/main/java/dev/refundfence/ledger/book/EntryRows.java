@@ -18,10 +18,10 @@ import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL on {@code wallet_tx}, which has a row (an entry) for each debit, refund and settlement. Runs in the caller's transaction. */
+/** The SQL on {@code wallet_tx}, which has a row (an entry) for each debit, refund and settlement. Runs in the given transaction. */
 final class EntryRows {
 
-    // Placeholder: a settlement's wallet and amount come from its debit, which is read after the insert.
+    // Inserted for a settlement, whose real wallet and amount are copied from its debit later in the transaction.
     private static final Movement MOVEMENT_PLACEHOLDER = new Movement("", 0, "");
     // A CHECK constraint requires a response in a cancelled entry (see insertTombstone). The real response contains the
     // wallet's balance, so it is written later in the transaction, once the wallet is locked.
@@ -89,7 +89,7 @@ final class EntryRows {
                 .execute();
     }
 
-    /** Stores the status and the response for the caller in an entry that this transaction has inserted. */
+    /** Stores the status and the API response in an entry that this transaction has just inserted. */
     void writeFirstResult(EntryKey key, Cause cause, EntryResult answer) {
         StateTable.ENTRIES.requireAllowed(null, cause, answer.status());
         // A tombstone is inserted with its final status; only its response is missing.
@@ -103,7 +103,7 @@ final class EntryRows {
         storeResult(before.key(), before.status(), answer);
     }
 
-    /** Stores the entry's status and response, and queues any webhook event. Throws unless its status is {@code expectedStatus}. */
+    /** Stores the entry's status and response, and queues a webhook if a refund has ended. Throws unless it had {@code expectedStatus}. */
     private void storeResult(EntryKey key, Status expectedStatus, EntryResult answer) {
         int rows = sql.update(WALLET_TX)
                 .set(WALLET_TX.ACCOUNT_ID, answer.accountId())

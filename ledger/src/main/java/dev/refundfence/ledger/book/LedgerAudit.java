@@ -64,7 +64,7 @@ public final class LedgerAudit {
         });
     }
 
-    /** A balance is the opening balance minus debits plus refunds. */
+    /** Finds wallets whose balance is not their opening balance minus successful debits plus successful refunds. */
     private static List<Difference> checkBalances(DSLContext sql) {
         Field<Long> balanceChange =
                 when(WALLET_TX.OP.eq(Op.DEBIT.name()), MOVED_AMOUNT.neg()).otherwise(MOVED_AMOUNT);
@@ -97,7 +97,7 @@ public final class LedgerAudit {
                 .fetch(row -> toDifference(stored.getName() + " of a debit", row));
     }
 
-    /** A settled debit has exactly one settlement; any other debit has none. */
+    /** Finds debits with a wrong number of successful settlements: a debit marked as settled must have one, any other none. */
     private static List<Difference> checkSettlements(DSLContext sql) {
         Field<Integer> settlementCount = count(SETTLEMENT.TX_ID);
         Field<Integer> expected = when(DEBIT.SETTLED_AT.isNull(), 0).otherwise(1);
@@ -159,11 +159,11 @@ public final class LedgerAudit {
      *
      * @param identity the wrong row, as {@code caller/account_id} for a wallet or {@code caller/tx_id} for an entry
      */
-    public record Difference(String rule, String identity, String stored, String recomputed) {
+    public record Difference(String whatDiffers, String identity, String stored, String recomputed) {
 
         @Override
         public String toString() {
-            return rule + ": " + identity + " says " + stored + ", the entries say " + recomputed;
+            return whatDiffers + ": " + identity + " says " + stored + ", the entries say " + recomputed;
         }
     }
 }

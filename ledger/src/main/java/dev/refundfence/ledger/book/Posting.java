@@ -42,13 +42,13 @@ final class Posting {
 
     private BookingResult postDebit() {
         Optional<Wallet> wallet = lockWallet();
-        Optional<Refusal> refusal = checkWallet(wallet);
+        Optional<Refusal> refusal = refuseUnlessMatchingWallet(wallet);
         if (refusal.isPresent()) {
             return new BookingResult.Refused(refusal.get());
         }
         long balance = wallet.orElseThrow().balanceMinor();
         Status status = Rules.debitStatus(balance, movement.amountMinor());
-        return moveAndStoreResult(status, balance, status == Status.OK ? -movement.amountMinor() : 0);
+        return moveMoneyAndStoreResult(status, balance, status == Status.OK ? -movement.amountMinor() : 0);
     }
 
     private BookingResult postRefund(EntryKey debitKey, RefundTiming timing) {
@@ -61,40 +61,40 @@ final class Posting {
         if (refusal.isPresent()) {
             return new BookingResult.Refused(refusal.get());
         }
-        // The entry of a debit proves that its wallet existed with this currency, and wallets are never deleted.
+        // The wallet needs no check: it existed with this currency when the debit was stored, and wallets are never deleted.
         long balance = lockWallet().orElseThrow().balanceMinor();
         Status status = Rules.refundStatus(debit, movement.amountMinor());
         if (status != Status.OK) {
-            return moveAndStoreResult(status, balance, 0);
+            return moveMoneyAndStoreResult(status, balance, 0);
         }
         long amount = movement.amountMinor();
         return switch (timing) {
             case AT_ONCE -> {
                 entries.updateTotals(debit, Cause.REFUND, debit.totals().plusRefunded(amount));
-                yield moveAndStoreResult(Status.OK, balance, amount);
+                yield moveMoneyAndStoreResult(Status.OK, balance, amount);
             }
             case PENDING -> {
                 entries.updateTotals(debit, Cause.REFUND, debit.totals().plusPending(amount));
-                yield moveAndStoreResult(Status.PENDING, balance, 0);
+                yield moveMoneyAndStoreResult(Status.PENDING, balance, 0);
             }
         };
     }
 
     /**
      * Handles a refund whose debit has not arrived: it inserts a tombstone, a cancelled entry under the debit's key, so that neither the
-     * refund nor the late debit moves money. If the debit arrives at the same time, only one of the two inserts succeeds. If the debit's
-     * does, this transaction fails and is retried.
+     * refund nor the late debit moves money. If the debit arrives at the same time, only one insert under its key succeeds. If the debit
+     * wins, this transaction fails and is retried.
      */
     private BookingResult cancelMissingDebit(EntryKey debitKey) {
         entries.insertTombstone(debitKey, movement);
         Optional<Wallet> wallet = lockWallet();
-        Optional<Refusal> refusal = checkWallet(wallet);
+        Optional<Refusal> refusal = refuseUnlessMatchingWallet(wallet);
         if (refusal.isPresent()) {
             return new BookingResult.Refused(refusal.get());
         }
         long balance = wallet.orElseThrow().balanceMinor();
         entries.writeFirstResult(debitKey, Cause.TOMBSTONE, cancelledDebitResult(debitKey, balance));
-        return moveAndStoreResult(Status.OK, balance, 0);
+        return moveMoneyAndStoreResult(Status.OK, balance, 0);
     }
 
     /** Makes a debit final. The request names only the debit, so the settlement's wallet and amount are copied from that debit. */
@@ -116,14 +116,14 @@ final class Posting {
         if (status == Status.OK) {
             entries.updateTotals(debit, Cause.SETTLE, debit.totals().asSettled());
         }
-        return posting.moveAndStoreResult(status, balance, 0);
+        return posting.moveMoneyAndStoreResult(status, balance, 0);
     }
 
     private Optional<Wallet> lockWallet() {
         return wallets.lock(request.key().caller(), movement.accountId());
     }
 
-    private Optional<Refusal> checkWallet(Optional<Wallet> wallet) {
+    private Optional<Refusal> refuseUnlessMatchingWallet(Optional<Wallet> wallet) {
         if (wallet.isEmpty()) {
             return Optional.of(new Refusal(
                     Reason.ACCOUNT_UNKNOWN,
@@ -137,7 +137,7 @@ final class Posting {
                         "account_id " + movement.accountId() + " is in " + currency + "; send that currency"));
     }
 
-    private BookingResult moveAndStoreResult(Status status, long balance, long balanceChange) {
+    private BookingResult moveMoneyAndStoreResult(Status status, long balance, long balanceChange) {
         if (balanceChange != 0) {
             wallets.addToBalance(request.key().caller(), movement.accountId(), balanceChange);
         }

@@ -1,7 +1,7 @@
 package dev.refundfence.ledger.book;
 
 /**
- * Whether a refund moves its money during the request or later. Only a refund that has money to pay can be deferred. Every other request,
+ * Whether a refund moves its money during the request or later. Only a refund that would pay money can be deferred. Every other request,
  * such as a refund of more than is left, gets its final status at once.
  */
 public enum RefundTiming {

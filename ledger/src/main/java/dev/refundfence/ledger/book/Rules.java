@@ -89,7 +89,7 @@ final class Rules {
         };
     }
 
-    /** Why the refund cannot change its status in this way; empty if it can. {@code balanceMinor} is the balance of the refund's wallet. */
+    /** Why {@code transition} is not allowed for the refund; empty if it is. {@code balanceMinor} is the balance of the refund's wallet. */
     static Optional<NotAppliedReason> whyNotApplicable(Transition transition, StoredEntry refund, long balanceMinor) {
         long balanceChange = transition.balanceChange(refund.movement().amountMinor());
         if (refund.status() != transition.from) {

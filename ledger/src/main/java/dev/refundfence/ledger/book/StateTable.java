@@ -46,16 +46,16 @@ final class StateTable<S> {
                     new AllowedChange<>(DebitState.REFUNDED, Cause.RETURN, DebitState.OPEN),
                     new AllowedChange<>(DebitState.OPEN, Cause.SETTLE, DebitState.SETTLED)));
 
-    private final String subject;
+    private final String nameInMessages;
     private final List<AllowedChange<S>> allowedChanges;
     private final Set<AllowedChange<S>> allowed;
 
-    StateTable(String subject, List<AllowedChange<S>> rows) {
-        this.subject = subject;
+    StateTable(String nameInMessages, List<AllowedChange<S>> rows) {
+        this.nameInMessages = nameInMessages;
         this.allowedChanges = List.copyOf(rows);
         this.allowed = Set.copyOf(rows);
         if (allowed.size() < rows.size()) {
-            throw new IllegalStateException("a transition of " + subject + " is listed twice");
+            throw new IllegalStateException("a transition of " + nameInMessages + " is listed twice");
         }
     }
 
@@ -66,7 +66,7 @@ final class StateTable<S> {
     /** Throws if this change of state is not in the table. That is a bug, and the transaction rolls back. */
     void requireAllowed(@Nullable S from, Cause cause, S to) {
         if (!allowed.contains(new AllowedChange<>(from, cause, to))) {
-            throw new IllegalStateException("no transition of " + subject + " from " + (from == null ? "nothing" : from)
+            throw new IllegalStateException("no transition of " + nameInMessages + " from " + (from == null ? "nothing" : from)
                     + " by " + cause + " to " + to);
         }
     }
@@ -78,7 +78,9 @@ final class StateTable<S> {
         TOMBSTONE,
         REFUND,
         SETTLE,
+        /** A pending refund succeeded. */
         FINISH_OK,
+        /** A pending refund failed. */
         FINISH_FAILED,
         /** A successful refund was reversed: its money was taken out of the wallet again. */
         RETURN;

@@ -42,7 +42,7 @@ record StoredEntry(
     }
 
     /**
-     * The columns that refunds and settlements update.
+     * How much of an entry is refunded or pending, and whether it is settled.
      *
      * @param refundedMinor for a debit, the sum that its refunds paid back; for a refund, what it paid back
      * @param pendingMinor for a debit, the sum of its pending refunds; otherwise 0

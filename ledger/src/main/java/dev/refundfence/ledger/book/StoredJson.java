@@ -5,7 +5,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Converts the stored responses to callers' requests, and webhook events' data, to and from JSON with the API's field names. */
+/** Reads and writes the JSON that the ledger stores: API responses and the data of webhook events. Field names are as in the API. */
 final class StoredJson {
 
     // Responses are stored forever and may come from another version of the ledger, so unknown fields are ignored.

@@ -56,7 +56,7 @@ public final class WebhookEvents {
             String currency,
             Status status) {}
 
-    /** Queues a webhook event in the transaction of {@code sql}, if {@code answer} is about a refund that is no longer pending. */
+    /** Queues a webhook event in the transaction of {@code sql}, if {@code answer} is about a refund that is not pending. */
     static void enqueue(DSLContext sql, EntryKey key, EntryResult answer) {
         eventType(answer)
                 .ifPresent(type -> sql.insertInto(WEBHOOK_EVENTS)
@@ -196,7 +196,7 @@ public final class WebhookEvents {
         }
     }
 
-    /** The webhook event type for an entry's new status; empty for debits and settlements, whose HTTP response is already final. */
+    /** The webhook event type for a refund that has ended. Empty while pending, and for debits and settlements, whose response is final. */
     private static Optional<String> eventType(EntryResult answer) {
         if (answer.op() != Op.REFUND) {
             return Optional.empty();

@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The look-up endpoints, which a caller uses after a lost response instead of sending again. */
+/** The endpoints that read stored debits, refunds and settlements, for example to learn the result after a lost response. */
 @RestController
 @RequestMapping("/ledger/v1")
 class LookUpController {

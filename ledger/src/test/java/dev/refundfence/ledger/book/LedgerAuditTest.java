@@ -101,7 +101,7 @@ class LedgerAuditTest {
         damage("DELETE FROM wallets");
         assertThat(ledger.audit().findDifferences().stream()
                         .filter(this::isMine)
-                        .map(Difference::rule))
+                        .map(Difference::whatDiffers))
                 .contains("account_id of an entry");
     }
 

@@ -29,7 +29,7 @@ class IndependentClientTest {
 
     @BeforeAll
     static void call() throws Exception {
-        Optional<Path> python = PythonPackages.pythonWith(
+        Optional<Path> python = PythonPackages.findOrInstallPythonWith(
                 "python-client", Files.readAllLines(Folders.home().resolve("examples/python/requirements.txt")));
         if (python.isPresent()) {
             output = callWith(python.get());

@@ -41,7 +41,7 @@ final class LedgerProgram implements Addressed {
     /** Its exit status and what it printed last. */
     String verify() throws IOException {
         ChildProcess verify = start("verify", List.of("verify"));
-        int status = verify.await(TIMEOUT);
+        int status = verify.awaitExitOrStop(TIMEOUT);
         return Files.readAllLines(log("verify")).getLast() + ", exit " + status;
     }
 

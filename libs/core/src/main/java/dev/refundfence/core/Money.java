@@ -23,7 +23,7 @@ public record Money(long minor, String currency) {
             .map(Currency::getCurrencyCode)
             .collect(Collectors.toUnmodifiableSet());
 
-    // The JDK also lists withdrawn currencies, metals, funds and test codes, so only countries' currencies are taken.
+    // Each country's current currency. The JDK's full list would include withdrawn currencies, metals, funds and test codes.
     // VES is added by hand, because Venezuela has two valid codes and the JDK names only one.
     private static final Set<String> CURRENCIES_IN_USE = Stream.concat(
                     Stream.of("VES"),
@@ -46,7 +46,7 @@ public record Money(long minor, String currency) {
     }
 
     /** Whether a country uses this currency today. That changes over time, so do not use it in workflow code or on stored data. */
-    public static boolean isInUse(String code) {
+    public static boolean isCurrencyInUse(String code) {
         return CURRENCIES_IN_USE.contains(code);
     }
 

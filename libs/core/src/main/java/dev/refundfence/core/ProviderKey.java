@@ -7,7 +7,7 @@ import java.util.UUID;
 /**
  * The idempotency key and merchant reference that a provider receives. It is computed when the refund is accepted, and stored, so that
  * changing the algorithm cannot affect a refund in progress. Every send of a refund carries the same key, unless the provider has refused
- * it and would replay that refusal for the same key. Then {@link #next} gives a new key.
+ * the refund and would replay that refusal for the same key. Then {@link #next} gives a new key.
  *
  * @param value lower-case base32 of SHA-256 over the caller's name, NUL and operation key, cut to the length that the provider accepts; or
  *     a UUID made from that hash
@@ -53,8 +53,8 @@ public record ProviderKey(String value) {
     }
 
     /**
-     * The key that replaces this one, in the same form. It is a hash of this key, not random, so if a database failover loses the new key,
-     * the same one is derived again and the provider still detects a repeated refund.
+     * The key for sending the same refund again after a refusal, in the same format. It is a hash of this key, not random, so if a database
+     * failover loses the new key, the same one is derived again and the provider still detects a repeated refund.
      */
     public ProviderKey next() {
         byte[] digest = Sha256.digest(value.getBytes(StandardCharsets.UTF_8));

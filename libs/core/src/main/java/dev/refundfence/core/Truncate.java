@@ -16,7 +16,7 @@ public final class Truncate {
         return text(code, MAX_CODE_LENGTH);
     }
 
-    /** The start of a reply's body, at most 4,000 characters. */
+    /** The start of a provider's response or webhook body, at most 4,000 characters. */
     public static String excerpt(String body) {
         return text(body, MAX_EXCERPT_LENGTH);
     }

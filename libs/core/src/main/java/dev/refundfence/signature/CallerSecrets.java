@@ -12,7 +12,7 @@ public final class CallerSecrets {
     /**
      * Returns the valid secrets of one caller.
      *
-     * @param settingsPrefix the prefix of the settings that lists the callers
+     * @param settingsPrefix the setting that lists the callers, such as {@code ledger.callers}; used only in error messages
      * @param texts the configured secrets: one, or two during a rotation
      * @param errors receives one line for each validation error, naming the setting and the fix but never a secret
      */

@@ -25,12 +25,12 @@ public record Signable(
         @Nullable String contentDigest,
         @Nullable String idempotencyKey) {
 
-    /** A request that will be sent, with the digest of its body; {@code body} is empty for none. */
+    /** The parts to sign of an outgoing request. {@code body} is an empty array if the request has no body. */
     public static Signable of(String method, URI address, byte[] body, @Nullable String idempotencyKey) {
         return ofBodyHash(method, address, body.length == 0 ? null : Sha256.digest(body), idempotencyKey);
     }
 
-    /** Like {@link #of}, for a body that is not in memory. {@code sha256}: its 32 bytes; null for no body. */
+    /** Like {@link #of}, for a body that is not in memory. {@code sha256} is the body's 32-byte hash; null if there is no body. */
     public static Signable ofBodyHash(
             String method, URI address, byte @Nullable [] sha256, @Nullable String idempotencyKey) {
         String path = address.getRawPath();

@@ -59,7 +59,7 @@ public final class SignatureVerifier {
         return List.copyOf(given);
     }
 
-    /** The two signature headers as received; null if missing. */
+    /** The headers {@code Signature-Input} and {@code Signature} as received; each is null if missing. */
     public record Headers(@Nullable String input, @Nullable String signature) {}
 
     /**
@@ -109,7 +109,7 @@ public final class SignatureVerifier {
     /**
      * A signature that is in the accepted format ({@link SignatureProfile}) but is not yet verified.
      *
-     * @param parameters the covered names and parameters, as they appear in the signature base
+     * @param parameters the value of {@code @signature-params} (RFC 9421): the signed components' names, then created, nonce, keyid and alg
      */
     private record ParsedSignature(
             Instant created, String nonce, String keyId, String parameters, ByteBuffer signature) {
@@ -132,23 +132,23 @@ public final class SignatureVerifier {
                     parameters.keySet().equals(SignatureProfile.PARAMETERS),
                     "Signature-Input must have the parameters created, nonce, keyid and alg, and no other, such as expires");
             require(
-                    text(parameters, SignatureProfile.ALG).equals(SignatureProfile.ALGORITHM),
+                    stringParameter(parameters, SignatureProfile.ALG).equals(SignatureProfile.ALGORITHM),
                     "alg must be \"" + SignatureProfile.ALGORITHM + "\"");
             require(
-                    SignatureProfile.hasValidNonceLength(text(parameters, SignatureProfile.NONCE)),
+                    SignatureProfile.hasValidNonceLength(stringParameter(parameters, SignatureProfile.NONCE)),
                     "nonce must have 16 to 64 characters");
             if (!(parameters.get(SignatureProfile.CREATED) instanceof IntegerItem created)) {
                 throw new BrokenRuleException("created must be a whole number of seconds since 1970");
             }
             return new ParsedSignature(
                     Instant.ofEpochSecond(created.getAsLong()),
-                    text(parameters, SignatureProfile.NONCE),
-                    text(parameters, SignatureProfile.KEY_ID),
+                    stringParameter(parameters, SignatureProfile.NONCE),
+                    stringParameter(parameters, SignatureProfile.KEY_ID),
                     covered.serialize(),
                     bytes.get());
         }
 
-        private static String text(Parameters parameters, String name) throws BrokenRuleException {
+        private static String stringParameter(Parameters parameters, String name) throws BrokenRuleException {
             if (parameters.get(name) instanceof StringItem text) {
                 return text.get();
             }

@@ -88,7 +88,7 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
         recordTypesBySchemaName.forEach((name, type) -> {
             Schema<?> schema = document.getComponents().getSchemas().get(name);
             if (schema != null) {
-                writeInSnakeCase(schema);
+                renamePropertiesToSnakeCase(schema);
                 markRequired(type, schema);
             }
         });
@@ -133,7 +133,7 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
         }
     }
 
-    private static void writeInSnakeCase(Schema<?> schema) {
+    private static void renamePropertiesToSnakeCase(Schema<?> schema) {
         for (String name : List.copyOf(schema.getProperties().keySet())) {
             schema.addProperty(
                     StrictJson.snakeCase(name), schema.getProperties().remove(name));

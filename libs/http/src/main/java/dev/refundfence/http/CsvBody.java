@@ -23,8 +23,8 @@ public final class CsvBody {
     }
 
     /**
-     * Opens the body. Read it to its end, for example into a temporary file, before using any of it: in place of the end, the stream throws
-     * a {@link ProblemException} if the body is not the one that was signed.
+     * Opens the body. Read it to its end, for example into a temporary file, before using any of it: the last read throws a {@link
+     * ProblemException} if the body is not the one that was signed.
      */
     public InputStream open() throws IOException {
         Signable expected = signed;

@@ -42,7 +42,7 @@ public final class HeaderLimitFilter implements Filter {
                 return;
             }
         }
-        // Tomcat routes //refunds to the context path /refunds, and Spring then throws, so refuse it here.
+        // With the context path /refunds, Tomcat also accepts //refunds, for which Spring would throw. Refuse such a path here.
         String contextPath = request.getServletContext().getContextPath();
         if (!contextPath.isEmpty() && !request.getRequestURI().startsWith(contextPath)) {
             refuse(response, "the path must begin with " + contextPath);
@@ -69,14 +69,14 @@ public final class HeaderLimitFilter implements Filter {
         };
     }
 
-    // The JWT of a single sign-on is exempt from the limit, because it grows with its owner's groups.
+    // A single sign-on token (JWT) is exempt from the header length limit, because it lists all of the user's groups.
     private static boolean isJwt(HttpServletRequest request, String name) {
         return name.equalsIgnoreCase(HttpHeaders.AUTHORIZATION)
                 && request.getHeader(name).startsWith("Bearer eyJ");
     }
 
-    // A browser's Cookie and Referer are exempt, because a user cannot shorten them. Tomcat still limits all headers
-    // together to 8 KiB.
+    // Cookie and Referer are exempt from the header length limit, because a browser's user cannot shorten them. Tomcat still limits all
+    // headers together to 8 KiB.
     private static boolean isCookieOrReferer(String name) {
         return name.equalsIgnoreCase(HttpHeaders.COOKIE) || name.equalsIgnoreCase(HttpHeaders.REFERER);
     }

@@ -18,8 +18,8 @@ public interface Nonces {
     }
 
     /**
-     * How long a nonce must be kept. A signature dated {@code maxClockSkew} ahead stays valid for twice as
-     * long. The extra minute covers the difference between the verifier's clock and the database's.
+     * How long a nonce must be kept. A signature dated {@code maxClockSkew} in the future stays valid for twice {@code maxClockSkew}. The
+     * extra minute covers the difference between the verifier's clock and the database's.
      */
     static Duration retention(Duration maxClockSkew) {
         return maxClockSkew.multipliedBy(2).plusMinutes(1);

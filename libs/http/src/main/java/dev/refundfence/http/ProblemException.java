@@ -17,7 +17,7 @@ public final class ProblemException extends RuntimeException {
         this(code, detail, null);
     }
 
-    /** Creates a problem whose response has this Retry-After; null if a retry will not help. */
+    /** Creates a problem whose response has a Retry-After header, unless {@code retryAfter} is null. */
     public ProblemException(ProblemCode code, String detail, @Nullable Duration retryAfter) {
         super(code.word() + ": " + detail);
         this.problem = code.toProblem(detail);
@@ -28,7 +28,7 @@ public final class ProblemException extends RuntimeException {
         return problem;
     }
 
-    /** The time after which a retry may succeed; null if it never will. */
+    /** How long the client should wait before a retry; null if the response has no Retry-After header. */
     public @Nullable Duration retryAfter() {
         return retryAfter;
     }

@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates a request with three checks, in this order: a valid and current signature, the caller's request limits, and an unused
- * {@link RequestNonce}. A request with a valid API key (a bearer key) needs no signature or nonce. Idempotency keys are handled later, only
- * for requests that pass.
+ * {@link RequestNonce}. A request with a valid API key (a bearer key) needs no signature or nonce. Idempotency keys are checked elsewhere,
+ * after authentication.
  */
 public record RequestAuthenticator(
-        SignatureVerifier verifier, Nonces nonces, CallerRequestLimits limits, Clock clock, BearerKeyResolver keys) {
+        SignatureVerifier verifier, Nonces nonces, CallerRequestLimits limits, Clock clock, BearerKeyResolver bearerKeys) {
 
     /** Identifies a caller by a bearer key, which it sends instead of a signature. */
     public interface BearerKeyResolver {
@@ -29,23 +29,23 @@ public record RequestAuthenticator(
     }
 
     /** The authenticated caller. {@code nonce} is not yet recorded as used, and is null if the request has an API key. */
-    record Sender(String caller, @Nullable RequestNonce nonce) {}
+    record AuthenticatedCaller(String caller, @Nullable RequestNonce nonce) {}
 
     /**
      * Returns who sent the request, or throws a {@link ProblemException}. {@code body} is the raw body, empty if there is none, and null
      * for a {@link CsvBody}.
      */
-    Sender authenticate(HttpServletRequest request, byte @Nullable [] body) {
+    AuthenticatedCaller authenticate(HttpServletRequest request, byte @Nullable [] body) {
         String path = request.getRequestURI();
         if (path.length() > Nonces.MAX_PATH_LENGTH) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "the path is too long");
         }
-        String caller = keys.callerOf(request);
+        String caller = bearerKeys.callerOf(request);
         if (caller != null) {
             limits.countOrRefuse(caller, request);
-            return new Sender(caller, null);
+            return new AuthenticatedCaller(caller, null);
         }
-        Headers headers = new Headers(header(request, "Signature-Input"), header(request, "Signature"));
+        Headers headers = new Headers(joinedHeader(request, "Signature-Input"), joinedHeader(request, "Signature"));
         return switch (verifier.verify(signable(request), headers, body, clock.instant())) {
             case VerificationResult.Refused refused ->
                 throw new ProblemException(RequestProblem.of(refused.reason()), refused.advice());
@@ -53,7 +53,7 @@ public record RequestAuthenticator(
                 // Check the limits before the nonce is written, so that one caller cannot overload the shared database.
                 limits.countOrRefuse(verified.keyId(), request);
                 Nonces seen = isReadOnly(request) ? nonces::tryRecordForRead : nonces;
-                yield new Sender(verified.keyId(), new RequestNonce(verified.keyId(), path, verified.nonce(), seen));
+                yield new AuthenticatedCaller(verified.keyId(), new RequestNonce(verified.keyId(), path, verified.nonce(), seen));
             }
         };
     }
@@ -67,12 +67,12 @@ public record RequestAuthenticator(
                 request.getMethod(),
                 request.getRequestURI(),
                 request.getQueryString(),
-                header(request, "Content-Digest"),
-                header(request, "Idempotency-Key"));
+                joinedHeader(request, "Content-Digest"),
+                joinedHeader(request, "Idempotency-Key"));
     }
 
     // Repeated headers are joined with commas (RFC 9421, section 2.1).
-    private static @Nullable String header(HttpServletRequest request, String name) {
+    private static @Nullable String joinedHeader(HttpServletRequest request, String name) {
         List<String> values = Collections.list(request.getHeaders(name));
         return values.isEmpty() ? null : String.join(", ", values);
     }

@@ -1,9 +1,9 @@
 package dev.refundfence.http;
 
 /**
- * The nonce of a request with a valid signature, not yet recorded as used. A controller that takes it by {@link SignedPaths#NONCE} may
- * record it in the controller's own transaction, to save a commit. Otherwise it must call {@link #recordOrRefuse} before it writes or
- * answers.
+ * The nonce of a request with a valid signature, not yet recorded as used. A controller that receives it as the request attribute {@link
+ * SignedPaths#NONCE} must record it: either in the controller's own transaction, to save a commit, or by calling {@link #recordOrRefuse}
+ * before it writes or answers.
  */
 public record RequestNonce(String caller, String path, String value, Nonces nonces) {
 

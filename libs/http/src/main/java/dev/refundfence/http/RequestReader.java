@@ -15,7 +15,7 @@ public final class RequestReader {
 
     private RequestReader() {}
 
-    /** Reads the JSON body of an unsigned request, with the usual size and media type checks. */
+    /** Reads the JSON body of an unsigned request, which must be application/json and within {@link #MAX_BODY_BYTES}. */
     public static <T> T readBody(HttpServletRequest request, Class<T> type) {
         return StrictJson.read(readJsonBytes(request), type);
     }
@@ -59,12 +59,12 @@ public final class RequestReader {
         }
     }
 
-    /** Whether a Content-Type, null for none, is text/csv. */
+    /** Whether a Content-Type header is text/csv; false for null. */
     public static boolean isCsv(@Nullable String contentType) {
         return contentType != null && contentType.matches("(?i)text/csv *(;.*)?");
     }
 
-    /** Whether a Content-Type, null for none, is application/json. */
+    /** Whether a Content-Type header is application/json; false for null. */
     public static boolean isJson(@Nullable String contentType) {
         if (contentType == null) {
             return false;

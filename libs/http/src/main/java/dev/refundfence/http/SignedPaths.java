@@ -22,8 +22,8 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 /**
  * Authenticates every request under one path before its controller runs. A controller takes the caller's name as
  * {@code @RequestAttribute(CALLER)}, the idempotency key as {@code @RequestHeader(IDEMPOTENCY_KEY)}, and the body as Swagger's
- * {@link RequestBody}: Spring's own annotation would parse it leniently, and could not read the bytes again. A body of the type
- * {@link CsvBody} is left for the controller to read.
+ * {@link RequestBody}: Spring's own annotation would parse it leniently, and cannot read a body that the signature check has consumed. A
+ * body of the type {@link CsvBody} is left for the controller to read.
  *
  * <p>The order of checks is visible to callers: path and method, size, media type, signature, the caller's limits, replay, query,
  * idempotency key, body. Cheap and permanent failures come first. A refusal is a {@link ProblemException}. Thread-safe.
@@ -37,8 +37,8 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
     public static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
     /**
-     * The request attribute with the {@link RequestNonce}, for a controller that records it itself. Absent if the request has an API key
-     * instead of a signature.
+     * The request attribute with the {@link RequestNonce}, for a controller that marks the nonce as used itself. Absent if the request has
+     * an API key instead of a signature.
      */
     public static final String NONCE = "refundfence.nonce";
 
@@ -84,7 +84,7 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
                     ? RequestReader.readBytes(request, RequestReader.MAX_BODY_BYTES)
                     : RequestReader.readJsonBytes(request);
         }
-        RequestAuthenticator.Sender sender = authenticator.authenticate(request, body);
+        RequestAuthenticator.AuthenticatedCaller sender = authenticator.authenticate(request, body);
         RequestNonce nonce = sender.nonce();
         request.setAttribute(CALLER, sender.caller());
         try {

@@ -13,8 +13,8 @@ import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.HandlerMapping;
 
 /**
- * Refuses a query parameter that is repeated, or that the controller's method does not declare: an ignored filter would return the wrong
- * refunds. A method declares them by {@link RequestParam}, or as the components of a record marked {@link ParameterObject}.
+ * Refuses a query parameter that is repeated, or that the controller's method does not declare: ignoring a misspelt filter would list the
+ * wrong rows. A method declares parameters by {@link RequestParam}, or as the components of a record marked {@link ParameterObject}.
  *
  * <p>{@link SignedPaths} checks signed requests, after their signature. Other paths register this as an interceptor. Thread-safe.
  */

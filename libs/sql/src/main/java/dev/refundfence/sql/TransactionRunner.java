@@ -35,8 +35,8 @@ public abstract class TransactionRunner {
     // constraint, syntax or privilege.
     private static final Set<String> PERMANENT_SQLSTATE_CLASSES = Set.of("0A", "21", "22", "23", "42");
 
-    // Permanent errors with only the general SQLSTATE: mixed collations, a column without a value, a wrong value, a
-    // violated CHECK.
+    // Errors that a retry cannot fix, although their SQLSTATE is the generic HY000: mixed collations, a column without a value, a wrong
+    // value, a violated CHECK.
     private static final Set<Integer> PERMANENT_ERRORS = Set.of(1267, 1364, 1366, 3819);
 
     // Temporary, although in SQLSTATE class 42: too many connections, queries per hour or prepared statements.
@@ -44,8 +44,8 @@ public abstract class TransactionRunner {
 
     private static final Logger LOG = LoggerFactory.getLogger(TransactionRunner.class);
 
-    // Warnings are not fetched, because after a failure the pool may have closed the connection. Fetching warnings from
-    // it throws a NullPointerException in the driver, which would hide the real error.
+    // SQL warnings are not fetched, because after a failure the pool may have closed the connection. The driver would then throw a
+    // NullPointerException, which would hide the real error.
     private static final Settings JOOQ_SETTINGS = new Settings()
             .withFetchWarnings(false)
             .withExecuteLogging(false)
@@ -126,7 +126,7 @@ public abstract class TransactionRunner {
 
     /** The server's error number behind {@code failure}; 0 if there is none. */
     public static int errorCode(Throwable failure) {
-        SQLException cause = sqlException(failure);
+        SQLException cause = findSqlException(failure);
         return cause == null ? 0 : cause.getErrorCode();
     }
 
@@ -178,7 +178,7 @@ public abstract class TransactionRunner {
         }
     }
 
-    // Only logs: an exception here would make a committed transaction look failed.
+    // A failure to close the connection is only logged, because throwing would make a committed transaction look failed.
     private static void release(Connection connection) {
         try {
             connection.close();
@@ -188,7 +188,7 @@ public abstract class TransactionRunner {
     }
 
     private static DatabaseFailedException translateException(Exception e) {
-        Exception source = Objects.requireNonNullElse(sqlException(e), e);
+        Exception source = Objects.requireNonNullElse(findSqlException(e), e);
         String message = String.valueOf(source.getMessage());
         if (errorCode(e) == DUPLICATE_KEY) {
             return new DuplicateKeyException(message, e);
@@ -209,7 +209,7 @@ public abstract class TransactionRunner {
                         && !QUOTA_ERRORS.contains(e.getErrorCode()));
     }
 
-    private static @Nullable SQLException sqlException(Throwable failure) {
+    private static @Nullable SQLException findSqlException(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof SQLException found) {
                 return found;

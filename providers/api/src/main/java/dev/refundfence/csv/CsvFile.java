@@ -77,7 +77,7 @@ public final class CsvFile implements Closeable {
         return header.stream().filter(name -> !name.isEmpty()).toList();
     }
 
-    /** Returns the next non-empty row; null at the end of the file, and after a row that cannot be parsed, as with an unclosed quote. */
+    /** The next non-empty row; null at the end. A syntax error, such as an unclosed quote, gives one last row that has the error. */
     public @Nullable CsvRow next() {
         try {
             List<String> cells = hasReadFailed ? List.of() : nextCells();

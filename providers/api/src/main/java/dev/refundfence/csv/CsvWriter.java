@@ -13,8 +13,8 @@ import org.apache.commons.csv.CSVFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes CSV in UTF-8 that is safe to open in a spreadsheet. It never closes the stream, so that a failed download does
- * not look complete. Throws {@link UncheckedIOException}. Not thread-safe.
+ * Writes CSV in UTF-8 that is safe to open in a spreadsheet. It never closes the stream, because that would make a half-written HTTP
+ * download look complete. Throws {@link UncheckedIOException}. Not thread-safe.
  */
 public final class CsvWriter {
 

@@ -25,7 +25,7 @@ public record AccountTerms(
     /** The default: others may refund too, and there is no daily batch. */
     public static final AccountTerms DEFAULT = new AccountTerms(false, null);
 
-    /** For an account whose {@code onlyRefunder} declaration, if it has one, was never renewed. */
+    /** Sets {@code onlyRefunderSince} to 1970, so that a refund made by somebody else at any time voids the declaration. */
     public AccountTerms(boolean onlyRefunder, @Nullable DailyWindow dailyBatch) {
         this(onlyRefunder, Instant.EPOCH, dailyBatch);
     }

@@ -29,7 +29,7 @@ final class ContractValidation {
         }
     }
 
-    static void requireZero(String field, Duration value) {
+    static void requireZeroWithoutKey(String field, Duration value) {
         if (!value.isZero()) {
             throw invalid(field, "must be zero where no key is taken", value);
         }

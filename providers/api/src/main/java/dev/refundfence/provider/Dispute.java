@@ -48,7 +48,7 @@ public record Dispute(
             };
         }
 
-        /** The stored value. */
+        /** The name in lower case, as the database stores it. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }

@@ -29,7 +29,7 @@ public final class Json {
 
     private static final Pattern DECIMAL_AMOUNT = Pattern.compile("\\d{1,14}(\\.\\d{1,4})?");
     private static final int MAX_EVIDENCE_VALUE_LENGTH = 255;
-    private static final int FIRST_REJECTED_YEAR = 9999;
+    private static final int FIRST_IMPLAUSIBLE_YEAR = 9999;
 
     private final JsonNode node;
 
@@ -101,7 +101,7 @@ public final class Json {
     public @Nullable Instant time(String... path) {
         try {
             OffsetDateTime time = OffsetDateTime.parse(string(path));
-            return time.toEpochSecond() > 0 && time.getYear() < FIRST_REJECTED_YEAR ? time.toInstant() : null;
+            return time.toEpochSecond() > 0 && time.getYear() < FIRST_IMPLAUSIBLE_YEAR ? time.toInstant() : null;
         } catch (DateTimeParseException none) {
             return null;
         }
@@ -134,7 +134,7 @@ public final class Json {
     }
 
     /**
-     * A flat JSON object of only these fields, to be stored as evidence. A field is a path with dots, such as
+     * A flat JSON object of only these fields, to be stored as our record of what the provider said. A field is a path with dots, such as
      * {@code amount.value}, and is left out unless its value is a scalar.
      */
     public String extract(String... fields) {

@@ -49,7 +49,7 @@ public record ParsedRefund(
     /** The prefix of every {@link #localId}. */
     public static final String LOCAL_ID_PREFIX = "local:";
 
-    /** The id that we record for a refund to which its provider gives none: {@code local:} and our key. */
+    /** The id that we record for a refund to which its provider gives none: {@code local:} and our idempotency key. */
     public static String localId(ProviderKey key) {
         return LOCAL_ID_PREFIX + key.value();
     }
@@ -92,7 +92,7 @@ public record ParsedRefund(
         return toEvent(eventId, payload, null);
     }
 
-    /** Like {@link #toEvent(String, String)}, with the {@link ReportedRefund#createdNoLaterThan} time; null if that is unknown. */
+    /** Like {@link #toEvent(String, String)}. {@code createdNoLaterThan} bounds when the refund was created, and is null if unknown. */
     public ProviderEvent toEvent(String eventId, String payload, @Nullable Instant createdNoLaterThan) {
         return new ProviderEvent(
                 eventId,
@@ -104,7 +104,7 @@ public record ParsedRefund(
                         : new ReportedRefund(id, List.of(providerPaymentId), amount, status, createdNoLaterThan));
     }
 
-    /** Converts this to an entry in the provider's list of a payment's refunds. It must have an id and an amount. */
+    /** Converts this to an entry in the provider's list of a payment's refunds. Its {@code id} and {@code amount} must not be null. */
     public RefundListSearch.ListedRefund toListedRefund(SendRequest send, String payload, @Nullable Instant createdAt) {
         String name = Objects.requireNonNull(id);
         return new RefundListSearch.ListedRefund(

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a provider says about a payment just before we refund it, at the provider or by bank transfer. Stripe, for
  * example, takes "refund 9000" without a currency, so only reading the payment shows that a caller has registered euros
- * as dollars. {@code SendRules} judges the answer.
+ * as dollars. {@code SendRules} decides from the answer whether the refund may be sent.
  */
 public sealed interface PaymentRead {
 
@@ -41,7 +41,7 @@ public sealed interface PaymentRead {
             implements PaymentRead {
 
         /**
-         * For a provider without idempotency keys. The application compares the total with its own records.
+         * For a provider without idempotency keys. Leaves {@code coverage} unexplained: the application checks {@code total} itself.
          *
          * @param amount the payment's amount, even if it is not captured yet
          */
@@ -82,7 +82,7 @@ public sealed interface PaymentRead {
     enum RefundCoverage {
         /** Our records or the provider's list account for the whole total. */
         EXPLAINED,
-        /** The list accounts for less, is too long to read, or has an unclear entry that may have paid the customer. */
+        /** The list adds up to less than that total or our records, is too long to read, or has an unclear entry that may have paid. */
         UNEXPLAINED,
         /** The list already has a refund with the idempotency key that is about to be sent. */
         CONTAINS_THIS_REFUND;

@@ -24,8 +24,8 @@ public final class PaymentReadException extends Exception {
     }
 
     /**
-     * Returns the body of a reply with status 200, and throws for anything else. {@code refusal} gives the reason for
-     * an error reply, or null to treat the provider as unreachable.
+     * Returns the body of a reply with status 200, and throws for anything else. {@code refusal} maps an error reply to the reason for not
+     * sending the refund, or to null to treat the provider as unreachable.
      */
     public static String requireOkBody(HttpResult http, Function<HttpResult.Replied, @Nullable NotSent> refusal)
             throws PaymentReadException {

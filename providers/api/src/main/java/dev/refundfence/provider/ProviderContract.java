@@ -163,7 +163,7 @@ public record ProviderContract(
             ContractValidation.requireAtLeast("key-length", length, alphabet.minLength);
             ContractValidation.requireNotNegative("key-life", life);
             if (resend == Resend.NO_KEY) {
-                ContractValidation.requireZero("key-life", life);
+                ContractValidation.requireZeroWithoutKey("key-life", life);
             }
         }
 
@@ -240,7 +240,8 @@ public record ProviderContract(
     }
 
     /**
-     * How often and how long a refund is tried before it goes to review. {@code RefundPolicy} applies these limits.
+     * How often and how long an unfinished refund is polled or retried before it goes to manual review. {@code RefundPolicy} applies these
+     * limits.
      *
      * @param maxInFlight how long after it was sent a request may still execute; one hour if undocumented
      * @param polling the delays between look-ups of a pending refund; the last one repeats; not empty, none zero
@@ -373,11 +374,11 @@ public record ProviderContract(
     }
 
     /**
-     * The time-out of the slowest call: a look-up, or a send with one request that fetches the payment first. Further requests for the
-     * payment are not counted. A worker's exclusive claim on a refund always lasts longer than this.
+     * The time-out of the slowest call: a look-up, or a send with one request that fetches the payment first. A fetch of several requests
+     * counts as one. A worker's exclusive claim on a refund always lasts longer than this.
      */
-    public Duration longestCall() {
-        return exchangeTimeout(Math.max(showsOutflows() ? 2 : 1, lookup.maxRequests()));
+    public Duration longestCallTimeout() {
+        return exchangeTimeout(Math.max(canReadRefundsOfPayment() ? 2 : 1, lookup.maxRequests()));
     }
 
     /** How many HTTP requests sending a refund usually takes, including the one that fetches its payment first. */
@@ -386,7 +387,7 @@ public record ProviderContract(
     }
 
     /** Whether we can ask the provider what money has gone back to a payment's customer, by fetching the payment or listing its refunds. */
-    public boolean showsOutflows() {
+    public boolean canReadRefundsOfPayment() {
         return capabilities.readsPayment() || lookup.ways().contains(LookupWay.LIST_BY_PAYMENT);
     }
 
@@ -400,7 +401,7 @@ public record ProviderContract(
         return key.resend() != Resend.EXECUTES_FAILED_AGAIN;
     }
 
-    /** The time after which an unanswered refund request has either been executed and shows in look-ups, or never will be executed. */
+    /** How long after it was sent an unanswered refund request either shows in look-ups or is certain never to be executed. */
     public Duration sendVisibleWithin() {
         return timeLimits.maxInFlight().plus(lookup.visibilityDelay());
     }

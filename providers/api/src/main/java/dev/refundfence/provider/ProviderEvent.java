@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param id the provider's event id, the same in every redelivery
  * @param refundRef the refund that it refers to
  * @param outcomeFor a pure function that takes our matching refund and returns the outcome that the event reports for it
- * @param reply the parts that are stored as evidence
+ * @param reply the parts of the report that we store as evidence
  * @param refund the refund as the provider describes it, which we record as made by somebody else if it is none of ours. Null if the event
  *     describes none. We then record the reply's {@link PaymentHint} instead, unless the event names a refund that we know
  */
@@ -44,8 +44,8 @@ public record ProviderEvent(
     }
 
     /**
-     * An authentic webhook that we do not understand. It changes no refund, and is listed for operators among the reports that match
-     * nothing.
+     * An authentic webhook that we do not understand. It changes no refund, and is listed for operators among the provider reports that
+     * match no refund.
      *
      * @param payload the whole event, because the provider will not repeat it and we cannot tell which parts matter
      */

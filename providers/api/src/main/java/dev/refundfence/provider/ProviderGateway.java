@@ -30,15 +30,15 @@ public interface ProviderGateway {
     default void requirePaymentId(String providerPaymentId) {}
 
     /**
-     * Whether this is a second form of a payment's id, such as Stripe's {@code ch_…} for a {@code pi_…}. Only {@link #findPayment} can
-     * tell which payment it stands for. That may return the same id, as for a Stripe charge without a payment intent.
+     * Whether this is a second form of a payment's id, such as Stripe's {@code ch_…} for a {@code pi_…}. Only {@link #findPayment} can tell
+     * which payment it stands for, and may return the same id, as for a Stripe charge without a payment intent.
      */
     default boolean isOtherFormOfId(String id) {
         return false;
     }
 
     /**
-     * Finds a payment by its id alone, in any form in which callers keep it. Called only if the contract sets {@code readsPayment}: when a
+     * Fetches a payment from the provider by any form of its id alone. Called only if the contract sets {@code readsPayment}: when a
      * caller registers a payment without an amount or with {@linkplain #isOtherFormOfId another form of the id}, and before a refund is
      * refused as too large.
      *
@@ -105,10 +105,10 @@ public interface ProviderGateway {
     }
 
     /**
-     * Looks the refund up, using only {@code way}. If that way does not exist for this payment, the outcome is {@code NotSent} with
+     * Looks the refund up, using only {@code way}. If this payment cannot be searched that way, the outcome is {@code NotSent} with
      * {@link StopReason#NO_LOOK_UP}.
      *
-     * @param way one of the contract's; {@code PROVIDER_ID} only where {@code send.providerRefundId()} is not null, and never {@code DIFFERENCE}
+     * @param way one of the contract's; {@code PROVIDER_ID} only if {@code send.providerRefundId()} is set, and never {@code DIFFERENCE}
      */
     default ProviderResult lookUp(SendRequest send, LookupWay way) {
         return new ProviderResult(ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED, null);
@@ -171,9 +171,8 @@ public interface ProviderGateway {
     }
 
     /**
-     * Asks the provider whether the account is set up as our documentation requires, for {@code ./refunds provider
-     * check}. Returns a sentence with the fix for each problem, without secrets; empty if there is none, or if the
-     * provider cannot be asked.
+     * Asks the provider whether the account is set up as our documentation requires, for {@code ./refunds provider check}. Returns a
+     * sentence with the fix for each problem, without secrets; empty if all is well, or if the provider cannot be asked.
      */
     default List<String> unmetPrerequisites() {
         return List.of();
@@ -258,7 +257,7 @@ public interface ProviderGateway {
          * The result of {@link ProviderGateway#find} for a reply with status 200; {@code shown} is the refund in that reply, or null if the
          * reply is unreadable.
          */
-        public static ProviderResult found(String providerRefundId, @Nullable ProviderEvent shown) {
+        public static ProviderResult fromFoundRefund(String providerRefundId, @Nullable ProviderEvent shown) {
             ReportedRefund refund = shown == null ? null : shown.refund();
             return shown != null && refund != null && refund.providerRefundId().equals(providerRefundId)
                     ? new ProviderResult(refund.outcome(), shown.reply(), List.of(shown))

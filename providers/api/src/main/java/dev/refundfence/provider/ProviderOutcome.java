@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What one call says about a refund. An adapter maps every reply, and every missing reply, to exactly one of these. */
+/** What one call to a provider says about a refund. An adapter maps every reply, and every missing reply, to exactly one of these. */
 public sealed interface ProviderOutcome {
 
     /** The value in logs, metrics and the {@code outcome} columns. */
@@ -86,7 +86,7 @@ public sealed interface ProviderOutcome {
     }
 
     /**
-     * The provider declined this request, which will never move money. This says nothing about other requests.
+     * The provider declined this request, which will never move money. An earlier request for the same refund may still have paid.
      *
      * @param code the provider's error code, for people; our rules never depend on it
      * @param reviewReason why the refund waits for an operator: {@code insufficient_balance}, {@code not_captured}, {@code refused_for_now}
@@ -103,7 +103,7 @@ public sealed interface ProviderOutcome {
     }
 
     /**
-     * The request certainly did not reach the provider.
+     * The provider certainly did not process the request: it never left, or was turned away, as for wrong credentials or a rate limit.
      *
      * @param why an explanation for people; our rules depend only on {@code reason}
      * @param retryAfter the wait that the provider asked for; null if none

@@ -31,8 +31,8 @@ public record ProviderSettings(
     public static final String NO_ACCOUNT = "default";
 
     /**
-     * Takes copies. Throws an {@link IllegalArgumentException} for an invalid address or account; its message begins with the setting's
-     * key.
+     * Copies the collections. Throws an {@link IllegalArgumentException} for an invalid address or account; its message begins with the
+     * setting's key.
      */
     public ProviderSettings {
         if (baseUrl.getHost() == null || !baseUrl.toString().matches("https?://[^@?#]*")) {

@@ -28,8 +28,8 @@ public interface ProviderType {
     List<String> validate(ProviderSettings settings);
 
     /**
-     * Whether its refund requests can carry an order number and a reason ({@link RefundLabels}). If not, the application refuses the
-     * settings that ask for them.
+     * Whether this provider's refund requests can carry an order number and a reason ({@link RefundLabels}). If not, the application
+     * refuses the settings that ask for them.
      */
     default boolean supportsLabels() {
         return false;
@@ -52,7 +52,7 @@ public interface ProviderType {
         return false;
     }
 
-    /** The address of a payment in its dashboard, with {@code {payment}} for the payment's id; null if it has none. */
+    /** The URL of a payment in the provider's dashboard, with {@code {payment}} for the payment's id; null if there is no such page. */
     default @Nullable String dashboardUrl(ProviderSettings settings) {
         return null;
     }

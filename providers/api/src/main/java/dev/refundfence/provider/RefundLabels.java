@@ -37,8 +37,8 @@ public record RefundLabels(String orderNumber, String reason) {
     }
 
     /**
-     * The labels under every possible setting. A resend must repeat the first request even if the settings have changed since, so
-     * {@link ProviderGateway#isRequestFor} accepts a request with any of these.
+     * Every pair of order number and reason that any settings could select for this refund. A resend must repeat the first request even if
+     * the settings have changed since, so {@link ProviderGateway#isRequestFor} accepts a request with any of these.
      */
     public static Stream<RefundLabels> underAnySettings(SendRequest send) {
         CallerFields fields = send.callerFields();

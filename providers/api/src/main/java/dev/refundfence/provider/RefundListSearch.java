@@ -76,8 +76,8 @@ public final class RefundListSearch {
     }
 
     /**
-     * Reads pages until one contains our refund, the list ends, or {@code maxRequests} is reached. The refunds on those pages that lack our key
-     * are the result's {@code reports}.
+     * Reads pages until one contains our refund, the list ends, or {@code maxRequests} is reached. The refunds on those pages that lack our
+     * key are the result's {@code reports}.
      *
      * @param fetch requests the page after a cursor, or the first page
      * @param parse parses the body of a reply with status 200

@@ -18,7 +18,7 @@ public record RefundedTotal(Capture capture, long minor, boolean pending, Map<St
 
     private static final int MAX_EVIDENCE_LENGTH = 1_000;
 
-    /** Throws {@link IllegalArgumentException} for a total below zero or above {@link Money#MAX_MINOR}, or that is not the sum of the list. */
+    /** Throws {@link IllegalArgumentException} for a total outside 0 to {@link Money#MAX_MINOR}, or unequal to the list's sum. */
     public RefundedTotal {
         listed = Map.copyOf(listed);
         evidence = Truncate.text(evidence, MAX_EVIDENCE_LENGTH);

@@ -26,7 +26,7 @@ public record Reply(
         @Nullable PaymentHint hint,
         @Nullable String reason) {
 
-    /** The length of the column that holds the reason. */
+    /** In characters: the length of the database column that holds the reason. */
     public static final int MAX_REASON_LENGTH = 500;
 
     public Reply {

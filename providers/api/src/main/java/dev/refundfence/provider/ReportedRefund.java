@@ -22,10 +22,10 @@ public record ReportedRefund(
         Status status,
         @Nullable Instant createdNoLaterThan) {
 
-    /** The length of the columns that hold the ids. */
+    /** The length of the database columns that hold the provider's ids of a refund and its payment. */
     public static final int MAX_ID_LENGTH = 255;
 
-    /** Takes a copy. Throws {@link IllegalArgumentException} for more than two payment ids. */
+    /** Copies the list. Throws {@link IllegalArgumentException} for more than two payment ids. */
     public ReportedRefund {
         providerPaymentIds = List.copyOf(providerPaymentIds);
         if (providerPaymentIds.size() > 2) {
@@ -51,12 +51,12 @@ public record ReportedRefund(
         /** The provider has given no status, or one that we do not know. */
         UNKNOWN;
 
-        /** The stored value. */
+        /** The name in lower case, as the database stores it. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /** Parses a stored value. */
+        /** The inverse of {@link #word}. */
         public static Status of(String word) {
             return valueOf(word.toUpperCase(Locale.ROOT));
         }

@@ -24,7 +24,7 @@ public enum ReviewReason {
      * records, or could still change.
      */
     TOTAL_DIFFERS,
-    /** The provider has refused the refund of an uncaptured payment, or the payment was not captured within three days, or never will be. */
+    /** The provider refused the refund of an uncaptured payment, or the payment was not captured within three days, or never will be. */
     NOT_CAPTURED,
     /** The provider's refund has another amount, currency or payment than we sent. */
     AMOUNT_MISMATCH,

@@ -36,7 +36,7 @@ public record SettlementLine(
 
     private static final Pattern ID_PATTERN = Pattern.compile("\\p{Graph}{1,255}");
 
-    /** Throws an {@link IllegalArgumentException} that names the field. */
+    /** Throws {@link IllegalArgumentException}, naming the field, for a malformed refund id or key, or an amount out of range. */
     public SettlementLine {
         if (!ID_PATTERN.matcher(providerRefundId).matches()) {
             throw new IllegalArgumentException(
@@ -62,7 +62,7 @@ public record SettlementLine(
         return !mayBeConverted || amount.currency().equals(ours.currency());
     }
 
-    /** Whether the line shows another amount than {@code ours}. */
+    /** Whether the line shows another amount than {@code ours}; false if the two cannot be {@linkplain #isComparableTo compared}. */
     public boolean differsFrom(Money ours) {
         return isComparableTo(ours) && !amount.equals(ours);
     }
@@ -85,12 +85,12 @@ public record SettlementLine(
             return this == CHARGEBACK || this == CHARGEBACK_REVERSED;
         }
 
-        /** Parses a stored value. */
+        /** The inverse of {@link #word}. */
         public static Status of(String word) {
             return valueOf(word.toUpperCase(Locale.ROOT));
         }
 
-        /** The value in files. */
+        /** The name in lower case, as in the {@code status} column of our own {@code plain} file format. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }

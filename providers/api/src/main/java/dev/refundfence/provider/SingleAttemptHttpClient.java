@@ -89,7 +89,7 @@ public final class SingleAttemptHttpClient {
         }
     }
 
-    /** Only {@code onceBody} knows whether any byte was sent. That decides the kind of result, and which of the two codes it carries. */
+    /** Cancels the exchange. Returns {@link NeverSent} if {@code onceBody} could still prevent the sending, and else {@link NoReply}. */
     private static HttpResult abort(
             CompletableFuture<?> reply, SendOnceBody onceBody, String codeIfUnsent, String codeIfSent) {
         boolean nothingSent = onceBody.giveUp();

@@ -3,8 +3,9 @@ package dev.refundfence.provider;
 import java.util.Locale;
 
 /**
- * Why a call did not reach the provider. {@code SendRules} says when each applies and what follows. Causes that operators handle alike
- * share a constant, and differ only in an explanatory text, on which no rule depends. A send is our request that the provider pay a refund.
+ * Why we did not call the provider, or why it turned the call away. {@code SendRules} says when each applies and what follows. Causes that
+ * operators handle alike share a constant, and differ only in an explanatory text, on which no rule depends. A send is our request that the
+ * provider pay a refund.
  */
 public enum StopReason {
     /**
@@ -22,7 +23,7 @@ public enum StopReason {
     TURN_TAKEN,
     /** Sends to the provider are paused, until an operator resumes them. */
     PAUSED,
-    /** Our database may have lost commits, or this process could not check that lately. Also stops a refund that is being cancelled. */
+    /** Our database may have lost commits, or this process could not check that lately. Also used while a refund is being cancelled. */
     DATABASE_IN_DOUBT,
     /**
      * A failover or restore may have lost the record of a send, a cancellation or an operator's decision, and neither a look-up nor the
@@ -39,7 +40,7 @@ public enum StopReason {
     NOT_APPROVED,
     /** The payment is disputed, until the dispute is won or lost. */
     DISPUTED,
-    /** An operator has recorded that the refund was paid another way, and that is neither approved nor dismissed. */
+    /** An operator has recorded that the refund was paid another way, and no second operator has approved or dismissed that record. */
     TRANSFER_UNAPPROVED,
     /** Another refund, a chargeback or a bank transfer may have paid the customer or be about to, and its outcome is not known yet. */
     OTHER_MONEY_UNCONFIRMED,
@@ -88,7 +89,7 @@ public enum StopReason {
     /** The connection failed before the first byte, or the provider turned the request away unread. */
     UNREACHABLE;
 
-    /** The stored value, also used in logs. */
+    /** The name in lower case, as in the database and the logs. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -19,8 +19,8 @@ public sealed interface WebhookMessage {
     }
 
     /**
-     * The signature or its time is invalid. The message is not stored, because a genuine webhook with the same id would then be dropped as
-     * a duplicate.
+     * The signature, its time or the credentials are missing or invalid. The message is not stored, because a genuine webhook with the same
+     * id would then be dropped as a duplicate.
      */
     record Forged(String why) implements Rejected {}
 
@@ -30,7 +30,7 @@ public sealed interface WebhookMessage {
     /** The provider has sent a format whose signature we cannot check. Our error response contains {@code why}. */
     record WrongFormat(String why) implements Rejected {}
 
-    /** An authentic webhook about a refund. */
+    /** An authentic webhook about a refund, or one that we do not understand ({@link ProviderEvent#unreadable}). */
     record Authentic(ProviderEvent event) implements WebhookMessage {}
 
     /** An authentic webhook about a chargeback. */
@@ -61,7 +61,7 @@ public sealed interface WebhookMessage {
     /** Several messages, which are stored in this order. If one of them is forged, the reader must reject the whole. */
     record Batch(List<WebhookMessage> messages) implements WebhookMessage {
 
-        /** Takes a copy, in which no message is a batch. Throws {@link IllegalArgumentException} for a rejected message. */
+        /** Copies the list and flattens nested batches. Throws {@link IllegalArgumentException} for a rejected message. */
         public Batch {
             messages = messages.stream()
                     .flatMap(message -> message instanceof Batch inner ? inner.messages().stream() : Stream.of(message))
@@ -73,7 +73,7 @@ public sealed interface WebhookMessage {
     }
 
     /**
-     * Irrelevant to refunds, and not stored. It is acknowledged, because a rejection would only delay the provider's later webhooks.
+     * A webhook irrelevant to refunds; not stored. It is acknowledged, because a rejection would only delay the provider's later webhooks.
      *
      * @param warning for the log: why it could not be verified, and the setting that fixes that; null if it is authentic
      */

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Verifies and parses a provider's webhooks, without a database. It may fetch a signing key, but only from the provider's own host. Thread-safe. */
+/**
+ * Verifies and parses a provider's webhooks, without a database. It may fetch a signing key, but only from the provider's own host.
+ * Thread-safe.
+ */
 @FunctionalInterface
 public interface WebhookReader {
 

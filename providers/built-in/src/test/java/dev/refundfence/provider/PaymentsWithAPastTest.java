@@ -153,14 +153,14 @@ class PaymentsWithAPastTest {
     void a_stripe_charge_without_a_payment_intent_is_refunded_under_its_own_id(String charge) throws Exception {
         start("stripe");
         fake.capture(charge, WHOLE.minor(), WHOLE.currency());
-        SendRequest send = account.sendRequest(charge, PART);
+        SendRequest send = account.newSendRequest(charge, PART);
 
         assertThat(gateway.findPayment(charge)).isEqualTo(new FoundPayment(charge, WHOLE));
         assertThat(gateway.send(send).outcome()).isInstanceOf(Succeeded.class);
         assertThat(fake.paidOrPendingAmounts(charge)).containsExactly(PART.minor());
         assertThat(gateway.lookUp(send, LookupWay.LIST_BY_PAYMENT).outcome()).isInstanceOf(Succeeded.class);
         fake.dispute(charge, "needs_response");
-        var shown = (PaymentRead.Described) account.read(send).read();
+        var shown = (PaymentRead.Described) account.readPayment(send).read();
         assertThat(shown.coverage()).isEqualTo(PaymentRead.RefundCoverage.CONTAINS_THIS_REFUND);
         assertThat(shown.disputeOpen()).isTrue();
     }

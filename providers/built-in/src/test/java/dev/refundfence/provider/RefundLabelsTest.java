@@ -72,7 +72,7 @@ class RefundLabelsTest {
 
         for (long minor : List.of(100L, 200L)) {
             SendRequest send = sendRequest(account, new CallerFields("pay-7", odd, Map.of("order", odd)), minor);
-            account.read(send);
+            account.readPayment(send);
 
             assertThat(account.gateway().send(send).outcome()).isInstanceOfAny(Succeeded.class, Pending.class);
             Webhook webhook = provider.signedWebhook(provider.events().getLast());
@@ -110,6 +110,6 @@ class RefundLabelsTest {
     }
 
     private SendRequest sendRequest(TestAccount account, CallerFields fields, long minor) {
-        return account.sendRequest(provider.paymentId(1), new Money(minor, "EUR"), fields);
+        return account.newSendRequest(provider.paymentId(1), new Money(minor, "EUR"), fields);
     }
 }

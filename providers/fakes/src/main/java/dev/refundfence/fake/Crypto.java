@@ -34,7 +34,7 @@ final class Crypto {
         }
     }
 
-    /** {@code mode} is a mode of {@link Cipher}. Throws {@link IllegalArgumentException} if decryption fails. */
+    /** {@code mode} is {@code Cipher.ENCRYPT_MODE} or {@code DECRYPT_MODE}. Throws {@link IllegalArgumentException} if decryption fails. */
     static byte[] aesCbc(int mode, String key, String iv, byte[] input) {
         try {
             Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");

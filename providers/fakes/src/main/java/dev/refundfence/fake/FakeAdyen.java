@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake of Adyen. It acknowledges every well-formed refund request, reports the result only by webhook, and has no API
- * for look-ups. The status of a refund or a dispute is the code of its last event, or {@link #REFUSED}.
+ * A fake of Adyen. It acknowledges every well-formed refund request, reports the result only by webhook, and has no API for look-ups. The
+ * status of a refund or a dispute is the {@code eventCode} of its last webhook, or {@link #REFUSED}.
  */
 public final class FakeAdyen extends FakeProvider {
 
@@ -89,7 +89,7 @@ public final class FakeAdyen extends FakeProvider {
                         fields[5],
                         fields[6],
                         fields[7],
-                        localTime(now(), "Europe/Amsterdam"));
+                        formatInZone(now(), "Europe/Amsterdam"));
     }
 
     /** The next refund of this payment is received, and then refused by a webhook with this {@code reason}. */

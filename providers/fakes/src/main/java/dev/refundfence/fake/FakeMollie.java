@@ -19,10 +19,10 @@ public final class FakeMollie extends FakeProvider {
 
     private static final String API_KEY = "test_ourFakeKeyOfThirtyCharacters";
     private static final String WEBHOOK_SECRET = "the fake's webhook secret";
-    private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration KEY_AND_DUPLICATE_WINDOW = Duration.ofHours(1);
 
     public FakeMollie() throws IOException {
-        super(new StatusNames("refunded", List.of("failed", "canceled")), HOUR);
+        super(new StatusNames("refunded", List.of("failed", "canceled")), KEY_AND_DUPLICATE_WINDOW);
         listen();
     }
 
@@ -104,7 +104,7 @@ public final class FakeMollie extends FakeProvider {
         }
         boolean isDuplicate = refundsOf(payment.id()).stream()
                 .anyMatch(other -> other.amount() == send.amount()
-                        && other.createdAt().plus(HOUR).isAfter(now()));
+                        && other.createdAt().plus(KEY_AND_DUPLICATE_WINDOW).isAfter(now()));
         if (isDuplicate) {
             return error(409, "Conflict", "A duplicate refund has been detected");
         }
@@ -112,7 +112,7 @@ public final class FakeMollie extends FakeProvider {
     }
 
     @Override
-    boolean isQueued(Refund refund) {
+    boolean isQueuedForLackOfFunds(Refund refund) {
         return refund.status().equals("queued");
     }
 

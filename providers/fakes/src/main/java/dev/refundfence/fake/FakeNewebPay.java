@@ -9,7 +9,8 @@ import javax.crypto.Cipher;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake of NewebPay's API for card payments. A query shows no refunds, only the amount left to refund. The time stamp of a refund
+ * A fake of NewebPay's API for card payments. A payment query shows no single refunds, only the amount left to refund. The time stamp of a
+ * refund
  * request is checked but that of a query is not, so that queries still work after a test has moved the fake's clock.
  */
 public final class FakeNewebPay extends FakeProviderWithoutKeys {

@@ -24,15 +24,15 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake of PayPal. Access tokens expire after nine hours, and idempotency keys after six hours. A repeated key gets the
- * refund's current status, and a repeated invoice id is refused. A dispute's status is {@code OPEN} or its outcome
+ * A fake of PayPal. Access tokens expire after nine hours, and idempotency keys after six hours. A refund request that repeats a key gets
+ * that refund in its current status; one that repeats only an invoice id is refused. A dispute's status is {@code OPEN} or its outcome
  * code.
  */
 public final class FakePayPal extends FakeProvider {
 
     public static final SigningKey SIGNING_KEY = new SigningKey();
 
-    /** The id of the merchant's webhook, which the adapter gets as its setting {@code webhook-secrets}. */
+    /** The id of the merchant's webhook subscription. It is part of the signed text, so the adapter gets it as {@code webhook-secrets}. */
     public static final String WEBHOOK_ID = "8PT597110X687430L";
 
     /** The path at which the fake serves the certificate of {@link #SIGNING_KEY}. */
@@ -50,8 +50,8 @@ public final class FakePayPal extends FakeProvider {
     private final Map<String, Instant> expiryByToken = new ConcurrentHashMap<>();
     private final Set<String> capturesWithoutOrder = new HashSet<>();
     private final Set<String> subscriptionPayments = new HashSet<>();
-    private final Map<String, String> firstCaptureByFurther = new HashMap<>();
-    private final Map<String, List<String>> furtherCapturesByFirst = new HashMap<>();
+    private final Map<String, String> firstCaptureByFurtherCapture = new HashMap<>();
+    private final Map<String, List<String>> furtherCapturesByFirstCapture = new HashMap<>();
     private List<String> subscribedEventTypes = List.of("*");
 
     public FakePayPal() throws IOException {
@@ -78,7 +78,7 @@ public final class FakePayPal extends FakeProvider {
         return signed(event, violates(ContractViolation.SIGNS_WRONGLY) ? "ANOTHER" : WEBHOOK_ID, Instant.now());
     }
 
-    /** Signs an event's body for the webhook with that id, as of that time. */
+    /** Signs an event's body as PayPal would at {@code at}, for the merchant's webhook subscription {@code webhookId}. */
     public static Webhook signed(String event, String webhookId, Instant at) {
         var checksum = new CRC32();
         checksum.update(event.getBytes(StandardCharsets.UTF_8));
@@ -100,14 +100,14 @@ public final class FakePayPal extends FakeProvider {
     }
 
     public synchronized String orderOf(String capture) {
-        return "O" + firstCaptureByFurther.getOrDefault(capture, capture);
+        return "O" + firstCaptureByFurtherCapture.getOrDefault(capture, capture);
     }
 
     /** Adds the capture {@code further} to the order of the capture {@code first}. Each capture is refunded as a separate payment. */
     public synchronized void captureInSameOrder(String first, String further, long captured) {
         capture(further, captured, payment(first).currency());
-        firstCaptureByFurther.put(further, first);
-        furtherCapturesByFirst.computeIfAbsent(first, any -> new ArrayList<>()).add(further);
+        firstCaptureByFurtherCapture.put(further, first);
+        furtherCapturesByFirstCapture.computeIfAbsent(first, any -> new ArrayList<>()).add(further);
     }
 
     /** From now on the capture's order is not found, as can happen to an old order at PayPal. */
@@ -125,7 +125,7 @@ public final class FakePayPal extends FakeProvider {
     }
 
     /** Sets the event types that the API lists for the merchant's webhook. The default is {@code *}, all types. */
-    public synchronized void subscribe(String... types) {
+    public synchronized void setSubscribedEventTypes(String... types) {
         subscribedEventTypes = List.of(types);
     }
 
@@ -172,7 +172,7 @@ public final class FakePayPal extends FakeProvider {
         return new RefundRequest(
                 request.pathSegment(4),
                 request.header("paypal-request-id"),
-                value.scale() > wireDecimals(currency)
+                value.scale() > decimalsAtPayPal(currency)
                         ? 0
                         : value.movePointRight(decimals(currency)).longValueExact(),
                 currency,
@@ -307,7 +307,7 @@ public final class FakePayPal extends FakeProvider {
     }
 
     private String orderJson(Payment payment) {
-        List<String> ids = new ArrayList<>(furtherCapturesByFirst.getOrDefault(payment.id(), List.of()));
+        List<String> ids = new ArrayList<>(furtherCapturesByFirstCapture.getOrDefault(payment.id(), List.of()));
         ids.addFirst(payment.id());
         String captures =
                 ids.stream().map(id -> captureJson(payment(id), false)).collect(Collectors.joining(","));
@@ -338,7 +338,7 @@ public final class FakePayPal extends FakeProvider {
                         amountJson(refund.amount(), payment(refund.payment())),
                         refund.references().getOrDefault("custom_id", "7f9c24e8-3b12-4fef-91e0-56a2b9d1c0aa"),
                         refund.references().getOrDefault("invoice_id", "invoice-1"),
-                        localTime(refund.createdAt(), "America/Los_Angeles"),
+                        formatInZone(refund.createdAt(), "America/Los_Angeles"),
                         amountJson(total, payment(refund.payment())),
                         API_URL,
                         refund.payment());
@@ -378,11 +378,11 @@ public final class FakePayPal extends FakeProvider {
     private static String amountJson(long minor, Payment payment) {
         String currency = payment.currency();
         BigDecimal major =
-                BigDecimal.valueOf(minor, decimals(currency)).setScale(wireDecimals(currency), RoundingMode.UP);
+                BigDecimal.valueOf(minor, decimals(currency)).setScale(decimalsAtPayPal(currency), RoundingMode.UP);
         return "{\"currency_code\":\"%s\",\"value\":\"%s\"}".formatted(currency, major.toPlainString());
     }
 
-    private static int wireDecimals(String currency) {
+    private static int decimalsAtPayPal(String currency) {
         return ZERO_DECIMAL_CURRENCIES.contains(currency) ? 0 : decimals(currency);
     }
 

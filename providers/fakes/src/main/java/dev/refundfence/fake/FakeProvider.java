@@ -90,10 +90,10 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final Duration keyLife;
+    private final Duration idempotencyKeyLifetime;
     private final Map<String, StoredReply> repliesByKey = new HashMap<>();
     private final Map<String, Deque<Fault>> queuedFaultsByPayment = new HashMap<>();
-    private final Map<String, String> initialStatuses = new HashMap<>();
+    private final Map<String, String> initialRefundStatusByPayment = new HashMap<>();
     private final Map<String, Integer> emptyListsLeftByPayment = new HashMap<>();
     private final Set<String> paymentsLackingFunds = new HashSet<>();
     private final Map<String, Runnable> actionsBeforeReply = new ConcurrentHashMap<>();
@@ -103,14 +103,14 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     private volatile BiConsumer<Request, Reply> exchangeListener = (request, reply) -> {};
     private @Nullable URI webhookUrl;
 
-    FakeProvider(StatusNames statusNames, Duration keyLife) throws IOException {
+    FakeProvider(StatusNames statusNames, Duration idempotencyKeyLifetime) throws IOException {
         super(statusNames);
-        this.keyLife = keyLife;
+        this.idempotencyKeyLifetime = idempotencyKeyLifetime;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(threads);
     }
 
-    /** Starts the fake of a provider. Throws {@link IllegalArgumentException} for another name. */
+    /** Starts the fake of the named provider, such as {@code stripe}. Throws {@link IllegalArgumentException} if there is none. */
     public static FakeProvider start(String name) throws IOException {
         return switch (name) {
             case "stripe" -> new FakeStripe();
@@ -133,7 +133,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
      */
     public abstract Map<String, String> settings();
 
-    /** Signs an event's body as the provider would now, and returns the webhook. */
+    /** Builds a webhook with {@code event} as its body, and with the provider's signature as of now. It is not sent. */
     public abstract Webhook signedWebhook(String event);
 
     abstract boolean isAuthenticated(Request request);
@@ -155,7 +155,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         return reply.status() < 300;
     }
 
-    /** The reply to a request with a known idempotency key. {@code first} is the stored reply. */
+    /** The reply to a refund request that repeats an earlier one, idempotency key included. {@code first} is the stored reply. */
     Reply replay(RefundRequest send, Reply first) {
         return new Reply(first.status(), first.body(), true);
     }
@@ -224,7 +224,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         refundRequestListener = listener;
     }
 
-    public void observe(BiConsumer<Request, Reply> listener) {
+    public void observeRequestsAndReplies(BiConsumer<Request, Reply> listener) {
         exchangeListener = listener;
     }
 
@@ -233,7 +233,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
      * it.
      */
     public synchronized void setInitialStatus(String payment, String status) {
-        initialStatuses.put(payment, status);
+        initialRefundStatusByPayment.put(payment, status);
     }
 
     /** The merchant's balance does not cover this payment's refunds, until {@link #topUp}. */
@@ -244,10 +244,10 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     /** The balance covers this payment's refunds again. A provider that has queued one of them now pays it. */
     public synchronized void topUp(String payment) {
         paymentsLackingFunds.remove(payment);
-        replaceRefunds(payment, refund -> isQueued(refund) ? changeStatus(refund, statusNames.paid()) : refund);
+        replaceRefunds(payment, refund -> isQueuedForLackOfFunds(refund) ? changeStatusAndPublishEvent(refund, statusNames.paid()) : refund);
     }
 
-    private Refund changeStatus(Refund refund, String status) {
+    private Refund changeStatusAndPublishEvent(Refund refund, String status) {
         onRefundChanged(refund.withStatus(status));
         return refund.withStatus(status);
     }
@@ -256,7 +256,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         return paymentsLackingFunds.contains(send.payment());
     }
 
-    boolean isQueued(Refund refund) {
+    boolean isQueuedForLackOfFunds(Refund refund) {
         return false;
     }
 
@@ -273,17 +273,17 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         actionsBeforeReply.put(payment, action);
     }
 
-    public synchronized void forgetKeys() {
+    public synchronized void forgetIdempotencyKeys() {
         repliesByKey.clear();
     }
 
     final Reply createRefund(RefundRequest send) {
-        return createRefund(send, initialStatuses.getOrDefault(send.payment(), initialStatus()));
+        return createRefund(send, initialRefundStatusByPayment.getOrDefault(send.payment(), initialStatus()));
     }
 
     final Reply createRefund(RefundRequest send, String status) {
         long amount = send.amount() * (violates(ContractViolation.REFUNDS_A_HUNDREDFOLD) ? 100 : 1);
-        return successReply(addRefund(
+        return successReply(addRefundWithEvent(
                 send.payment(),
                 amount,
                 violates(ContractViolation.DROPS_REFERENCES) ? Map.of() : send.references(),
@@ -363,15 +363,17 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         synchronized (this) {
             reply = send == null ? answerQuery(request) : answerRefundRequest(send);
         }
-        Runnable action = actionsBeforeReply.remove(send == null ? beforeAnsweringKey(request) : send.payment());
+        Runnable action = actionsBeforeReply.remove(send == null ? keyOfActionBeforeReply(request) : send.payment());
         if (action != null) {
             action.run();
         }
         return reply;
     }
 
-    /** The key in {@link #actionsBeforeReply}, a path or a payment id, of the action to run before this query is answered. */
-    String beforeAnsweringKey(Request read) {
+    /**
+     * The key in {@link #actionsBeforeReply}, a path or a payment id, of the action that must run before the reply to this query is sent.
+     */
+    String keyOfActionBeforeReply(Request read) {
         return read.path();
     }
 
@@ -392,7 +394,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         if (stored != null && !stored.send().equals(send)) {
             return error(CommonError.KEY_OF_ANOTHER_REQUEST);
         }
-        Reply reply = stored == null ? executeAndStore(send, fault) : replay(send, stored.reply());
+        Reply reply = stored == null ? refundAndStoreReply(send, fault) : replay(send, stored.reply());
         return switch (fault) {
             case REPLY_IS_LOST -> Reply.CONNECTION_CLOSED;
             case BAD_GATEWAY -> new Reply(502, "<html>Bad Gateway</html>");
@@ -402,12 +404,12 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         };
     }
 
-    private Reply executeAndStore(RefundRequest send, @Nullable Fault fault) {
+    private Reply refundAndStoreReply(RefundRequest send, @Nullable Fault fault) {
         Reply made = refundOrRefuse(send);
         Reply sent = fault == Fault.ERROR_AFTER_THE_REFUND ? error(CommonError.INTERNAL) : made;
         Reply kept = isKeptForReplay(sent) ? sent : made;
         if (isKeptForReplay(kept) && !send.key().isEmpty()) {
-            repliesByKey.put(send.key(), new StoredReply(send, kept, now().plus(keyLife)));
+            repliesByKey.put(send.key(), new StoredReply(send, kept, now().plus(idempotencyKeyLifetime)));
         }
         return sent;
     }

@@ -30,13 +30,13 @@ public abstract class FakeProviderWithoutKeys extends FakeProvider {
     private Duration visibleAfter = Duration.ZERO;
     private Instant lockedUntil = Instant.EPOCH;
 
-    /** If {@code hasPendingRefunds}, a new refund is pending at first, as until a provider's daily batch; otherwise it is paid at once. */
+    /** If {@code hasPendingRefunds}, a new refund is pending at first, as if it awaited the daily batch; otherwise it is paid at once. */
     FakeProviderWithoutKeys(boolean hasPendingRefunds) throws IOException {
         super(new StatusNames(PAID, List.of("cancelled")), Duration.ZERO);
         this.hasPendingRefunds = hasPendingRefunds;
     }
 
-    /** Adds a payment that is authorised. It cannot be refunded until {@link #capture} is called for it. */
+    /** Adds a payment that is authorised but not captured. It cannot be refunded until {@link #capture} is called for it. */
     public synchronized void authorise(String payment, long minor) {
         capture(payment, minor, "TWD");
         uncapturedPayments.add(payment);
@@ -70,7 +70,7 @@ public abstract class FakeProviderWithoutKeys extends FakeProvider {
         return all;
     }
 
-    /** The provider's reply during a lock-out; null if it has none. */
+    /** The reply to every request during {@link #lockOut}; null if this provider never locks a merchant out. */
     @Nullable
     Reply lockOutReply() {
         return null;

@@ -93,7 +93,7 @@ public final class FakeStripe extends FakeProvider {
         return chargeOf(payment) + FAILED_CHARGE_SUFFIX;
     }
 
-    /** Adds a Connect destination charge, whose money went to a seller. {@code applicationFee}: zero for none. */
+    /** Adds a Connect destination charge, whose money went to a seller. {@code applicationFee} is the platform's share, or zero. */
     public synchronized void captureForSeller(String payment, long captured, String currency, long applicationFee) {
         capture(payment, captured, currency);
         applicationFees.put(payment, applicationFee);
@@ -115,7 +115,7 @@ public final class FakeStripe extends FakeProvider {
     }
 
     /** Runs the action once, during the next GET of this payment intent: after its reply is built and before that is sent. */
-    public void afterReading(String payment, Runnable action) {
+    public void duringNextPaymentRead(String payment, Runnable action) {
         beforeAnswering("/v1/payment_intents/" + payment, action);
     }
 
@@ -124,12 +124,12 @@ public final class FakeStripe extends FakeProvider {
         nextRefusalByPayment.put(payment, errorFields);
     }
 
-    /** From now on this payment's refunds that are pending or have failed show this as their {@code pending_reason} or {@code failure_reason}. */
+    /** This payment's pending or failed refunds show {@code reason} as their {@code pending_reason} or {@code failure_reason}. */
     public synchronized void setRefundReason(String payment, String reason) {
         refundReasonByPayment.put(payment, reason);
     }
 
-    /** The JSON of a Stripe event with this id about the payment's last refund. */
+    /** Builds the JSON of a Stripe event about the payment's newest refund, without sending it. {@code id} is the event's id. */
     public synchronized String event(String id, String type, String payment) {
         return eventJson(id, type, refundJson(refundsOf(payment).getLast()));
     }
@@ -198,7 +198,7 @@ public final class FakeStripe extends FakeProvider {
             return error(400, "invalid_request_error", "\"code\":\"charge_already_refunded\"");
         }
         if (send.amount() > left) {
-            // This refusal has no code. Only its message says whether an earlier refund is the cause.
+            // Stripe refuses too large an amount without an error code. Only the message shows whether an earlier refund is the cause.
             String limit = paidOrPendingTotal(send.payment()) > 0 ? "unrefunded amount on charge" : "charge amount";
             return error(
                     400,
@@ -237,7 +237,7 @@ public final class FakeStripe extends FakeProvider {
     }
 
     @Override
-    String beforeAnsweringKey(Request read) {
+    String keyOfActionBeforeReply(Request read) {
         return read.path().equals("/v1/refunds") ? namedPayment(read.query()) : read.path();
     }
 
@@ -319,7 +319,7 @@ public final class FakeStripe extends FakeProvider {
                 """.formatted(
                             id,
                             intentIdJson(payment),
-                            currency(payment),
+                            lowerCaseCurrencyOf(payment),
                             payment(payment).captured()));
         }
         Payment payment = isCharge(id) ? payments.get(paymentOf(id)) : null;
@@ -335,7 +335,7 @@ public final class FakeStripe extends FakeProvider {
             """.formatted(
                         chargeOf(id),
                         intentIdJson(id),
-                        currency(id),
+                        lowerCaseCurrencyOf(id),
                         authorisedAmounts.getOrDefault(id, payment.captured() + rest),
                         payment.captured(),
                         paymentsHidingAmountRefunded.contains(id) ? 0 : rest + paidOrPendingTotal(id),
@@ -351,7 +351,7 @@ public final class FakeStripe extends FakeProvider {
             """.formatted(
                         id,
                         payment.captured(),
-                        currency(id),
+                        lowerCaseCurrencyOf(id),
                         applicationFees.containsKey(id) ? "\"transfer_data\":{\"destination\":\"acct_seller\"}," : "",
                         withCharge ? chargeJson(payment) : "\"" + chargeOf(id) + "\""));
     }
@@ -363,7 +363,7 @@ public final class FakeStripe extends FakeProvider {
             """.formatted(
                         payment.id(),
                         payment.captured(),
-                        currency(payment.id()),
+                        lowerCaseCurrencyOf(payment.id()),
                         disputeStatusByPayment.get(payment.id()),
                         intentIdJson(payment.id()),
                         chargeOf(payment.id()));
@@ -375,7 +375,7 @@ public final class FakeStripe extends FakeProvider {
                 .map(name -> "\"" + name + "\":\"" + refund.references().get("metadata[" + name + "]") + "\"")
                 .collect(Collectors.joining(",", "{", "}"));
         // To keep the fake simple, only refunds added by refundByOtherSystem have "created" and "balance_transaction".
-        String dated = refund.references().equals(OTHER_SYSTEM_REFERENCES)
+        String createdAndTransactionFields = refund.references().equals(OTHER_SYSTEM_REFERENCES)
                 ? "\"created\":%s,\"balance_transaction\":\"txn_%s\","
                         .formatted(refund.createdAt().getEpochSecond(), refund.id())
                 : "";
@@ -385,16 +385,16 @@ public final class FakeStripe extends FakeProvider {
             """.formatted(
                         refund.id(),
                         refund.amount() + overstatementByPayment.getOrDefault(refund.payment(), 0L),
-                        refundCurrencies.getOrDefault(refund.payment(), currency(refund.payment())),
+                        refundCurrencies.getOrDefault(refund.payment(), lowerCaseCurrencyOf(refund.payment())),
                         intentIdJson(refund.payment()),
                         chargeOf(refund.payment()),
                         metadata,
-                        dated,
-                        statusDetails(refund),
+                        createdAndTransactionFields,
+                        statusDetailsJson(refund),
                         refund.status());
     }
 
-    private String statusDetails(Refund refund) {
+    private String statusDetailsJson(Refund refund) {
         String reason = refundReasonByPayment.get(refund.payment());
         return switch (refund.status()) {
             case "requires_action" -> BANK_DETAILS_NEXT_ACTION;
@@ -404,7 +404,7 @@ public final class FakeStripe extends FakeProvider {
         };
     }
 
-    private String currency(String payment) {
+    private String lowerCaseCurrencyOf(String payment) {
         return payment(payment).currency().toLowerCase(Locale.ROOT);
     }
 

@@ -23,7 +23,7 @@ public abstract class ProviderRecords {
 
     record Payment(String id, long captured, String currency) {}
 
-    /** {@code references} holds the request's other fields, such as metadata, by the provider's field names. */
+    /** {@code references} holds fields of the refund request, such as metadata or an invoice id, by the provider's field names. */
     record Refund(
             String id, String payment, long amount, Map<String, String> references, String status, Instant createdAt) {
 
@@ -76,7 +76,7 @@ public abstract class ProviderRecords {
         payments.put(payment, new Payment(payment, captured, currency.toUpperCase(Locale.ROOT)));
     }
 
-    /** Adds a payment of which only a first part is captured. Only Stripe, Mollie and Adyen have such payments. */
+    /** Adds a partly captured payment, which {@link #captureMore} can raise later. Only Stripe, Mollie and Adyen have such payments. */
     public synchronized void captureFirstPart(String payment, long captured, long authorisedAmount, String currency) {
         capture(payment, captured, currency);
         authorisedAmounts.put(payment, authorisedAmount);
@@ -88,7 +88,7 @@ public abstract class ProviderRecords {
     }
 
     /**
-     * Adds a refund that another system made at that time, without any reference of ours. It has been paid.
+     * Adds a paid refund that another system made at {@code createdAt}, so it has none of our idempotency keys.
      *
      * @param withWebhook whether its event is created and sent now; an event about a later change is sent in any case
      * @return the provider's id of the refund
@@ -110,7 +110,7 @@ public abstract class ProviderRecords {
     }
 
     public synchronized void refundInDashboard(String payment, long amount) {
-        addRefund(payment, amount, Map.of(), initialStatus());
+        addRefundWithEvent(payment, amount, Map.of(), initialStatus());
     }
 
     /** Sets the status of all of this payment's refunds. {@code status} is the provider's name for it. */
@@ -163,7 +163,7 @@ public abstract class ProviderRecords {
         return refundsOf(payment).stream().map(Refund::id).toList();
     }
 
-    Refund addRefund(String payment, long amount, Map<String, String> references, String status) {
+    Refund addRefundWithEvent(String payment, long amount, Map<String, String> references, String status) {
         Refund made = storeRefund(payment, amount, references, status);
         onRefundChanged(made);
         return made;
@@ -211,7 +211,7 @@ public abstract class ProviderRecords {
     }
 
     /** Formats a time as Adyen and PayPal do: in whole seconds, with the offset of their own time zone. */
-    static String localTime(Instant time, String zone) {
+    static String formatInZone(Instant time, String zone) {
         return DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssxxx", Locale.ROOT)
                 .format(time.atZone(ZoneId.of(zone)));
     }

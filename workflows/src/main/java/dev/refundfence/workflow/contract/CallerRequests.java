@@ -47,7 +47,7 @@ final class CallerRequests {
             case RegisterResult.REGISTERED -> new Registration.Registered();
             case RegisterResult.SAME -> new Registration.AlreadyRegistered();
             case RegisterResult.REFUSED ->
-                Registration.fromErrorCode(codeUnlessBadSignature(result.code()), String.valueOf(result.message()));
+                Registration.fromErrorCode(codeOrThrowIfBadSignature(result.code()), String.valueOf(result.message()));
             default -> throw unknownResult(result.answer());
         };
     }
@@ -64,7 +64,7 @@ final class CallerRequests {
             case AcceptResult.ACCEPTED -> new Acceptance.Accepted();
             case AcceptResult.ALREADY_ACCEPTED -> new Acceptance.AlreadyAccepted();
             case AcceptResult.CONFLICT, AcceptResult.REFUSED ->
-                Acceptance.fromErrorCode(codeUnlessBadSignature(result.code()), String.valueOf(result.message()));
+                Acceptance.fromErrorCode(codeOrThrowIfBadSignature(result.code()), String.valueOf(result.message()));
             default -> throw unknownResult(result.answer());
         };
     }
@@ -106,11 +106,11 @@ final class CallerRequests {
                 .orElseThrow(() -> new NoAnswerException("the status was not written by the refund service", null));
     }
 
-    boolean hasValidSignature(String summary, StatusRequest request) {
+    boolean hasValidSignature(String signedAnswer, StatusRequest request) {
         String expected =
-                signer.signAnswer(RequestSigner.jsonOfSignedAnswer(summary), String.valueOf(request.signature()));
+                signer.signAnswer(RequestSigner.jsonOfSignedAnswer(signedAnswer), String.valueOf(request.signature()));
         return MessageDigest.isEqual(
-                expected.getBytes(StandardCharsets.UTF_8), summary.getBytes(StandardCharsets.UTF_8));
+                expected.getBytes(StandardCharsets.UTF_8), signedAnswer.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Parses the answer to a status request. {@code document} extracts or decrypts the refund's JSON from it. */
@@ -123,7 +123,7 @@ final class CallerRequests {
                 .map(Refund::fromJson);
     }
 
-    private String codeUnlessBadSignature(@Nullable String code) {
+    private String codeOrThrowIfBadSignature(@Nullable String code) {
         String word = String.valueOf(code);
         if (word.startsWith("signature_")) {
             throw new CredentialsRefusedException(caller.value(), word);

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link RefundClient} for workflow code, through the Nexus service (docs/how-to/java-client.md). Create it inside the workflow. Temporal
- * retries each call until the service answers. Results lack reason and metadata, because they are stored in the caller's history.
+ * retries each call until the service answers. Results omit the refund's reason and metadata, which would be readable in the caller's
+ * history.
  */
 public final class NexusRefundClient implements RefundClient {
 
@@ -65,8 +66,8 @@ public final class NexusRefundClient implements RefundClient {
         return requests.register(payment, (request, parsed) -> registerUntilAnswered(request));
     }
 
-    // The client repeats the call itself. If the service's handler failed instead, Nexus would retry it too,
-    // but would also open its circuit breaker for all other calls.
+    // The service reports an unavailable provider as a normal result, and this loop retries. If the service threw instead, Nexus would
+    // retry for us, but would also open its circuit breaker for all other calls.
     private RegisterResult registerUntilAnswered(PaymentRequest request) {
         for (long seconds = 1; ; seconds = Math.min(2 * seconds, MAX_RETRY_PAUSE_SECONDS)) {
             RegisterResult result = callService(() -> service.register(request));
@@ -117,7 +118,7 @@ public final class NexusRefundClient implements RefundClient {
     }
 
     /**
-     * Runs a status or await operation and verifies the answer's signature. Tries once more if that is wrong, which also happens if the
+     * Runs a status or await operation and verifies the answer's signature. Tries once more after a wrong signature, which can occur if the
      * caller's secret is replaced during a wait.
      */
     private Optional<Refund> readVerifiedStatus(StatusRequest request, Supplier<@Nullable String> operation) {

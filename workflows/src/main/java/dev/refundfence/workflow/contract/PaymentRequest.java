@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param caller the caller's name; {@code a-z 0-9 -}, at most 64 characters
  * @param paymentId the caller's own id of the payment
  * @param provider the provider's name, as the refund workers are configured for it
- * @param providerAccount the merchant account that it was taken with; null stores the one that is configured now
+ * @param providerAccount the merchant account that it was taken with; null means the provider's currently configured account
  * @param providerPaymentId the provider's id of the payment
  * @param capturedMinor integer minor units, more than zero; null, like {@code currency}, if the provider is to be asked
  * @param currency upper-case ISO 4217 code
@@ -42,7 +42,7 @@ public record PaymentRequest(
         this(caller, paymentId, provider, providerAccount, providerPaymentId, capturedMinor, currency, null, null);
     }
 
-    /** A copy with that signature; null for none. */
+    /** A copy with this signature, or an unsigned copy if {@code signature} is null. */
     public PaymentRequest signed(@Nullable String signature) {
         return new PaymentRequest(
                 caller,

@@ -32,13 +32,15 @@ public final class PaymentRequestValidator {
 
     public sealed interface ParseResult {}
 
-    /** Well formed. The store still checks that the provider is configured and the id is free. */
+    /** Well formed. Whether the provider is configured and the payment id is unused is checked later, when the payment is stored. */
     public record Parsed(ValidPaymentRequest request) implements ParseResult {}
 
     /** Malformed. {@code message} names the field and the fix. */
     public record Refused(RefusalCode code, String message) implements ParseResult {}
 
-    /** Checks the fields in the documented order and returns the first error. Never throws. */
+    /**
+     * Checks the ids, then the captured amount, then the earlier refunds, and returns the first error or the valid request. Never throws.
+     */
     public static ParseResult parse(PaymentRequest request) {
         Refused error = checkIds(request);
         if (error == null) {

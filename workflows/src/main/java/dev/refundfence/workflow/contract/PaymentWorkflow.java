@@ -9,8 +9,8 @@ import io.temporal.workflow.WorkflowMethod;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers one payment. Each request starts its own run (see {@link WorkflowIds#newForPayment}), because an earlier run would
- * return an earlier request's result. The database detects repeats.
+ * Registers one payment. Each request has its own workflow id ({@link WorkflowIds#newForPayment}): with a shared id, it could get an
+ * earlier request's result. The database detects repeats.
  */
 @WorkflowInterface
 public interface PaymentWorkflow {
@@ -43,13 +43,13 @@ public interface PaymentWorkflow {
         /** The payment was stored by this request. */
         public static final String REGISTERED = "registered";
 
-        /** The payment was registered before. If the request had a higher amount, or declared more past refunds, they were stored. */
+        /** The payment was registered before. A higher captured amount or further earlier refunds in this request were stored. */
         public static final String SAME = "same";
 
         /** Nothing was stored. */
         public static final String REFUSED = "refused";
 
-        /** The result {@link #REGISTERED} or {@link #SAME}. */
+        /** A successful result. {@code answer} is {@link #REGISTERED} or {@link #SAME}. */
         public static RegisterResult of(String answer) {
             return new RegisterResult(answer, null, null);
         }

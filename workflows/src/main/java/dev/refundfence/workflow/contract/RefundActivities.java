@@ -52,25 +52,25 @@ public interface RefundActivities {
     @ActivityMethod(name = "reconcile")
     CallReport reconcile(Fence fence, Permits permits);
 
-    /** Writes the decision, which is expected to record the refund as paid. */
+    /** Decides and stores the refund's next state. Called when the refund seems to be paid. */
     @ActivityMethod(name = "complete")
     WriteAnswer complete(Fence fence);
 
-    /** Writes the decision, which is expected to release the claim until the next call is due. */
+    /** Decides and stores the refund's next state. Called when it seems to need another send or look-up later. */
     @ActivityMethod(name = "reschedule")
     WriteAnswer reschedule(Fence fence);
 
-    /** Writes the decision, which is expected to record that no money moved. */
+    /** Decides and stores the refund's next state. Called when it seems to have failed, with no money moved. */
     @ActivityMethod(name = "fail")
     WriteAnswer fail(Fence fence);
 
-    /** Writes the decision, which is expected to put the refund into manual review. */
+    /** Decides and stores the refund's next state. Called when it seems to need an operator's decision. */
     @ActivityMethod(name = "manualReview")
     WriteAnswer manualReview(Fence fence);
 
     /** The time-outs of a provider call. */
     final class CallLimits {
-        /** A call must begin this soon after its claim, so that a stalled worker cannot exceed the rate limit with a burst. */
+        /** A call must begin this soon after its claim. Otherwise a stalled worker could make many at once, exceeding the rate limit. */
         public static final Duration MAX_DELAY_AFTER_CLAIM = Duration.ofSeconds(5);
 
         /**

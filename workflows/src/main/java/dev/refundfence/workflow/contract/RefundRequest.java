@@ -48,7 +48,7 @@ public record RefundRequest(
         this(caller, operationKey, paymentId, amountMinor, currency, reason, metadata, false, null, null, null);
     }
 
-    /** A copy with that signature; null for none. */
+    /** A copy with this signature, or an unsigned copy if {@code signature} is null. */
     public RefundRequest signed(@Nullable String signature) {
         return new RefundRequest(
                 caller,

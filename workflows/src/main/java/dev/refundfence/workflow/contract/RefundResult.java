@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param state {@code succeeded}, {@code failed}, {@code returned} or {@code cancelled}; {@code refused} if nothing was
  *     stored; {@code conflict} if the key belongs to a different refund
  * @param providerRefundId the provider's id; null unless the money moved
- * @param code the refusal's or the provider's code; null unless it failed or was refused
+ * @param code why it did not succeed, as our code or the provider's; null if it succeeded, or if no reason is recorded
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RefundResult(

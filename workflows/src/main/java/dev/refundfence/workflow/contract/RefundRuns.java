@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RefundRuns {
 
-    // Retries of an update that hit a closing run. Closing takes milliseconds, so more failures have another cause.
+    // How often an update is tried if it keeps hitting a closing run. Closing takes milliseconds, so more failures have another cause.
     private static final int MAX_UPDATE_TRIES = 8;
     private static final Duration RETRY_BASE_PAUSE = Duration.ofMillis(10);
     private static final Duration PAUSE_AFTER_FAILED_WAIT = Duration.ofSeconds(1);
@@ -227,7 +227,7 @@ final class RefundRuns {
                 return call.get();
             } catch (RuntimeException e) {
                 if (isOver()) {
-                    throw timeout(e);
+                    throw timeoutException(e);
                 }
                 throw e;
             } finally {
@@ -236,7 +236,7 @@ final class RefundRuns {
             }
         }
 
-        private static TimeoutException timeout(RuntimeException cause) {
+        private static TimeoutException timeoutException(RuntimeException cause) {
             TimeoutException timeout =
                     new TimeoutException("no answer in time; the request may still take effect, and is safe to repeat");
             timeout.initCause(cause);

@@ -98,7 +98,7 @@ public final class RefundStarts {
         }
     }
 
-    /** Terminates that run and starts another for its refund. If the start fails, the dispatcher starts one when there is work. */
+    /** Terminates a run that somebody has cancelled, and starts another for its refund. If that fails, the dispatcher starts one later. */
     public static void replaceCancelledRun(WorkflowClient client, String workflowId, String runId) {
         client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
                         .setWorkflowId(workflowId)
@@ -116,8 +116,8 @@ public final class RefundStarts {
         return "REFUND " + RefundRequestValidator.describe(request);
     }
 
-    public static Map<String, Object> memo(String summary, String now) {
-        return Map.of(MEMO_KEY_LABEL, summary, MEMO_KEY_STATUS, now);
+    public static Map<String, Object> memo(String summary, String statusLine) {
+        return Map.of(MEMO_KEY_LABEL, summary, MEMO_KEY_STATUS, statusLine);
     }
 
     private static SearchAttributes.Builder attributes(RefundKey key, String state) {

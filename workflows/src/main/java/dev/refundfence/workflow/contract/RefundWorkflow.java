@@ -48,7 +48,7 @@ public interface RefundWorkflow {
      *
      * @param answer {@code accepted}, {@code already_accepted}, {@code conflict} or {@code refused}
      * @param state the refund's state; null unless it is stored
-     * @param code the refusal's code; null unless refused
+     * @param code the error code; null unless refused or in conflict
      * @param message null unless refused or in conflict
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -70,7 +70,7 @@ public interface RefundWorkflow {
         /** The request is refused, and {@code code} says why. */
         public static final String REFUSED = "refused";
 
-        /** The result for a second, identical request that waited for this one's answer: "accepted" becomes "already_accepted". */
+        /** This result as given to a concurrent, identical request: "accepted" becomes "already_accepted". */
         AcceptResult asRepeat() {
             return answer.equals(ACCEPTED) ? new AcceptResult(ALREADY_ACCEPTED, state, code, message) : this;
         }

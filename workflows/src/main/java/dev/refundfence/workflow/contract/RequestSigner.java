@@ -47,17 +47,17 @@ public final class RequestSigner {
         this.secret = SigningSecret.of(secret);
     }
 
-    /** The signature that requests this refund. {@code request} has its reason and metadata in plain text. */
+    /** The signature for a refund request. {@code request} has its reason and metadata in plain text. */
     public String signRefund(RefundRequest request) {
         return sign("refund", jsonWithoutSignature(request));
     }
 
-    /** The signature that registers this payment. */
+    /** The signature for a request to register a payment. */
     public String signPayment(PaymentRequest request) {
         return sign("payment", jsonWithoutSignature(request));
     }
 
-    /** The signature that cancels this refund. */
+    /** The signature for a request to cancel this refund. */
     public String signCancel(RefundKey refund) {
         return sign("cancel", refund.caller().value(), refund.operationKey().value());
     }
@@ -75,8 +75,8 @@ public final class RequestSigner {
     }
 
     /** The refund's JSON in the result of {@link #signAnswer}. The MAC is not verified. */
-    public static String jsonOfSignedAnswer(String summary) {
-        return summary.substring(summary.indexOf(':') + 1);
+    public static String jsonOfSignedAnswer(String signedAnswer) {
+        return signedAnswer.substring(signedAnswer.indexOf(':') + 1);
     }
 
     RefundRequest signAndEncrypt(RefundRequest request) {

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 public interface StatusWorkflow {
 
     /**
-     * Returns the body of {@code GET /v1/refunds/{key}}, or an empty text if there is no such refund, either one encrypted by
-     * {@link RequestSigner#encrypt}. Null if the request is malformed or its signature is wrong.
+     * Returns a text encrypted by {@link RequestSigner#encrypt}: the body of {@code GET /v1/refunds/{key}}, or "" if there is no such
+     * refund. Null if the request is malformed or its signature is wrong.
      */
     @WorkflowMethod
     @Nullable
@@ -32,8 +32,7 @@ public interface StatusWorkflow {
         String status(StatusRequest request);
 
         /**
-         * The refund's JSON, signed by {@link RequestSigner#signAnswer}. It is not encrypted, so it lacks reason and
-         * metadata.
+         * Like {@link #status}, but only signed ({@link RequestSigner#signAnswer}), not encrypted. So it omits reason and metadata.
          */
         @ActivityMethod(name = "summary")
         @Nullable

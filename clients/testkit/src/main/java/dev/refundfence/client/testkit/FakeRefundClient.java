@@ -68,7 +68,7 @@ public final class FakeRefundClient implements RefundClient {
      * Makes the refund with this key fail with {@code code}: when it is sent to the fake provider, or at once if it is in manual review.
      */
     public synchronized void fail(String key, String code) {
-        planOutcome(key, new Outcome(State.FAILED, code));
+        planOrApplyOutcome(key, new Outcome(State.FAILED, code));
     }
 
     /**
@@ -76,12 +76,12 @@ public final class FakeRefundClient implements RefundClient {
      * {@link #fail}.
      */
     public synchronized void sendToReview(String key) {
-        planOutcome(key, new Outcome(State.MANUAL_REVIEW, null));
+        planOrApplyOutcome(key, new Outcome(State.MANUAL_REVIEW, null));
     }
 
     /** Makes the refund with this key succeed: when it is sent to the fake provider, or at once if it is in manual review. */
     public synchronized void succeed(String key) {
-        planOutcome(key, SUCCESS);
+        planOrApplyOutcome(key, SUCCESS);
     }
 
     /** The bank returns this succeeded refund, and its amount can be refunded again. */
@@ -117,7 +117,7 @@ public final class FakeRefundClient implements RefundClient {
         serviceDown = isDown;
     }
 
-    /** While this is set, every call throws {@link CredentialsRefusedException} and has no effect. */
+    /** While {@code refuses} is true, every call throws {@link CredentialsRefusedException} and has no effect. */
     public synchronized void refuseCredentials(boolean refuses) {
         refusesCredentials = refuses;
     }
@@ -135,7 +135,7 @@ public final class FakeRefundClient implements RefundClient {
 
     @Override
     public Registration register(NewPayment payment) {
-        Registration result = callWithFaults(() -> storePayment(payment.paymentId(), payment));
+        Registration result = callWithInjectedFaults(() -> storePayment(payment.paymentId(), payment));
         return result instanceof Registration.Refused refused
                 ? Registration.fromErrorCode(refused.code(), refused.message())
                 : result;
@@ -143,20 +143,20 @@ public final class FakeRefundClient implements RefundClient {
 
     @Override
     public Acceptance request(NewRefund request) {
-        return callWithFaults(
-                () -> request.payment() == null ? acceptOnce(request) : registerAndAccept(request.payment(), request));
+        return callWithInjectedFaults(
+                () -> request.payment() == null ? acceptUnlessKeyIsUsed(request) : registerAndAccept(request.payment(), request));
     }
 
     @Override
     public Optional<Refund> status(String key) {
         String valid = new OperationKey(key).value();
-        return callWithFaults(() -> Optional.ofNullable(refunds.get(valid)));
+        return callWithInjectedFaults(() -> Optional.ofNullable(refunds.get(valid)));
     }
 
     @Override
     public Cancellation cancel(String key) {
         String valid = new OperationKey(key).value();
-        return callWithFaults(() -> {
+        return callWithInjectedFaults(() -> {
             Refund refund = refunds.get(valid);
             if (refund == null) {
                 return Cancellation.NOT_FOUND;
@@ -169,7 +169,7 @@ public final class FakeRefundClient implements RefundClient {
         });
     }
 
-    private synchronized <T> T callWithFaults(Supplier<T> work) {
+    private synchronized <T> T callWithInjectedFaults(Supplier<T> work) {
         if (serviceDown) {
             throw new NoAnswerException("the fake service is down", null);
         }
@@ -257,7 +257,7 @@ public final class FakeRefundClient implements RefundClient {
         if (storePayment(id, payment) instanceof Registration.Refused refused && !isRepeat(request, id)) {
             return Acceptance.fromErrorCode(refused.code(), "payment: " + refused.message());
         }
-        return acceptOnce(new NewRefund(
+        return acceptUnlessKeyIsUsed(new NewRefund(
                 request.key(), id, request.amount(), request.reason(), request.metadata(), request.bulk(), null));
     }
 
@@ -267,17 +267,17 @@ public final class FakeRefundClient implements RefundClient {
                 && stored.request().hasSamePaymentAndAmount(new NewRefund(request.key(), paymentId, request.amount()));
     }
 
-    private Acceptance acceptOnce(NewRefund request) {
+    private Acceptance acceptUnlessKeyIsUsed(NewRefund request) {
         Refund stored = refunds.get(request.key());
         if (stored == null) {
-            return accept(request);
+            return acceptOrRefuseNew(request);
         }
         return stored.request().hasSamePaymentAndAmount(request)
                 ? storedRefusals.getOrDefault(request.key(), new Acceptance.AlreadyAccepted())
                 : new Acceptance.Conflict("the key already names " + stored.request());
     }
 
-    private Acceptance accept(NewRefund request) {
+    private Acceptance acceptOrRefuseNew(NewRefund request) {
         Payment payment = payments.get(request.paymentId());
         if (payment == null) {
             return Acceptance.fromErrorCode("payment_unknown", "payment_id: register the payment first");
@@ -325,7 +325,7 @@ public final class FakeRefundClient implements RefundClient {
         }
     }
 
-    private void planOutcome(String key, Outcome outcome) {
+    private void planOrApplyOutcome(String key, Outcome outcome) {
         Refund refund = refunds.get(key);
         if (refund == null || refund.state() == State.READY) {
             plannedOutcomes.put(key, outcome);

@@ -60,11 +60,11 @@ enum FaultKind {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    boolean needsMs() {
+    boolean needsDuration() {
         return this == DELAY_BEFORE || this == DELAY_AFTER || this == RETURN;
     }
 
-    boolean allowsMs() {
-        return needsMs() || this == HIDE || this == PEND || this == FORGET_KEY;
+    boolean allowsDuration() {
+        return needsDuration() || this == HIDE || this == PEND || this == FORGET_KEY;
     }
 }

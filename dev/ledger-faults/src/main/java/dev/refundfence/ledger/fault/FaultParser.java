@@ -69,10 +69,10 @@ final class FaultParser {
     }
 
     private void checkOptions(FaultKind kind) {
-        checkAllowed("ms", spec.ms(), kind, kind.allowsMs());
+        checkAllowed("ms", spec.ms(), kind, kind.allowsDuration());
         checkAllowed("end", spec.end(), kind, kind == FaultKind.PEND);
         checkAllowed("by_minor", spec.byMinor(), kind, kind == FaultKind.WRONG_AMOUNT);
-        if (kind.needsMs() && spec.ms() == null) {
+        if (kind.needsDuration() && spec.ms() == null) {
             throw invalid("ms", "given: how many milliseconds");
         }
         checkRange("ms", spec.ms(), 0, MAX_MS);

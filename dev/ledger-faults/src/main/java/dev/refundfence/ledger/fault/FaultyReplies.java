@@ -77,7 +77,7 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
         }
         webhooks.awaitDeliveryIfWebhookFirst(answer.txId());
         inject(InjectionPoint.BEFORE_REFUND_REPLY, target, request);
-        return withWrongAmount(answer, InjectionPoint.REFUND_REPLY_BODY, target);
+        return applyWrongAmountFaults(answer, InjectionPoint.REFUND_REPLY_BODY, target);
     }
 
     private void scheduleLaterFaults(EntryResult answer, CurrentRefund refund, CandidateRequest target) {
@@ -88,14 +88,14 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
                 .filter(pending -> pending.spec.ms() != null);
         timedPending.ifPresent(pending -> delayedChanges.schedule(
                 pending.delayMillis(),
-                refund.refund(),
-                keeper -> keeper.finishPendingRefund(refund.refund(), pending.pendingOutcome())));
+                refund.key(),
+                keeper -> keeper.finishPendingRefund(refund.key(), pending.pendingOutcome())));
         plan.selectFaults(InjectionPoint.AFTER_EXECUTION, target).forEach(fault -> {
             switch (fault.kind) {
                 case RETURN ->
                     delayedChanges.schedule(
-                            fault.delayMillis(), refund.refund(), keeper -> keeper.returnRefund(refund.refund()));
-                case FORGET_KEY -> expiringKeys.expireAfter(refund.refund(), fault.spec.ms());
+                            fault.delayMillis(), refund.key(), keeper -> keeper.returnRefund(refund.key()));
+                case FORGET_KEY -> expiringKeys.expireAfter(refund.key(), fault.spec.ms());
                 default -> throw new IllegalStateException("not a fault of an executed refund: " + fault.kind);
             }
         });
@@ -107,14 +107,14 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
         }
         CandidateRequest target = new CandidateRequest(answer.txId(), answer.refTx(), true);
         inject(InjectionPoint.BEFORE_LOOK_UP_REPLY, target, request);
-        return withWrongAmount(answer, InjectionPoint.LOOK_UP_REPLY_BODY, target);
+        return applyWrongAmountFaults(answer, InjectionPoint.LOOK_UP_REPLY_BODY, target);
     }
 
     private Page injectIntoLookUp(Page page, HttpServletRequest request) {
         inject(InjectionPoint.BEFORE_LOOK_UP_REPLY, new CandidateRequest(null, debitInPath(request), true), request);
         List<EntryResult> items = page.items().stream()
                 .filter(item -> !plan.isHidden(item.txId()))
-                .map(item -> withWrongAmount(
+                .map(item -> applyWrongAmountFaults(
                         item, InjectionPoint.LOOK_UP_REPLY_BODY, new CandidateRequest(item.txId(), item.refTx(), true)))
                 .toList();
         return new Page(items, page.nextCursor());
@@ -139,7 +139,7 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
         });
     }
 
-    private EntryResult withWrongAmount(EntryResult answer, InjectionPoint point, CandidateRequest target) {
+    private EntryResult applyWrongAmountFaults(EntryResult answer, InjectionPoint point, CandidateRequest target) {
         // Only wrong_amount faults are injected into a reply's body. If several apply, their errors add up.
         long errorMinor = plan.selectFaults(point, target)
                 .mapToLong(Fault::amountErrorMinor)

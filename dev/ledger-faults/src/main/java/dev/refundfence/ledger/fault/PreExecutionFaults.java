@@ -77,7 +77,7 @@ class PreExecutionFaults implements Function<EntryRequest, RefundTiming> {
      *
      * @param pendingFault the fault that keeps the refund pending, if any
      */
-    record CurrentRefund(EntryKey refund, Optional<Fault> pendingFault) {
+    record CurrentRefund(EntryKey key, Optional<Fault> pendingFault) {
 
         private static final String ATTRIBUTE = CurrentRefund.class.getName();
 

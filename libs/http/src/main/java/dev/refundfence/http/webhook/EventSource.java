@@ -15,10 +15,10 @@ public interface EventSource {
     /** Marks the event as delivered, even if another relay has taken it since. */
     void markDelivered(DueEvent event);
 
-    /** Schedules a retry, unless the event was delivered or taken again since. */
+    /** Schedules a retry after {@code delay}, unless another relay has meanwhile taken or delivered the event. */
     void retryLater(DueEvent event, String error, Duration delay);
 
-    /** Stops retrying, unless the event was delivered or taken again since. */
+    /** Gives up on the event, unless another relay has meanwhile taken or delivered it. */
     void markDead(DueEvent event, String error);
 
     /** Whether an exception from one of these methods means only that the storage is temporarily unavailable. */

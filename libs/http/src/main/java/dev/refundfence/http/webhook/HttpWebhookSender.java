@@ -9,7 +9,7 @@ import java.net.http.HttpTimeoutException;
 import java.time.Clock;
 import java.time.Duration;
 
-/** Posts events. Redirects are not followed, so an event cannot reach another receiver. Thread-safe. */
+/** Posts webhook events over HTTP. Redirects are not followed, so an event cannot reach another receiver. Thread-safe. */
 public final class HttpWebhookSender implements WebhookSender {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);

@@ -29,7 +29,7 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
 
     /**
      * Sends at most one page of due events and waits for the results. Returns true if it tried any, since more may then be due. If the
-     * source is unavailable, logs that and returns false.
+     * events cannot be read, logs that and returns false.
      */
     public boolean deliverPage() {
         try {
@@ -95,7 +95,9 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
 
         private Backoff() {}
 
-        /** The delay before the next try: 5 s, doubling up to an hour. Empty if the event would then be older than {@link #MAX_RETRY_AGE}. */
+        /**
+         * The delay before the next try: 5 s, doubling up to an hour. Empty if the event's age would then exceed {@link #MAX_RETRY_AGE}.
+         */
         static Optional<Duration> nextDelay(int tries, Duration age) {
             Duration doubled = FIRST_DELAY.multipliedBy(1L << Math.min(tries - 1, MAX_DOUBLINGS));
             Duration delay = doubled.compareTo(MAX_DELAY) < 0 ? doubled : MAX_DELAY;

@@ -9,8 +9,8 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * Runs this instance's webhook senders ({@link Relay}), one thread per receiver, so a slow receiver delays no other. They start last and
- * stop first; stopping waits for deliveries in progress.
+ * Runs this instance's webhook senders ({@link Relay}), one thread per receiver, so a slow receiver delays no other. Spring starts them
+ * after all other beans and stops them first; stopping waits for deliveries in progress.
  */
 public final class Relays implements SmartLifecycle {
 
@@ -21,8 +21,8 @@ public final class Relays implements SmartLifecycle {
 
     private final List<Relay> relays;
     private final Consumer<Duration> deleteOlderThan;
-    private final CountDownLatch stopping = new CountDownLatch(1);
-    private volatile List<Thread> running = List.of();
+    private final CountDownLatch stopSignal = new CountDownLatch(1);
+    private volatile List<Thread> relayThreads = List.of();
 
     /** {@code deleteOlderThan} deletes old events of all receivers, delivered or not. */
     public Relays(List<Relay> relays, Consumer<Duration> deleteOlderThan) {
@@ -32,7 +32,7 @@ public final class Relays implements SmartLifecycle {
 
     @Override
     public void start() {
-        running = relays.stream()
+        relayThreads = relays.stream()
                 .map(relay -> Thread.ofVirtual().name("webhooks").start(() -> runUntilStopped(relay)))
                 .toList();
     }
@@ -46,7 +46,7 @@ public final class Relays implements SmartLifecycle {
 
     private boolean awaitStop(long millis) {
         try {
-            return stopping.await(millis, TimeUnit.MILLISECONDS);
+            return stopSignal.await(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             return true;
@@ -55,20 +55,20 @@ public final class Relays implements SmartLifecycle {
 
     @Override
     public void stop() {
-        stopping.countDown();
+        stopSignal.countDown();
         try {
-            for (Thread thread : running) {
+            for (Thread thread : relayThreads) {
                 thread.join();
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
-        running = List.of();
+        relayThreads = List.of();
     }
 
     @Override
     public boolean isRunning() {
-        return !running.isEmpty();
+        return !relayThreads.isEmpty();
     }
 
     @Scheduled(initialDelay = 1, fixedDelay = 60, timeUnit = TimeUnit.MINUTES)

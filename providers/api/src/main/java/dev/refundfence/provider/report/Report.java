@@ -50,13 +50,13 @@ public abstract class Report {
     protected void checkTotals(CsvRow row) {}
 
     /** Called after the last row. Throws if the file is certainly incomplete; returns why it may be, or null. */
-    protected @Nullable String checkComplete() {
+    protected @Nullable String incompletenessWarning() {
         return null;
     }
 
-    /** After {@link #readAll}: why the file may be incomplete or of another account; null if nothing suggests that. Throws like {@link #checkComplete}. */
+    /** After {@link #readAll}: why the file may be incomplete or of another account, or null. Throws if it is certainly incomplete. */
     public final @Nullable String warning() {
-        String incomplete = checkComplete();
+        String incomplete = incompletenessWarning();
         if (configuredAccount.isEmpty() || accountInFile.isEmpty() || accountInFile.equals(configuredAccount)) {
             return incomplete;
         }
@@ -70,7 +70,7 @@ public abstract class Report {
      * After {@link #readAll}: the number and type of skipped rows that may be refunds or chargebacks, such as {@code 2 'RefundNotCleared'};
      * null if none.
      */
-    public final @Nullable String skippedRows() {
+    public final @Nullable String skippedRowsSummary() {
         String types = skippedByType.entrySet().stream()
                 .map(type -> type.getValue() + " " + type.getKey())
                 .collect(Collectors.joining(", "));

@@ -16,9 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the cells of settlement files. Only the provider's own notation is accepted, with or without trailing zeros. A
- * comma is refused, because it may be a decimal or a thousands separator. An invalid value throws
- * {@link IllegalArgumentException}.
+ * Parses the cells of settlement files. Only the provider's own notation is accepted. An amount may lack trailing zeros, but a comma in it
+ * is refused, because it may be a decimal or a thousands separator. An invalid value throws {@link IllegalArgumentException}.
  */
 public final class ReportCells {
 
@@ -79,7 +78,7 @@ public final class ReportCells {
                     column,
                     "like " + BigDecimal.valueOf(1250).setScale(Money.decimals(currency)) + SPREADSHEET_ADVICE);
         }
-        return money(row, column, major.abs(), currency);
+        return toPositiveMoney(row, column, major.abs(), currency);
     }
 
     /** An amount in hundredths of the major unit, whatever the currency. */
@@ -87,7 +86,7 @@ public final class ReportCells {
         if (!DIGITS_ONLY.matcher(row.text(column)).matches()) {
             throw invalid(row, column, "digits only, like 1250 for 12.50" + SPREADSHEET_ADVICE);
         }
-        return money(row, column, new BigDecimal(row.text(column)).movePointLeft(2), currency(row, currencyColumn));
+        return toPositiveMoney(row, column, new BigDecimal(row.text(column)).movePointLeft(2), currency(row, currencyColumn));
     }
 
     /** A time like {@code 2026-12-23 09:26:31}, at {@code offset} unless it ends with its own. */
@@ -126,7 +125,7 @@ public final class ReportCells {
         return "'" + Truncate.text(text, MAX_QUOTED_LENGTH).replaceAll("\\p{Cntrl}", "?") + "'";
     }
 
-    private static Money money(CsvRow row, String column, BigDecimal major, String currency) {
+    private static Money toPositiveMoney(CsvRow row, String column, BigDecimal major, String currency) {
         BigDecimal minor = major.movePointRight(Money.decimals(currency));
         if (minor.signum() == 0 || minor.stripTrailingZeros().scale() > 0) {
             throw invalid(row, column, "a whole number of the smallest unit of " + currency + ", above zero");

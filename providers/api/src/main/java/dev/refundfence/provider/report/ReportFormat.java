@@ -35,7 +35,7 @@ public abstract class ReportFormat {
         return title;
     }
 
-    /** Whether a file with this first row, in lower case, is of this format. */
+    /** Whether a file with these column names, in lower case, is of this format. */
     public final boolean recognises(List<String> header) {
         return recogniser.test(header);
     }

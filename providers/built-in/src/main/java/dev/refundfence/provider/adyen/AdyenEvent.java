@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 record AdyenEvent(Json item) {
 
     /**
-     * A suffix for the id of a refund that Adyen has paid after reporting its failure. We treat a failure as final for
-     * its id, so the late payment needs another id.
+     * A suffix for the id of a refund that Adyen has paid after reporting its failure. We treat a failure as final for its id, so we record
+     * the late payout as another refund.
      */
     private static final String PAID_AFTER_FAILURE_SUFFIX = "again";
 
@@ -76,8 +76,8 @@ record AdyenEvent(Json item) {
     }
 
     /**
-     * Null unless the code is a known stage of a dispute. The field {@code disputeStatus} is more exact than the code,
-     * and overrides it unless the code means a loss.
+     * The status of the item's dispute; null unless the event code is a known stage of one. Adyen's field {@code disputeStatus} is more
+     * exact than the code, and overrides it unless the code means a loss.
      */
     private Dispute.@Nullable Status disputeStatus(String code) {
         Dispute.Status statusByCode = switch (code) {
@@ -151,8 +151,8 @@ record AdyenEvent(Json item) {
         if (refund == null) {
             return refundMessage(Status.UNKNOWN);
         }
-        ProviderEvent event = refund.toEvent(id(), excerptToStore());
-        return new Authentic(withReason(event, hintThatStopsRefunds(refund)));
+        ProviderEvent event = refund.toEvent(eventId(), excerptToStore());
+        return new Authentic(withReasonAndHint(event, hintThatStopsRefunds(refund)));
     }
 
     private static PaymentHint hintThatStopsRefunds(ParsedRefund refund) {
@@ -160,7 +160,7 @@ record AdyenEvent(Json item) {
         return new PaymentHint(List.of(refund.providerPaymentId()), new Money(0, amount.currency()));
     }
 
-    private ProviderEvent withReason(ProviderEvent event, @Nullable PaymentHint hint) {
+    private ProviderEvent withReasonAndHint(ProviderEvent event, @Nullable PaymentHint hint) {
         Reply reply = event.reply().withReason(item.string("reason"));
         return new ProviderEvent(
                 event.id(),
@@ -174,24 +174,23 @@ record AdyenEvent(Json item) {
         ParsedRefund refund = parseRefund(
                 item.string("pspReference") + (isPaidAfterFailure() ? PAID_AFTER_FAILURE_SUFFIX : ""), status);
         if (refund != null) {
-            // If our refund is refused as "already refunded", the payment may have a refund that we do not know, so
-            // tell the application.
-            // If somebody else's refund is refused, our own earlier refund is the likely cause.
+            // If our refund is refused as already refunded, disputed or too large, money may have left the payment unknown to us, so attach
+            // a hint. A refusal of somebody else's refund gets none, because our own earlier refund is its likely cause.
             PaymentHint earlierRefundHint = status == Status.FAILED
                             && providerKey() != null
-                            && refusal().saysAlreadyRefundedOrDisputed()
+                            && refusal().suggestsEarlierRefundOrDispute()
                     ? new PaymentHint(List.of(refund.providerPaymentId()), null)
                     : null;
             // The refund existed at the event's date, so that is the latest time at which it can have been created.
             ProviderEvent event =
-                    refund.toEvent(id(), excerptToStore(), status == Status.FAILED ? null : item.time("eventDate"));
-            return new Authentic(status == Status.SUCCEEDED ? event : withReason(event, earlierRefundHint));
+                    refund.toEvent(eventId(), excerptToStore(), status == Status.FAILED ? null : item.time("eventDate"));
+            return new Authentic(status == Status.SUCCEEDED ? event : withReasonAndHint(event, earlierRefundHint));
         }
         // The event has no valid amount, but the customer may have been paid. So pass it on as a refund of unknown
         // amount.
         return isPspReference(item.string("pspReference")) && isPspReference(item.string("originalReference"))
                 ? new Authentic(new ProviderEvent(
-                        id(),
+                        eventId(),
                         new ProviderEvent.RefundRef(providerKey(), item.string("pspReference")),
                         send -> new Unknown("unreadable_event"),
                         new Reply("unreadable_event", null, excerptToStore()),
@@ -205,7 +204,7 @@ record AdyenEvent(Json item) {
 
     /**
      * Reads REFUNDED_REVERSED: a paid refund has bounced back to the merchant. The event may have a {@code pspReference} of its own, so our
-     * idempotency key identifies the refund. If a database failover has lost that key, the payment's refunds are stopped.
+     * idempotency key identifies the refund. If we know no such refund, as after a database failover, the hint stops the payment's refunds.
      */
     private WebhookMessage reversalMessage() {
         ParsedRefund named = parseRefund(item.string("pspReference"), Status.FAILED);
@@ -213,9 +212,9 @@ record AdyenEvent(Json item) {
             // Without our idempotency key we cannot tell which refund has come back, or whether all of it has.
             return reversibleFailureMessage();
         }
-        ProviderEvent event = named.toEvent(id(), excerptToStore());
+        ProviderEvent event = named.toEvent(eventId(), excerptToStore());
         return new Authentic(new ProviderEvent(
-                id(),
+                eventId(),
                 event.refundRef(),
                 send -> {
                     String ours = send.providerRefundId();
@@ -288,9 +287,9 @@ record AdyenEvent(Json item) {
 
     /**
      * Adyen's events have no id, so we build one to detect duplicates. It includes the date, because a refund can fail and be paid more
-     * than once. A redelivery with a new date does no harm.
+     * than once. A redelivery with a new date is then stored twice, which does no harm.
      */
-    private String id() {
+    private String eventId() {
         return Stream.of("eventCode", "pspReference", "success", "eventDate")
                         .map(item::scalar)
                         .collect(Collectors.joining("/"))

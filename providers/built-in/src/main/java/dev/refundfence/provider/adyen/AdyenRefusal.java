@@ -49,7 +49,7 @@ enum AdyenRefusal {
         return reviewReason;
     }
 
-    boolean saysAlreadyRefundedOrDisputed() {
+    boolean suggestsEarlierRefundOrDispute() {
         return this == CHARGE_DISPUTED || this == CHARGE_ALREADY_REFUNDED || this == AMOUNT_TOO_LARGE;
     }
 }

@@ -89,7 +89,7 @@ public final class AdyenReport extends Report {
     }
 
     @Override
-    protected @Nullable String checkComplete() {
+    protected @Nullable String incompletenessWarning() {
         return hasSeenClosingRow
                 ? null
                 : "it may be cut off: no row of the type MerchantPayout or Balancetransfer follows its last refund";
@@ -107,7 +107,7 @@ public final class AdyenReport extends Report {
                 ReportCells.decimalAmount(row, amount, "gross currency"),
                 status,
                 ReportCells.ids(row, "psp reference"),
-                // The row's id, which tells two rows of one dispute apart: a settlement batch can have both its first
+                // The booking id, which tells two rows of one dispute apart: a settlement batch can have both its first
                 // and its second chargeback.
                 row.text("type").equalsIgnoreCase("secondchargeback") ? "second " + batch : batch,
                 false,

@@ -78,16 +78,16 @@ final class AdyenWebhooks implements WebhookReader {
                             "it has no notificationItems: in Adyen's Customer Area, choose a Standard webhook");
         }
         List<WebhookMessage> messages = wrappers.stream()
-                .map(wrapper -> verifyItem(wrapper.object("NotificationRequestItem"), webhook.scalar("live")))
+                .map(wrapper -> parseAndVerifyItem(wrapper.object("NotificationRequestItem"), webhook.scalar("live")))
                 .toList();
         return messages.stream().filter(Forged.class::isInstance).findFirst().orElseGet(() -> new Batch(messages));
     }
 
     /**
-     * Checks an item's signature. An item that we ignore anyway is acknowledged even with a bad signature, because
+     * Parses an item and checks its signature. An item that we ignore anyway is acknowledged even with a bad signature, because
      * Adyen holds all later events back while one is rejected.
      */
-    private WebhookMessage verifyItem(Json item, String mode) {
+    private WebhookMessage parseAndVerifyItem(Json item, String mode) {
         WebhookMessage message = parseItem(item, mode);
         if (isSigned(item)) {
             return message;

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * ECPay's adapter, for the card calls of its all-in-one API. It only refunds, and never voids or captures. Thread-safe. A refund names a
- * payment by its two order numbers, and a query by {@code gwsr}, ECPay's name for the card authorisation's number.
+ * ECPay's adapter, for the card calls of its all-in-one API. It only refunds, and never voids or captures. Thread-safe. A refund names its
+ * payment by {@code MerchantTradeNo} and {@code TradeNo}; a query names it by {@code gwsr}, the card authorisation's number.
  */
 final class EcPayGateway extends HttpGateway {
 
@@ -66,7 +66,7 @@ final class EcPayGateway extends HttpGateway {
         String stored = storedRequest(send);
         EcPayTrade trade = EcPayTrade.of(send.providerPaymentId());
         return EcPayReplies.sendResult(
-                settings.get("merchant-id"), trade, post("/CreditDetail/DoAction", EcPayForm.parse(stored)));
+                settings.get("merchant-id"), trade, postSignedForm("/CreditDetail/DoAction", EcPayForm.parse(stored)));
     }
 
     @Override
@@ -80,7 +80,7 @@ final class EcPayGateway extends HttpGateway {
                 "CreditRefundId", trade.gwsr(),
                 "CreditAmount", Long.toString(WholeDollars.toDollars(registered)),
                 "CreditCheckCode", settings.get("credit-check-code"));
-        PaymentRead read = EcPayReplies.paymentQueryResult(trade, post("/CreditDetail/QueryTrade/V2", fields));
+        PaymentRead read = EcPayReplies.paymentQueryResult(trade, postSignedForm("/CreditDetail/QueryTrade/V2", fields));
         if (!(read instanceof PaymentRead.Described shown) || tradesWithVerifiedGwsr.contains(trade)) {
             return new PaymentResult(read);
         }
@@ -110,8 +110,8 @@ final class EcPayGateway extends HttpGateway {
         Map<String, String> fields = Map.of(
                 "MerchantTradeNo", trade.merchantTradeNo(),
                 "TimeStamp", Long.toString(Instant.now().getEpochSecond()));
-        String record = EcPayReplies.verifiedOrderText(settings, post("/Cashier/QueryTradeInfo/V5", fields));
-        String inRecord = EcPayOrder.authorisationNumberIn(settings.get("merchant-id"), trade, registered, record);
+        String record = EcPayReplies.verifiedOrderText(settings, postSignedForm("/Cashier/QueryTradeInfo/V5", fields));
+        String inRecord = EcPayOrder.validateAndExtractGwsr(settings.get("merchant-id"), trade, registered, record);
         String gwsr = inRecord.isEmpty() ? queryAuthorisationNumber(trade) : inRecord;
         if (gwsr.isEmpty()) {
             return false;
@@ -140,7 +140,7 @@ final class EcPayGateway extends HttpGateway {
                         PaymentReadException.requireOkBody(result, EcPayReplies::notSentIfLockedOut));
     }
 
-    private HttpResult post(String path, Map<String, String> fields) {
+    private HttpResult postSignedForm(String path, Map<String, String> fields) {
         Map<String, String> all = new HashMap<>(fields);
         all.put("MerchantID", settings.get("merchant-id"));
         String body = EcPayForm.format(all) + "&CheckMacValue="

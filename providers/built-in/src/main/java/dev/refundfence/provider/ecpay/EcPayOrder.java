@@ -28,7 +28,7 @@ final class EcPayOrder {
      * The gwsr in {@code signed}, which is ECPay's record of the order as form text, sorted by field name. Empty unless the order was made
      * with {@code NeedExtraPaidInfo=Y}. Throws if the record contradicts the numbers or the amount that our caller registered.
      */
-    static String authorisationNumberIn(String merchantId, EcPayTrade trade, Money registered, String signed)
+    static String validateAndExtractGwsr(String merchantId, EcPayTrade trade, Money registered, String signed)
             throws PaymentReadException {
         // ECPay does not encode ItemName and the CustomFields, so a customer could forge a field by writing "&gwsr=1"
         // into them. The fields are sorted by name, so we take gwsr only from before the last ItemName, and the other

@@ -100,7 +100,7 @@ final class EcPayPayment {
                 new RefundedTotal(capture, refunded, refunds.stream().anyMatch(Row::isPending), Map.of(), evidence));
     }
 
-    private static List<Row> parseRows(Json payment, boolean negative) throws PaymentReadException {
+    private static List<Row> parseRows(Json payment, boolean wantsRefunds) throws PaymentReadException {
         List<Row> rows = new ArrayList<>();
         if (!payment.has("close_data")) {
             return rows;
@@ -111,7 +111,7 @@ final class EcPayPayment {
             Money amount = requireField(WholeDollars.parse(isNegative ? dollars.substring(1) : dollars));
             State state = parseState(row.string("status"));
             requireReadable(state != State.AUTHORISED);
-            if (isNegative == negative && amount.minor() > 0) {
+            if (isNegative == wantsRefunds && amount.minor() > 0) {
                 rows.add(new Row(row.string("status"), state, amount.minor()));
             }
         }

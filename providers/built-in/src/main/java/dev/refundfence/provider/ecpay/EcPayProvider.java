@@ -27,7 +27,7 @@ public final class EcPayProvider extends BuiltInProvider {
     private static final String STAGING_HOST = "payment-stage.ecpay.com.tw";
 
     // Capabilities must be set first: the contract rejects LookupWay.DIFFERENCE (finding a refund by the rise of the
-    // payment's refunded amount) unless the capabilities already say that payments are queried.
+    // payment's refunded amount) unless readsPayment is already set.
     private static final ProviderContract CONTRACT = ProviderContract.NO_GUARANTEES
             .with(new Capabilities(false, true, WholeDollars.EXPONENTS, true))
             .with(new LookupPromise(List.of(LookupWay.DIFFERENCE), Duration.ofMinutes(10), 3, Duration.ofHours(1), 3))

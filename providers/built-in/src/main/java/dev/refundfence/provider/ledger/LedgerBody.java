@@ -102,14 +102,14 @@ record LedgerBody(Json json, String text) {
     }
 
     Reply toReply(int httpStatus, @Nullable PaymentHint hint) {
-        return replyWith("http_" + httpStatus, hint);
+        return replyWithDefaultStatus("http_" + httpStatus, hint);
     }
 
     Reply toWebhookReply() {
-        return replyWith("unreadable_event", null);
+        return replyWithDefaultStatus("unreadable_event", null);
     }
 
-    private Reply replyWith(String defaultStatus, @Nullable PaymentHint hint) {
+    private Reply replyWithDefaultStatus(String defaultStatus, @Nullable PaymentHint hint) {
         String status = string("status").isEmpty() ? defaultStatus : string("status");
         return new Reply(
                 Truncate.code(status),

@@ -25,12 +25,12 @@ public final class LedgerContract {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
 
     // The ledger never forgets an idempotency key. KeyPromise needs a duration, so ten years stand for "for ever".
-    private static final Duration KEPT_FOR_EVER = Duration.ofDays(3650);
+    private static final Duration KEY_LIFE = Duration.ofDays(3650);
 
     // The ledger stores its reply to each refund, refusals included, and replays it to a request with the same key and
     // body.
     private static final KeyPromise KEY_PROMISE = new KeyPromise(
-            Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, KEPT_FOR_EVER, Resend.REPLAYS_EVERY_ANSWER);
+            Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, KEY_LIFE, Resend.REPLAYS_EVERY_ANSWER);
 
     // Our idempotency key is also the refund's id at the ledger, so a look-up is one request. The ledger reads its
     // primary database, so one "not found" is enough. Refunds that we did not send are found by their id, or by listing
@@ -42,8 +42,7 @@ public final class LedgerContract {
             Duration.ZERO,
             1);
 
-    // How long after sending a request may still execute. Normally that takes seconds, but a suspended ledger process
-    // may resume.
+    // How long after we sent it the ledger may still execute a request. Normally seconds, but a suspended process may resume later.
     private static final Duration MAX_IN_FLIGHT = Duration.ofMinutes(10);
 
     // The delays between look-ups of a pending refund. It usually finishes within seconds, so the first delays are

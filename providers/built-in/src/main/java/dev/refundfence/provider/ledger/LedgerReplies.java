@@ -104,7 +104,7 @@ final class LedgerReplies {
         if (!entry.op().equals("REFUND") || !LedgerGateway.isTxId(entry.txId())) {
             return null;
         }
-        ReportedRefund.Status status = status(entry);
+        ReportedRefund.Status status = refundStatus(entry);
         long minor = status == ReportedRefund.Status.SUCCEEDED ? entry.refundedMinor() : entry.amountMinor();
         String payment = entry.accountId() + "/" + entry.debitId();
         return new ReportedRefund(
@@ -115,7 +115,7 @@ final class LedgerReplies {
                 createdNoLaterThan);
     }
 
-    private static ReportedRefund.Status status(LedgerEntry entry) {
+    private static ReportedRefund.Status refundStatus(LedgerEntry entry) {
         return switch (entry.status()) {
             case "OK" -> entry.refundedMinor() == 0 ? ReportedRefund.Status.FAILED : ReportedRefund.Status.SUCCEEDED;
             case "PENDING" -> ReportedRefund.Status.PENDING;
@@ -139,7 +139,7 @@ final class LedgerReplies {
                 LedgerEntry entry = body.entry();
                 yield entry != null && entry.txId().equals(id) && !entry.op().equals("REFUND")
                         ? new ProviderResult(new NotFound("as a refund"), null)
-                        : ProviderResult.found(id, toProviderEvent(id, body));
+                        : ProviderResult.fromFoundRefund(id, toProviderEvent(id, body));
             }
             case 429 -> new ProviderResult(new NotSent("rate_limited", reply.retryAfter()), null);
             default ->
@@ -213,7 +213,7 @@ final class LedgerReplies {
         return switch (reply.status()) {
             case 200, 201, 202 -> entryOutcome(body);
             case 401, 403, 429 -> authOrRateLimitOutcome(reply, body);
-            case 404 -> notFoundOutcome(body);
+            case 404 -> http404Outcome(body);
             case 422 -> invalidRequestOutcome(body);
             default -> unknownOutcome(reply.status(), body);
         };
@@ -233,7 +233,7 @@ final class LedgerReplies {
     }
 
     /** A look-up's 404 means "no such refund" only with the ledger's code {@code not_found}; any other 404 may come from a proxy. */
-    private ProviderOutcome notFoundOutcome(LedgerBody body) {
+    private ProviderOutcome http404Outcome(LedgerBody body) {
         boolean isFromLedger =
                 action == NextAction.RECONCILE && body.errorCode().equals("not_found");
         return isFromLedger ? new NotFound("by our key") : unknownOutcome(404, body);
@@ -252,7 +252,7 @@ final class LedgerReplies {
         if (!entry.op().equals("REFUND")) {
             return new Mismatch("op " + Truncate.code(entry.op()));
         }
-        ReportedRefund.Status status = status(entry);
+        ReportedRefund.Status status = refundStatus(entry);
         boolean isOk = entry.status().equals("OK");
         String code = isOk ? "nothing_to_refund" : entry.status().toLowerCase(Locale.ROOT);
         ProviderOutcome outcome = entry.toParsedRefund(

@@ -31,7 +31,7 @@ final class LinePayReplies {
         return TRANSACTION_ID.matcher(text).matches();
     }
 
-    /** Empty if the body has no return code. */
+    /** The body's four-digit {@code returnCode}; empty if it is missing or malformed. */
     static String returnCode(Json body) {
         String code = body.scalar("returnCode");
         return CODE.matcher(code).matches() ? code : "";

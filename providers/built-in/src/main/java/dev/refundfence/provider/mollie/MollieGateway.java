@@ -40,7 +40,7 @@ final class MollieGateway extends HttpGateway {
 
     private static final int MAX_DESCRIPTION_LENGTH = 255;
 
-    /** The metadata may have 1 kB, and Mollie may store a character as an escape of six bytes. */
+    /** The order number goes into a refund's metadata, which Mollie limits to 1 kB, and one character may be escaped as six bytes. */
     private static final int MAX_ORDER_NUMBER_LENGTH = 128;
 
     MollieGateway(ProviderSettings settings) {
@@ -114,7 +114,7 @@ final class MollieGateway extends HttpGateway {
     @Override
     public ProviderResult find(String providerRefundId) {
         return MollieRefund.ID_PATTERN.matcher(providerRefundId).matches()
-                ? MollieReplies.findResult(providerRefundId, get("/v2/refunds?limit=1&from=" + providerRefundId))
+                ? MollieReplies.findInAccountResult(providerRefundId, get("/v2/refunds?limit=1&from=" + providerRefundId))
                 : new ProviderResult(new NotFound("no id of Mollie's"), null);
     }
 
@@ -154,7 +154,7 @@ final class MollieGateway extends HttpGateway {
             boolean wasChargedBack = chargedBack > 0;
             total = new PaymentHint(List.of(query.providerPaymentId()), wasChargedBack ? null : refunded);
             if (wasChargedBack || payment.has("_links", "chargebacks") || query.key() == null) {
-                listChargebacks(path, disputes);
+                fetchChargebacksInto(path, disputes);
                 long listed = disputes.stream()
                         .filter(dispute -> dispute.status() == Dispute.Status.LOST)
                         .mapToLong(dispute -> Objects.requireNonNullElse(dispute.amount(), captured)
@@ -164,17 +164,17 @@ final class MollieGateway extends HttpGateway {
             }
             total = new PaymentHint(List.of(query.providerPaymentId()), refunded);
             // The refunds are listed even if amountRefunded is zero, because that total may leave out a queued refund.
-            boolean complete = listRefunds(path, refunds);
+            boolean complete = fetchRefundsInto(path, refunds);
             if (refunded.minor() > 0) {
                 // Read the refunded total again, because the list may lag: if it lacks an older refund but has a new
                 // one of the same amount, it still matches the first total, and only the later total shows the gap.
-                Money later = amountOrZero(fetch(path), "amountRefunded", captured);
+                Money later = amountOrZero(fetchJson(path), "amountRefunded", captured);
                 refunded = later.minor() > refunded.minor() ? later : refunded;
                 total = new PaymentHint(List.of(query.providerPaymentId()), refunded);
             }
             RefundCoverage listCoverage = RefundCoverage.assess(query, refunds, refunded.minor());
-            // A query without an idempotency key may precede a bank transfer to the customer. Mollie itself refuses a
-            // refund that exceeds amountRemaining, but only this check stops such a transfer.
+            // Without an idempotency key, the caller may be about to pay the customer by manual bank transfer. Mollie refuses a refund
+            // above the payment's amountRemaining, but cannot refuse a transfer, so we check that limit here.
             boolean stopsTransfer = query.key() == null
                     && isRemainingUnexpectedlyLow(
                             payment, query.amount(), captured.minor() - refunded.minor() - chargedBack);
@@ -222,8 +222,8 @@ final class MollieGateway extends HttpGateway {
                 : new Money(0, captured.currency());
     }
 
-    private void listChargebacks(String payment, List<Dispute> disputes) throws PaymentReadException {
-        Json page = fetch(payment + "/chargebacks" + MAX_PAGE_SIZE_QUERY);
+    private void fetchChargebacksInto(String paymentPath, List<Dispute> disputes) throws PaymentReadException {
+        Json page = fetchJson(paymentPath + "/chargebacks" + MAX_PAGE_SIZE_QUERY);
         for (Json item : requireField(page.items("_embedded", "chargebacks"))) {
             disputes.add(requireField(MollieRefund.parseChargeback(item, null)));
         }
@@ -231,10 +231,10 @@ final class MollieGateway extends HttpGateway {
     }
 
     /** Adds the payment's refunds to {@code refunds}, and returns whether the list was read to its end. */
-    private boolean listRefunds(String payment, List<ProviderEvent> refunds) throws PaymentReadException {
+    private boolean fetchRefundsInto(String paymentPath, List<ProviderEvent> refunds) throws PaymentReadException {
         Optional<String> from = Optional.empty();
         for (int pages = 0; pages < contract().lookup().maxRequests(); pages++) {
-            Json page = fetch(refundsPagePath(payment, from));
+            Json page = fetchJson(refundsPagePath(paymentPath, from));
             requireField(MollieRefund.parsePage(page)).forEach(refund -> refunds.add(refund.toEvent()));
             if (MollieRefund.isLastPage(page)) {
                 return true;
@@ -250,18 +250,18 @@ final class MollieGateway extends HttpGateway {
         return "/v2/payments/" + id;
     }
 
-    private static String refundsPagePath(String payment, Optional<String> from) {
-        return payment + "/refunds" + MAX_PAGE_SIZE_QUERY
+    private static String refundsPagePath(String paymentPath, Optional<String> from) {
+        return paymentPath + "/refunds" + MAX_PAGE_SIZE_QUERY
                 + from.map(id -> "&from=" + id).orElse("");
     }
 
     private Json fetchPayment(String id) throws PaymentReadException {
-        Json payment = fetch(paymentPath(id));
+        Json payment = fetchJson(paymentPath(id));
         requireReadable(payment.string("id").equals(id));
         return payment;
     }
 
-    private Json fetch(String path) throws PaymentReadException {
+    private Json fetchJson(String path) throws PaymentReadException {
         return Json.parse(PaymentReadException.requireOkBody(get(path), MollieReplies::readFailure));
     }
 

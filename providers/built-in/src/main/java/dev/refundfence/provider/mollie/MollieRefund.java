@@ -35,7 +35,7 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
 
     static final Pattern PAYMENT_ID = Pattern.compile("tr_[A-Za-z0-9_]{1,250}");
 
-    /** Null unless it is a refund with an id, a payment and an exact amount. */
+    /** Parses Mollie's refund object; null unless it has a valid refund id, a valid payment id and an exact amount. */
     static @Nullable MollieRefund parse(Json json) {
         Money amount = amount(json, "amount");
         if (amount == null
@@ -94,12 +94,12 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
         return from.find() ? Optional.of(from.group(1)) : Optional.empty();
     }
 
-    /** Null if the field is no exact amount. */
+    /** The money in that field; null if it is missing or invalid, as with an unknown currency or a fraction of a minor unit. */
     static @Nullable Money amount(Json json, String field) {
         return json.object(field).money("value", "currency");
     }
 
-    /** Parses a chargeback; null if it is unreadable. Mollie has no open state for one: it is lost until it is reversed. */
+    /** Parses a chargeback; null if it is unreadable. Mollie has no open state: it counts as LOST until reversed, then as WON. */
     static @Nullable Dispute parseChargeback(Json json, @Nullable Instant reportedAt) {
         Money amount = amount(json, "amount");
         return json.string("id").matches("chb_[A-Za-z0-9_]{1,250}")

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class MollieReplies {
 
     /** Mollie refuses a second refund of one amount and payment for this long, even under another idempotency key. */
-    private static final Duration DUPLICATE_WINDOW = Duration.ofHours(1);
+    private static final Duration EQUAL_REFUND_BLOCKED_FOR = Duration.ofHours(1);
 
     private static final Pattern DUPLICATE_MESSAGE = Pattern.compile("(?i)duplicate refund");
     private static final Pattern REFUNDED_OR_CHARGED_BACK =
@@ -49,7 +49,7 @@ final class MollieReplies {
                                     new NotSent(
                                             StopReason.ASKED_TO_WAIT,
                                             "Mollie takes an equal refund of one payment only after an hour",
-                                            DUPLICATE_WINDOW),
+                                            EQUAL_REFUND_BLOCKED_FOR),
                                     reply,
                                     null)
                             : lookUpResult(send, reply);
@@ -84,14 +84,14 @@ final class MollieReplies {
                     ? MollieRefund.parse(Json.parse(reply.body()))
                     : null;
             return refund == null
-                    ? rejectedOrUnknownResult(reply)
+                    ? notSentOrUnknownResult(reply)
                     : refund.parsed().toResult(send, refund.evidence());
         });
     }
 
     /**
-     * A 404 gives {@code NotFound}, and does not fail the refund. Mollie used to answer 404 for a cancelled refund, but it also does if the
-     * API key is of another website profile.
+     * A 404 gives {@code NotFound}, and does not fail the refund. It may mean that the refund was cancelled, as it used to at Mollie, but
+     * also that our API key is of another website profile.
      */
     static ProviderResult lookUpByIdResult(SendRequest send, HttpResult http) {
         return http instanceof Replied reply && mollieErrorStatus(reply) == 404
@@ -100,12 +100,12 @@ final class MollieReplies {
     }
 
     /** Interprets a page of the account's refunds that was requested to begin with this id. */
-    static ProviderResult findResult(String id, HttpResult http) {
+    static ProviderResult findInAccountResult(String id, HttpResult http) {
         return ProviderResult.fromHttp(http, reply -> {
             List<MollieRefund> page = reply.status() == 200 ? MollieRefund.parsePage(Json.parse(reply.body())) : null;
             return page == null || page.isEmpty()
-                    ? rejectedOrUnknownResult(reply)
-                    : ProviderResult.found(id, page.getFirst().toEvent());
+                    ? notSentOrUnknownResult(reply)
+                    : ProviderResult.fromFoundRefund(id, page.getFirst().toEvent());
         });
     }
 
@@ -113,11 +113,11 @@ final class MollieReplies {
         return ProviderResult.fromHttp(http, reply -> {
             MollieRefund refund = reply.status() == 200 ? MollieRefund.parse(Json.parse(reply.body())) : null;
             if (refund != null) {
-                return ProviderResult.found(id, refund.toEvent());
+                return ProviderResult.fromFoundRefund(id, refund.toEvent());
             }
             return mollieErrorStatus(reply) == 404
                     ? errorResult(new NotFound("in its payment"), reply, null)
-                    : rejectedOrUnknownResult(reply);
+                    : notSentOrUnknownResult(reply);
         });
     }
 
@@ -147,7 +147,7 @@ final class MollieReplies {
                 : rejectionBeforeProcessing(reply);
     }
 
-    private static ProviderResult rejectedOrUnknownResult(Replied reply) {
+    private static ProviderResult notSentOrUnknownResult(Replied reply) {
         NotSent rejection = rejectionBeforeProcessing(reply);
         String why = reply.status() < 300 ? "unreadable_answer" : "http_" + reply.status();
         return errorResult(rejection == null ? new Unknown(why) : rejection, reply, null);

@@ -49,14 +49,14 @@ final class MollieWebhooks implements WebhookReader {
         if (signatures.isEmpty()) {
             return new Forged("it has no X-Mollie-Signature header: let every proxy pass that header on");
         }
-        // While a secret is rotated the header comes twice, and a proxy may join the two.
+        // While a secret is rotated, Mollie sends the signature header twice, and a proxy may join the two values with a comma.
         boolean signed = signatures.stream()
                 .flatMap(header -> Stream.of(header.split(",", 3)))
                 .limit(4)
                 .anyMatch(signature -> Hmac.matches(
                         secrets, body, mac -> "sha256=" + HexFormat.of().formatHex(mac), signature.strip()));
         return signed
-                ? read(text)
+                ? parseEvent(text)
                 : new Forged("its signature matches none of webhook-secrets: set that to the webhook's secret");
     }
 
@@ -66,7 +66,7 @@ final class MollieWebhooks implements WebhookReader {
         return "";
     }
 
-    private WebhookMessage read(String text) {
+    private WebhookMessage parseEvent(String text) {
         Json event = Json.parse(text);
         String id = event.string("id").isEmpty() ? Sha256.hex(text) : event.string("id");
         Json entity = event.object("_embedded", "entity");

@@ -37,18 +37,18 @@ final class NewebPayKeys {
 
     /** The signature of a query for a payment, sent as its field {@code CheckValue}. */
     String querySignature(NewebPayTrade trade, long dollars) {
-        return digest("IV=%s&Amt=%s&MerchantID=%s&MerchantOrderNo=%s&Key=%s"
+        return upperCaseSha256("IV=%s&Amt=%s&MerchantID=%s&MerchantOrderNo=%s&Key=%s"
                 .formatted(iv, dollars, trade.merchantId(), trade.orderNo(), key));
     }
 
     /** Verifies a reply's signature, {@code CheckCode}. It signs the payment's ids and amount, but not its status or refundable balance. */
     boolean isValidCheckCode(String given, NewebPayTrade trade, long dollars) {
-        String expected = digest("HashIV=%s&Amt=%s&MerchantID=%s&MerchantOrderNo=%s&TradeNo=%s&HashKey=%s"
+        String expected = upperCaseSha256("HashIV=%s&Amt=%s&MerchantID=%s&MerchantOrderNo=%s&TradeNo=%s&HashKey=%s"
                 .formatted(iv, dollars, trade.merchantId(), trade.orderNo(), trade.tradeNo(), key));
         return MessageDigest.isEqual(bytes(expected), bytes(given));
     }
 
-    private static String digest(String text) {
+    private static String upperCaseSha256(String text) {
         return Sha256.hex(text).toUpperCase(Locale.ROOT);
     }
 

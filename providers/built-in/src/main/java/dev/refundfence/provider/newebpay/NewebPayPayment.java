@@ -24,16 +24,16 @@ final class NewebPayPayment {
     private static final String PAYMENT_TYPE_CARD = "CREDIT";
     private static final String STATUS_PAID = "1";
     private static final String STATUS_REFUNDED = "6";
-    private static final Set<String> UNPAID_FAILED_OR_VOIDED = Set.of("0", "2", "3");
+    private static final Set<String> UNPAID_FAILED_OR_VOIDED_STATUSES = Set.of("0", "2", "3");
 
     private enum Progress {
         NONE,
-        ON_ITS_WAY,
+        IN_PROGRESS,
         DONE
     }
 
     private static final Map<String, Progress> PROGRESS_BY_CODE =
-            Map.of("0", Progress.NONE, "1", Progress.ON_ITS_WAY, "2", Progress.ON_ITS_WAY, "3", Progress.DONE);
+            Map.of("0", Progress.NONE, "1", Progress.IN_PROGRESS, "2", Progress.IN_PROGRESS, "3", Progress.DONE);
 
     private NewebPayPayment() {}
 
@@ -51,7 +51,7 @@ final class NewebPayPayment {
         }
         String evidence =
                 result.extract("TradeNo", "Amt", "TradeStatus", "CloseStatus", "CloseAmt", "BackStatus", "BackBalance");
-        if (UNPAID_FAILED_OR_VOIDED.contains(result.scalar("TradeStatus"))) {
+        if (UNPAID_FAILED_OR_VOIDED_STATUSES.contains(result.scalar("TradeStatus"))) {
             return new PaymentRead.Described(amount, new RefundedTotal(Capture.ENDED, 0, false, Map.of(), evidence));
         }
         requireReadable(type.equals(PAYMENT_TYPE_CARD));
@@ -80,7 +80,7 @@ final class NewebPayPayment {
         // During a refund both are accepted, because we do not know when NewebPay lowers BackBalance.
         boolean agrees = switch (refunding) {
             case NONE -> refunded == 0;
-            case ON_ITS_WAY -> refunded >= 0;
+            case IN_PROGRESS -> refunded >= 0;
             case DONE -> refunded > 0;
         };
         if (!agrees) {
@@ -88,7 +88,7 @@ final class NewebPayPayment {
                     "NewebPay shows %s as left of %s, which does not fit BackStatus %s"
                             .formatted(left, amount, result.scalar("BackStatus")));
         }
-        return new RefundedTotal(capture, refunded, refunding == Progress.ON_ITS_WAY, Map.of(), evidence);
+        return new RefundedTotal(capture, refunded, refunding == Progress.IN_PROGRESS, Map.of(), evidence);
     }
 
     private static PaymentReadException unsupportedPaymentError(String why) {

@@ -63,7 +63,7 @@ final class NewebPayReplies {
             requireReadable(CODE.matcher(code).matches());
             return code.equals(SUCCESS)
                     ? NewebPayPayment.parse(trade, keys, body.object("Result"))
-                    : new PaymentRead.NoAnswer(refusalOfQuery(code));
+                    : new PaymentRead.NoAnswer(queryFailure(code));
         } catch (PaymentReadException unread) {
             return new PaymentRead.NoAnswer(unread.notSent());
         }
@@ -85,9 +85,9 @@ final class NewebPayReplies {
     // The code TRA10045 maps to Unknown on purpose: NewebPay uses it both for a refund that is under way, perhaps the
     // one that we sent, and for a refund that has failed.
     private static ProviderOutcome sendErrorOutcome(String code) {
-        NotSent ofAccount = refusalOfAccount(code);
-        if (ofAccount != null) {
-            return ofAccount;
+        NotSent accountFailure = credentialsOrLockOutFailure(code);
+        if (accountFailure != null) {
+            return accountFailure;
         }
         return switch (code) {
             case "TRA10021", "TRA20002", "TRA10029", "TRA10050", "TRA10058", "TRA10675" -> new Declined(code);
@@ -111,10 +111,10 @@ final class NewebPayReplies {
         };
     }
 
-    private static NotSent refusalOfQuery(String code) {
-        NotSent ofAccount = refusalOfAccount(code);
-        if (ofAccount != null) {
-            return ofAccount;
+    private static NotSent queryFailure(String code) {
+        NotSent accountFailure = credentialsOrLockOutFailure(code);
+        if (accountFailure != null) {
+            return accountFailure;
         }
         return switch (code) {
             case "TRA10021", "TRA20002", "TRA10050" ->
@@ -127,7 +127,7 @@ final class NewebPayReplies {
         };
     }
 
-    private static @Nullable NotSent refusalOfAccount(String code) {
+    private static @Nullable NotSent credentialsOrLockOutFailure(String code) {
         return switch (code) {
             case "TRA10008", "TRA10054" -> new NotSent(StopReason.CREDENTIALS_REFUSED);
             case "TRA10702" -> lockedOut("refunds", code, Duration.ofHours(1));

@@ -28,8 +28,8 @@ final class PayPalApi {
     private final SingleAttemptHttpClient http;
     private final AtomicReference<@Nullable Token> token = new AtomicReference<>();
 
-    /** {@code renewAt} is a value of {@link System#nanoTime}. */
-    private record Token(String value, long renewAt) {}
+    /** {@code renewAtNanos} is a value of {@link System#nanoTime}. */
+    private record Token(String value, long renewAtNanos) {}
 
     PayPalApi(ProviderSettings settings, SingleAttemptHttpClient http) {
         this.settings = settings;
@@ -38,32 +38,32 @@ final class PayPalApi {
 
     /** Makes a GET request, after renewing the token if that is due. If the renewal fails, returns that failure. */
     HttpResult get(String path) {
-        HttpResult failure = renewIfDue();
-        return failure == null ? exchange(settings.request(path), "GET", "") : failure;
+        HttpResult failure = renewTokenIfDue();
+        return failure == null ? exchangeWithToken(settings.request(path), "GET", "") : failure;
     }
 
     /**
-     * Posts a refund. That must not be delayed by fetching a token, so it uses the one from the preceding GET of the payment. Without a
-     * token, the refund is not sent, and a token is fetched for the next try.
+     * Posts a refund with the cached access token, which the preceding GET of the payment has renewed, so that no token request delays it.
+     * Without a token, the refund is not sent, and a token is fetched for the next try.
      */
     HttpResult post(HttpRequest.Builder request, String body) {
         if (token.get() != null) {
-            return exchange(request, "POST", body);
+            return exchangeWithToken(request, "POST", body);
         }
-        return renewIfDue() instanceof HttpResult.NeverSent unreachable
+        return renewTokenIfDue() instanceof HttpResult.NeverSent unreachable
                 ? unreachable
                 : new HttpResult.NeverSent("no_access_token");
     }
 
     /**
-     * Returns null if there is a usable token afterwards, and else the failure. Concurrent threads each fetch a token,
-     * which PayPal allows, so that none waits for another.
+     * Fetches an access token if there is none or it is due for renewal. Returns null if a usable token is then held, else the failure.
+     * Concurrent threads each fetch a token, which PayPal allows, so that none waits for another.
      */
     @Nullable
-    HttpResult renewIfDue() {
+    HttpResult renewTokenIfDue() {
         Token held = token.get();
         long now = System.nanoTime();
-        if (held != null && now - held.renewAt() < 0) {
+        if (held != null && now - held.renewAtNanos() < 0) {
             return null;
         }
         byte[] login = bytes(settings.get("client-id") + ":" + settings.get("client-secret"));
@@ -95,7 +95,7 @@ final class PayPalApi {
         return null;
     }
 
-    private HttpResult exchange(HttpRequest.Builder request, String method, String body) {
+    private HttpResult exchangeWithToken(HttpRequest.Builder request, String method, String body) {
         Token used = token.get();
         if (used == null) {
             return new HttpResult.NeverSent("no_access_token");

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches and keeps the certificates that sign PayPal's webhooks. The sender of a webhook chooses the address, so only a name is taken from
- * it, and that name is asked for at the configured API.
+ * Fetches and keeps the certificates that sign PayPal's webhooks. A webhook names its certificate by a URL, which a forger could choose.
+ * So only the certificate's name is taken from that URL, and the certificate is fetched from the configured PayPal API.
  *
  * <p>The certificate is trusted because that API has served it, like every reply about a refund. Its chain is not checked: PayPal serves
  * it without the intermediate certificate, which changes over the years. Thread-safe.
@@ -64,7 +64,7 @@ final class PayPalCertificates {
                 : null;
     }
 
-    /** The certificate; null if PayPal's API does not serve one of that name, or too many fetches are running. */
+    /** The cached or newly fetched certificate; null if PayPal's API serves none of that name, or too many fetches are running. */
     @Nullable
     X509Certificate get(String name) {
         if (!cache.containsKey(name) && fetchPermits.tryAcquire()) {
@@ -96,7 +96,7 @@ final class PayPalCertificates {
         }
     }
 
-    static boolean isForWebhooks(X509Certificate certificate) {
+    static boolean isIssuedToWebhookSigner(X509Certificate certificate) {
         return WEBHOOK_SIGNER_SUBJECT
                 .matcher(certificate.getSubjectX500Principal().getName())
                 .find();

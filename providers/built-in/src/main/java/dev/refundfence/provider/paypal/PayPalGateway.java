@@ -44,8 +44,8 @@ final class PayPalGateway extends HttpGateway {
         this.api = new PayPalApi(settings, http);
     }
 
-    // Only capital letters are accepted. Two spellings of one capture's id would be two payments, each of which could
-    // be refunded in full.
+    // Only capital letters are accepted. Otherwise one capture could be registered in upper and in lower case, as two payments, each of
+    // which could be refunded in full.
     @Override
     public void requirePaymentId(String providerPaymentId) {
         if (!providerPaymentId.matches("[A-Z0-9]{10,36}")) {
@@ -164,7 +164,7 @@ final class PayPalGateway extends HttpGateway {
      */
     private ProviderResult lookUpInOrder(SendRequest send) {
         Function<HttpResult, ProviderResult> onError =
-                http -> ProviderResult.fromHttp(http, PayPalReplies::rejectedOrUnknownResult);
+                http -> ProviderResult.fromHttp(http, PayPalReplies::notSentOrUnknownResult);
         HttpResult http = api.get(capturePath(send.providerPaymentId()));
         Json capture = Json.parse(http instanceof Replied reply && reply.status() == 200 ? reply.body() : "");
         if (!capture.string("id").equals(send.providerPaymentId())) {

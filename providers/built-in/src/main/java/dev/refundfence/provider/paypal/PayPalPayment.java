@@ -35,14 +35,14 @@ final class PayPalPayment {
 
     static final String ORDERS_PATH = "/v2/checkout/orders/";
 
-    /** Each dispute takes a request, so the read of a payment with more disputes fails. */
+    /** Reading a payment with more disputes than this fails, because each dispute takes a request to PayPal. */
     private static final int MAX_DISPUTES = 5;
 
-    /** Each refund in our records that the PayPal order does not list takes a request to fetch. With more, none is fetched. */
+    /** Recorded refunds that the PayPal order does not list are fetched one by one. If there are more than this, none is fetched. */
     private static final int MAX_UNLISTED_REFUNDS = 20;
 
     private static final Set<String> UNPAID_STATUSES = Set.of("DECLINED", "FAILED");
-    private static final Set<String> ENDED_BY_REFUND_REASONS =
+    private static final Set<String> DISPUTE_ENDED_BY_REFUND_REASONS =
             Set.of("SELLER_ISSUED_REFUND", "PARTIAL_REFUND_OFFER_ACCEPTED");
 
     private final PayPalApi api;
@@ -62,7 +62,7 @@ final class PayPalPayment {
     PaymentResult read(String capturePath) {
         PaymentRead read;
         try {
-            read = read(fetch(capturePath, "capture"));
+            read = assessCapture(fetch(capturePath, "capture"));
         } catch (PaymentReadException missing) {
             read = new PaymentRead.NoAnswer(missing.notSent(), refundedTotalHint);
         }
@@ -117,7 +117,7 @@ final class PayPalPayment {
                 && Set.of("BUYER_COMPLAINT", "CHARGEBACK").contains(capture.string("status_details", "reason"));
     }
 
-    private PaymentRead read(Json capture) throws PaymentReadException {
+    private PaymentRead assessCapture(Json capture) throws PaymentReadException {
         Money amount = capturedAmount(query.providerPaymentId(), capture);
         if (amount.minor() == 0) {
             return new PaymentRead.Described(amount, null, false, RefundCoverage.EXPLAINED);
@@ -139,9 +139,9 @@ final class PayPalPayment {
         List<PayPalRefund> listed = fetchRefundsInOrder(orderPath(capture));
         List<PayPalRefund> all = new ArrayList<>(Objects.requireNonNullElse(listed, List.of()));
         all.forEach(refund -> refunds.add(refund.toListEvent()));
-        boolean foundAllKnown = addKnownRefunds(all);
-        // If there is a PayPal order, its list alone must add up to the refunded total, so refunds that were fetched by
-        // id are not added to "refunds". The exception is a failed refund, which our records must learn of.
+        boolean foundAllKnown = fetchUnlistedRefundsInto(all);
+        // Add the refunds that were fetched by id only if there is no order list, because that list alone must add up to the refunded
+        // total. A failed refund is always added, so that our records learn of the failure.
         all.stream()
                 .skip(listed == null ? 0 : listed.size())
                 .filter(refund -> listed == null || refund.parsed().status() == Status.FAILED)
@@ -154,7 +154,7 @@ final class PayPalPayment {
         if (total > minRefunded) {
             refundedTotalHint = new PaymentHint(ids, new Money(total, amount.currency()));
         }
-        listDisputes();
+        fetchAndAddDisputes();
         // PayPal shows a capture as refunded after a chargeback too, so disputed money is deducted from the total.
         long lost = disputes.stream()
                 .filter(dispute -> dispute.status() != Dispute.Status.WON)
@@ -166,7 +166,7 @@ final class PayPalPayment {
         long minRefundedByStatus = minRefunded == 1 && listed != null && !listed.isEmpty() ? 0 : minRefunded;
         RefundCoverage verdict = RefundCoverage.assess(query, refunds, Math.max(minRefundedByStatus, total) - lost);
         boolean mayLackARefund =
-                listed == null && !(foundAllKnown && all.stream().allMatch(PayPalPayment::hasTotalOrFailed));
+                listed == null && !(foundAllKnown && all.stream().allMatch(PayPalPayment::showsRefundedTotalOrHasFailed));
         if ((hasUnclearDispute || mayLackARefund) && verdict == RefundCoverage.EXPLAINED) {
             verdict = RefundCoverage.UNEXPLAINED;
         }
@@ -181,7 +181,7 @@ final class PayPalPayment {
                 PaymentRead.Split.NONE);
     }
 
-    /** The capture's refunds in its order; null if there is no order, or PayPal does not show it to us. */
+    /** The capture's refunds in the PayPal order at that path; null if the path is null, or PayPal does not show the order to us. */
     private @Nullable List<PayPalRefund> fetchRefundsInOrder(@Nullable String order) throws PaymentReadException {
         HttpResult http = order == null ? null : api.get(order);
         return http == null || PayPalReplies.isMissingOrForbidden(http)
@@ -193,7 +193,7 @@ final class PayPalPayment {
     /**
      * Fetches by id each refund that is in our records but not in {@code found}, and adds it. Returns whether PayPal has shown them all.
      */
-    private boolean addKnownRefunds(List<PayPalRefund> found) throws PaymentReadException {
+    private boolean fetchUnlistedRefundsInto(List<PayPalRefund> found) throws PaymentReadException {
         List<String> unlisted = new ArrayList<>(knownRefundIds.get());
         found.forEach(refund -> unlisted.remove(refund.id()));
         if (unlisted.size() > MAX_UNLISTED_REFUNDS) {
@@ -215,11 +215,11 @@ final class PayPalPayment {
         return found.size() == expected;
     }
 
-    private static boolean hasTotalOrFailed(PayPalRefund refund) {
+    private static boolean showsRefundedTotalOrHasFailed(PayPalRefund refund) {
         return refund.captureRefundedTotal() != null || refund.parsed().status() == Status.FAILED;
     }
 
-    private void listDisputes() throws PaymentReadException {
+    private void fetchAndAddDisputes() throws PaymentReadException {
         Json page = fetch("/v1/customer/disputes?disputed_transaction_id=" + query.providerPaymentId(), "disputes");
         // PayPal may omit "items" if there are no disputes. The page must then have nothing but links and counts.
         requireReadable(page.has()
@@ -255,7 +255,7 @@ final class PayPalPayment {
                 .filter(refund -> refund.status() != Status.FAILED && refund.amount() != null)
                 .mapToLong(refund -> Objects.requireNonNull(refund.amount()).minor())
                 .sum();
-        boolean endedByRefund = ENDED_BY_REFUND_REASONS.contains(outcome.string("outcome_reason"));
+        boolean endedByRefund = DISPUTE_ENDED_BY_REFUND_REASONS.contains(outcome.string("outcome_reason"));
         Dispute.Status status = switch (isResolved ? outcome.string("outcome_code") : "OPEN") {
             case "OPEN" -> Dispute.Status.OPEN;
             case "RESOLVED_SELLER_FAVOUR", "CANCELED_BY_BUYER", "DENIED" -> Dispute.Status.WON;

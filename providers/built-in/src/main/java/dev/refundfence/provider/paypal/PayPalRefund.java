@@ -53,8 +53,8 @@ record PayPalRefund(
                 || !ID_PATTERN.matcher(json.string("id")).matches()) {
             return null;
         }
-        // A refund that was made without these fields shows the payment's values in them. So only a UUID is taken as
-        // our idempotency key.
+        // Our refunds carry our idempotency key in these fields. A refund made without them shows the payment's values there, so only a
+        // version 8 UUID, the form of our keys, is accepted.
         String key = Stream.of("custom_id", "invoice_id", "custom", "invoice_number")
                 .map(json::string)
                 .filter(ProviderKey::isVersion8Uuid)
@@ -121,7 +121,7 @@ record PayPalRefund(
         return null;
     }
 
-    /** The capture that a refund or a reversal belongs to; empty if it names none. Version 2 names it only in a link, which is not followed. */
+    /** The id of a refund's or reversal's capture; empty if it names none. In API version 2 it is cut from a link, without a request. */
     static String captureIdOf(Json json) {
         Stream<String> linked = items(json, "links").stream()
                 .filter(link -> List.of("up", "capture", "sale").contains(link.string("rel")))
@@ -134,7 +134,7 @@ record PayPalRefund(
                 .orElse("");
     }
 
-    /** Null if the field is no exact amount. */
+    /** The money in that field; null if it is missing or invalid, as with an unknown currency or a fraction of a minor unit. */
     static @Nullable Money amount(Json json, String... field) {
         return json.object(field).money("value", "currency_code");
     }

@@ -32,27 +32,27 @@ final class PayPalReplies {
     private static final Pattern REFUNDED_OR_CHARGED_BACK =
             Pattern.compile("CAPTURE_FULLY_REFUNDED|REFUND_AMOUNT_EXCEEDED|REFUND_NOT_PERMITTED_DUE_TO_CHARGEBACK");
 
-    private static final Pattern FINAL_ISSUES = Pattern.compile(REFUNDED_OR_CHARGED_BACK
+    private static final Pattern FINAL_REFUSAL_ISSUES = Pattern.compile(REFUNDED_OR_CHARGED_BACK
             + "|MAX_NUMBER_OF_REFUNDS_EXCEEDED|REFUND_TIME_LIMIT_EXCEEDED|PARTIAL_REFUND_NOT_ALLOWED"
             + "|REFUND_AMOUNT_TOO_LOW|PAYER_ACCOUNT_LOCKED_OR_CLOSED|(REFUND_CAPTURE_)?CURRENCY_MISMATCH"
             + "|INVALID_CURRENCY_CODE|DECIMAL\\w+|CANNOT_BE_\\w+");
 
     // Refusals about our account, our request or a temporary state. The refund goes to review instead of failing, or
     // one wrong setting would fail every refund.
-    private static final Pattern FIXABLE_ISSUES =
+    private static final Pattern FIXABLE_REFUSAL_ISSUES =
             Pattern.compile("PAYEE_ACCOUNT_\\w+|REFUND_IS_RESTRICTED|PLATFORM_FEE_\\w+"
                     + "|MISSING_REQUIRED_PARAMETER|INVALID_PARAMETER_SYNTAX|INVALID_STRING_LENGTH|PERMISSION_DENIED"
                     + "|INVALID_RESOURCE_ID");
 
     /** Refusals after which the customer may have the money anyway, from a dispute or a reversal of the capture. */
-    private static final Pattern UNCLEAR_ISSUES =
+    private static final Pattern MAYBE_PAID_BACK_ISSUES =
             Pattern.compile("REFUND_NOT_ALLOWED|TRANSACTION_DISPUTED|CAPTURE_DISPUTED_PARTIAL_REFUND_NOT_ALLOWED");
 
     private PayPalReplies() {}
 
     static ProviderResult sendResult(SendRequest send, HttpResult http) {
         if (http instanceof Replied reply && Set.of(400, 403, 404, 422).contains(reply.status())) {
-            List<String> issues = issues(reply);
+            List<String> issues = issueCodes(reply);
             // The reply is a refusal only if we know every error code ("issue") in it. An unknown one, such as
             // DUPLICATE_INVOICE_ID, may mean that our refund exists.
             List<Declined> refusals = issues.stream()
@@ -90,7 +90,7 @@ final class PayPalReplies {
                 ? new ProviderResult(
                         new Pending(id, "PayPal has accepted it, and its amount is not confirmed yet"),
                         new Reply("pending", null, body.extract("id", "status"), id, null))
-                : rejectedOrUnknownResult(reply);
+                : notSentOrUnknownResult(reply);
     }
 
     static ProviderResult lookUpResult(SendRequest send, HttpResult http) {
@@ -101,7 +101,7 @@ final class PayPalReplies {
                     .string("custom_id")
                     .equals(send.providerKey().value());
             PayPalRefund refund = parseRefund(reply, hasOurKey ? send.providerPaymentId() : "");
-            return refund == null ? rejectedOrUnknownResult(reply) : refund.toResult(send);
+            return refund == null ? notSentOrUnknownResult(reply) : refund.toResult(send);
         });
     }
 
@@ -109,17 +109,15 @@ final class PayPalReplies {
         return ProviderResult.fromHttp(http, reply -> {
             PayPalRefund refund = parseRefund(reply, "");
             if (refund != null) {
-                return ProviderResult.found(id, refund.toLookUpEvent());
+                return ProviderResult.fromFoundRefund(id, refund.toLookUpEvent());
             }
             return isMissing(reply)
                     ? errorResult(new NotFound("by its id"), reply, null)
-                    : rejectedOrUnknownResult(reply);
+                    : notSentOrUnknownResult(reply);
         });
     }
 
-    /**
-     * Whether PayPal itself, and not a proxy, says that the resource does not exist or is closed to this application.
-     */
+    /** Whether PayPal itself, and not a proxy, says that the resource does not exist or that our credentials may not read it. */
     static boolean isMissingOrForbidden(HttpResult http) {
         return http instanceof Replied reply && (isMissing(reply) || isForbidden(reply));
     }
@@ -157,7 +155,7 @@ final class PayPalReplies {
         if (reply.status() != 401) {
             return null;
         }
-        if (body.string("error").equals("invalid_client") || issues(reply).contains("INVALID_ACCOUNT_STATUS")) {
+        if (body.string("error").equals("invalid_client") || issueCodes(reply).contains("INVALID_ACCOUNT_STATUS")) {
             return new NotSent(StopReason.CREDENTIALS_REFUSED);
         }
         // Only the access token was refused, and the next request fetches a new one. So refunds to PayPal need not be
@@ -168,11 +166,11 @@ final class PayPalReplies {
                 : null;
     }
 
-    static ProviderResult rejectedOrUnknownResult(Replied reply) {
+    static ProviderResult notSentOrUnknownResult(Replied reply) {
         NotSent rejection = rejectionBeforeProcessing(reply);
         String why = Stream.concat(
                         Stream.of("http_" + reply.status()),
-                        issues(reply).stream().limit(1))
+                        issueCodes(reply).stream().limit(1))
                 .collect(Collectors.joining("_"))
                 .toLowerCase(Locale.ROOT);
         return errorResult(
@@ -197,16 +195,16 @@ final class PayPalReplies {
         if (issue.equals("PENDING_CAPTURE")) {
             return new Declined(code, ReviewReason.NOT_CAPTURED, false);
         }
-        if (UNCLEAR_ISSUES.matcher(issue).matches()) {
+        if (MAYBE_PAID_BACK_ISSUES.matcher(issue).matches()) {
             return new Declined(code, ReviewReason.REFUSAL_UNCLEAR, false);
         }
-        if (FIXABLE_ISSUES.matcher(issue).matches()) {
+        if (FIXABLE_REFUSAL_ISSUES.matcher(issue).matches()) {
             return new Declined(code, ReviewReason.REFUSED_FOR_NOW, false);
         }
-        return FINAL_ISSUES.matcher(issue).matches() ? new Declined(code) : null;
+        return FINAL_REFUSAL_ISSUES.matcher(issue).matches() ? new Declined(code) : null;
     }
 
-    private static List<String> issues(Replied reply) {
+    private static List<String> issueCodes(Replied reply) {
         Json body = Json.parse(reply.body());
         return body.string("name").isEmpty()
                 ? List.of()

@@ -107,7 +107,7 @@ public final class PayPalReport extends Report {
     }
 
     @Override
-    protected @Nullable String checkComplete() {
+    protected @Nullable String incompletenessWarning() {
         if (footerRowCount == null) {
             throw new IllegalArgumentException("it is cut off: its last row, FF, is missing. Download it again");
         }

@@ -46,7 +46,7 @@ final class PayPalWebhooks implements WebhookReader {
             "CUSTOMER.DISPUTE.UPDATED",
             "CUSTOMER.DISPUTE.RESOLVED");
 
-    private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
     private static final int MAX_CAPTURES_PER_EVENT = 10;
 
     private final List<String> webhookIds;
@@ -80,17 +80,17 @@ final class PayPalWebhooks implements WebhookReader {
         if (!signedAt.isAfter(clock.instant().minus(MAX_SIGNATURE_AGE))) {
             return new Forged("it was signed over " + MAX_SIGNATURE_AGE.toDays() + " days ago");
         }
-        if (signedAt.isAfter(clock.instant().plus(CLOCK_SKEW))) {
+        if (signedAt.isAfter(clock.instant().plus(MAX_CLOCK_SKEW))) {
             return new Forged("it was signed in the future; check this machine's clock");
         }
         X509Certificate certificate = certificates.get(name);
         if (certificate == null) {
             String why = "its certificate could not be fetched from base-url";
-            return read(new String(body, StandardCharsets.UTF_8)) instanceof Ignored
+            return parseEvent(new String(body, StandardCharsets.UTF_8)) instanceof Ignored
                     ? new Ignored(why)
                     : new WebhookMessage.Unverifiable(why);
         }
-        if (!PayPalCertificates.isForWebhooks(certificate)) {
+        if (!PayPalCertificates.isIssuedToWebhookSigner(certificate)) {
             return new Forged("its certificate is issued to another name than that of PayPal's webhooks");
         }
         if (signedAt.isBefore(certificate.getNotBefore().toInstant())
@@ -102,12 +102,12 @@ final class PayPalWebhooks implements WebhookReader {
         String transmission = header.apply("transmission-id") + "|" + header.apply("transmission-time");
         return webhookIds.stream()
                         .map(id -> transmission + "|" + id + "|" + checksum.getValue())
-                        .anyMatch(signed -> isSigned(certificate, signed, header.apply("transmission-sig")))
-                ? read(new String(body, StandardCharsets.UTF_8))
+                        .anyMatch(signed -> isValidSignature(certificate, signed, header.apply("transmission-sig")))
+                ? parseEvent(new String(body, StandardCharsets.UTF_8))
                 : new Forged("the signature fits no webhook id in webhook-secrets");
     }
 
-    private static boolean isSigned(X509Certificate certificate, String signed, String signature) {
+    private static boolean isValidSignature(X509Certificate certificate, String signed, String signature) {
         try {
             Signature check = Signature.getInstance("SHA256withRSA");
             check.initVerify(certificate.getPublicKey());
@@ -118,7 +118,7 @@ final class PayPalWebhooks implements WebhookReader {
         }
     }
 
-    private static WebhookMessage read(String text) {
+    private static WebhookMessage parseEvent(String text) {
         // The body's hash is the event's id. With PayPal's own event id, a forged body could make the genuine event
         // look like a duplicate.
         String id = Sha256.hex(text);
@@ -129,8 +129,8 @@ final class PayPalWebhooks implements WebhookReader {
         // Version 1 of the API calls a capture a sale. PayPal still uses that version for the webhooks of subscription
         // payments.
         if (type.matches("PAYMENT\\.((CAPTURE|SALE)\\.REFUNDED|REFUND\\..+)")) {
-            // A refund that names no capture is stored as unreadable. Passed on as a refund of an unknown payment, it
-            // would hold up the refunds of every payment.
+            // If the refund names no capture, parse returns null and the event is stored as unreadable. Passed on as a refund of an unknown
+            // payment, it would hold up the refunds of every payment.
             PayPalRefund refund = PayPalRefund.parse(resource, "");
             if (refund != null) {
                 return new Authentic(refund.toWebhookEvent(id));

@@ -46,7 +46,7 @@ record StripeBody(Json json, String text) {
             List.of("type", "code", "message_code", "decline_code", "param", "request_log_url");
 
     /** The documented values of {@code failure_reason} for which a refund simply fails. An unknown value sends it to manual review. */
-    private static final Set<String> FAILURE_REASONS = Set.of(
+    private static final Set<String> KNOWN_FAILURE_REASONS = Set.of(
             "charge_for_pending_refund_disputed",
             "declined",
             "expired_or_canceled_card",
@@ -68,7 +68,7 @@ record StripeBody(Json json, String text) {
         return object("data").object("object");
     }
 
-    /** For a charge, its newest refund, which has no fields if it lists none. Any other object is returned as it is. */
+    /** For a charge, its newest refund, or an empty object if it lists none. Any other object is returned as it is. */
     StripeBody refundObject() {
         if (!isCharge()) {
             return this;
@@ -80,7 +80,7 @@ record StripeBody(Json json, String text) {
         return string("object").equals("charge");
     }
 
-    /** The valid ids of the payment that this refund, dispute or charge belongs to. */
+    /** The ids of this refund's, dispute's or charge's payment intent and charge, leaving out any that is missing or malformed. */
     List<String> paymentIds() {
         return Stream.of(idIn("payment_intent"), idIn(isCharge() ? "id" : "charge"))
                 .filter(ID_PATTERN.asMatchPredicate())
@@ -239,8 +239,9 @@ record StripeBody(Json json, String text) {
         Money disputed = amount();
         BigDecimal taken = BigDecimal.ZERO;
         BigDecimal netTaken = BigDecimal.ZERO;
-        // The number of withdrawals minus the number of reversals; above zero, the whole amount is lost. Their sums
-        // would mislead, because a second chargeback of the whole amount may have another exchange rate than the first.
+        // How often Stripe took money from the merchant, minus how often it gave money back; above zero, the whole amount is lost.
+        // Comparing the sums instead would mislead, because a second chargeback of the whole amount may have another exchange rate than the
+        // first.
         int unreversedWithdrawals = 0;
         for (StripeBody move : elements("balance_transactions")) {
             Long minor = move.json.number("amount");
@@ -268,8 +269,8 @@ record StripeBody(Json json, String text) {
         return string("status").startsWith("warning_");
     }
 
-    // A prevented dispute was either blocked, or resolved by giving the cardholder the money. Old API versions say
-    // charge_refunded when a refund has ended an inquiry. An unknown status is taken as open, which stops the payment's
+    // Stripe's status "prevented" means that the dispute was blocked (WON), or was settled by paying the cardholder (LOST). Old API
+    // versions say charge_refunded when a refund has ended an inquiry. An unknown status is taken as open, which stops the payment's
     // refunds.
     private Dispute.Status disputeStatus() {
         return switch (string("status")) {
@@ -349,8 +350,8 @@ record StripeBody(Json json, String text) {
             String reason,
             String balanceTransaction) {
 
-        /** Maps Stripe's status to ours. A webhook in an old API version may give UNKNOWN, and the refund is then looked up. */
-        ReportedRefund.Status state() {
+        /** Our status for Stripe's; UNKNOWN if unrecognised, as in an old API version's webhook. The refund is then looked up. */
+        ReportedRefund.Status mappedStatus() {
             return switch (status) {
                 case "succeeded" -> ReportedRefund.Status.SUCCEEDED;
                 case "pending", "requires_action" -> ReportedRefund.Status.PENDING;
@@ -366,16 +367,16 @@ record StripeBody(Json json, String text) {
         }
 
         ParsedRefund toParsedRefund() {
-            String why = state() == ReportedRefund.Status.UNKNOWN ? status : reason;
-            return new ParsedRefund(id, providerKey, paymentId, amount(), state(), why, reviewReason());
+            String why = mappedStatus() == ReportedRefund.Status.UNKNOWN ? status : reason;
+            return new ParsedRefund(id, providerKey, paymentId, amount(), mappedStatus(), why, reviewReason());
         }
 
         private @Nullable ReviewReason reviewReason() {
             if (reason.equals("insufficient_funds")) {
                 return ReviewReason.INSUFFICIENT_BALANCE;
             }
-            boolean isKnown = reason.equals(status) || FAILURE_REASONS.contains(reason);
-            return state() == ReportedRefund.Status.FAILED && !isKnown ? ReviewReason.REFUSAL_UNCLEAR : null;
+            boolean isKnown = reason.equals(status) || KNOWN_FAILURE_REASONS.contains(reason);
+            return mappedStatus() == ReportedRefund.Status.FAILED && !isKnown ? ReviewReason.REFUSAL_UNCLEAR : null;
         }
     }
 

@@ -19,20 +19,19 @@ public final class StripeContract {
     // An idempotency key may expire after a day. Stripe stores a reply under the key once the request starts executing,
     // and not if it is refused before that. So the refusal of a resend does not tell whether the first send made the
     // refund.
-    private static final KeyPromise IDEMPOTENCY_KEY = new KeyPromise(
+    private static final KeyPromise KEY_PROMISE = new KeyPromise(
             Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, Duration.ofHours(24), Resend.REPLAYS_ACCEPTED);
 
     // Stripe does not guarantee that lists are current, so a refund is absent only if two look-ups, five minutes apart,
     // miss it. A look-up reads at most two pages, which hold 200 refunds of one payment.
-    private static final LookupPromise LOOKUP = new LookupPromise(
+    private static final LookupPromise LOOKUP_PROMISE = new LookupPromise(
             List.of(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT),
             Duration.ofMinutes(1),
             2,
             Duration.ofMinutes(5),
             2);
 
-    // Stripe does not document how long a request may execute after its connection broke, so the default of an hour
-    // applies.
+    // Stripe does not document how long a request may execute after its connection broke, so we assume an hour.
     private static final Duration MAX_IN_FLIGHT = Duration.ofHours(1);
 
     // A pending refund waits for a bank, or for funds in our Stripe balance. Either takes days, so polling can be slow.
@@ -49,16 +48,16 @@ public final class StripeContract {
     // account.
     private static final HttpLimits HTTP_LIMITS = new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(8), 12);
 
-    // Webhooks arrive late, twice and in any order, so a look-up must confirm them (false). Partial refunds are
-    // possible (true). A refund request has no currency, so the payment is read before each send to check it (true).
+    // The three booleans, in order: a webhook is no proof, because they arrive late, twice and in any order. Partial refunds are possible.
+    // The payment is read before each send, to check its currency, which a refund request does not state.
     private static final Capabilities CAPABILITIES =
             new Capabilities(false, true, StripeAmounts.REDUCED_DECIMALS, true);
 
     private StripeContract() {}
 
     public static final ProviderContract DEFAULT = ProviderContract.NO_GUARANTEES
-            .with(IDEMPOTENCY_KEY)
-            .with(LOOKUP)
+            .with(KEY_PROMISE)
+            .with(LOOKUP_PROMISE)
             .with(new TimeLimits(
                     MAX_IN_FLIGHT, POLLING_DELAYS, TimeLimits.HOUR_THEN_DAILY, MAX_PENDING_TIME, MAX_UNKNOWN_TIME))
             .with(HTTP_LIMITS)

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StripeGateway extends HttpGateway {
 
-    static final String REFUNDS = "/v1/refunds";
+    static final String REFUNDS_PATH = "/v1/refunds";
 
     /** Far larger than a page of 100 refunds with their metadata. */
     private static final int MAX_BODY_BYTES = 2 * 1024 * 1024;
@@ -73,7 +73,7 @@ final class StripeGateway extends HttpGateway {
     @Override
     public ProviderResult send(SendRequest send) {
         StripeRequest stored = StripeRequest.parse(storedRequest(send));
-        HttpRequest.Builder post = request(REFUNDS, stored.version())
+        HttpRequest.Builder post = request(REFUNDS_PATH, stored.version())
                 .header("Content-Type", "application/x-www-form-urlencoded;charset=UTF-8")
                 .header("Idempotency-Key", send.providerKey().value());
         return StripeReplies.sendResult(
@@ -86,9 +86,9 @@ final class StripeGateway extends HttpGateway {
             case DIFFERENCE -> new ProviderResult(ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED, null);
             case PROVIDER_ID -> {
                 String id = Objects.requireNonNull(send.providerRefundId(), "no id of the refund is known");
-                // Validate the id: an operator may have typed it.
+                // Validate the id before it goes into a URL, because an operator may have typed it.
                 yield StripeBody.ID_PATTERN.matcher(id).matches()
-                        ? StripeReplies.lookUpResult(send, get(REFUNDS + "/" + id))
+                        ? StripeReplies.lookUpResult(send, get(REFUNDS_PATH + "/" + id))
                         : new ProviderResult(new ProviderOutcome.Unknown("provider_refund_id_malformed"), null);
             }
             // Our idempotency key is only metadata, by which Stripe cannot filter refunds, so list the payment's

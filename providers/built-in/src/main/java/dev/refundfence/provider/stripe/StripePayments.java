@@ -45,7 +45,7 @@ final class StripePayments {
 
     private static final String LATEST_CHARGE_FIELD = "latest_charge";
     private static final String RELEASED_REST_CATEGORY = "partial_capture_reversal";
-    private static final String PLATFORM_TRANSFER_REASON =
+    private static final String PLATFORM_TRANSFER_MESSAGE =
             "the charge is a transfer from a Connect platform, so its refund would pay the platform and not the customer";
     private static final int MAX_PAGE_SIZE = 100;
 
@@ -59,11 +59,11 @@ final class StripePayments {
 
     private enum EntryKind {
         REFUND,
-        RELEASED,
+        UNCAPTURED_RELEASE,
         /** The listed refund has the charge's uncaptured amount, but no balance transaction to prove that it only released that amount. */
-        PRESUMABLY_RELEASED,
+        PRESUMED_RELEASE,
         /** Stripe did not answer a request that was needed to tell a real refund from the release of an uncaptured amount. */
-        UNANSWERED
+        UNDETERMINED
     }
 
     private StripePayments(String paymentId, Function<String, HttpResult> get, int maxPages) {
@@ -85,8 +85,7 @@ final class StripePayments {
         } catch (PaymentReadException missing) {
             read = new PaymentRead.NoAnswer(missing.notSent(), payment.refundedTotalHint);
         }
-        // The null leaves a PaymentHint out of each listed refund, because that would make the application read this
-        // payment again.
+        // Pass null for the PaymentHint of each listed refund, because a hint would make the application read this payment again.
         List<ProviderEvent> refunds = payment.listed.stream()
                 .map(item -> Objects.requireNonNull(StripeReplies.toEvent(item.string("id"), item, null)))
                 .toList();
@@ -100,8 +99,8 @@ final class StripePayments {
         if (!payment.isChargeOfIntent(found)) {
             return new FoundPayment(id, payment.capturedAmount(found));
         }
-        // A later charge may have paid the same payment intent. But a calling system that kept the failed charge's id
-        // has not recorded that payment, so the id is refused instead of replaced by the intent's.
+        // A later charge may have paid the same payment intent. But a client that sends the failed charge's id evidently does not know of
+        // that success, so refuse the id instead of replacing it by the intent's.
         if (found.string("status").equals("failed")) {
             throw new IllegalArgumentException("provider_payment_id is a charge that failed and took no money;"
                     + " give the charge that succeeded, or its payment intent (pi_…)");
@@ -116,7 +115,7 @@ final class StripePayments {
      * not just the release of an uncaptured amount, the result also has that payment's refunded total.
      */
     static ProviderResult findRefund(String id, int maxPages, Function<String, HttpResult> get) {
-        HttpResult http = get.apply(StripeGateway.REFUNDS + "/" + id);
+        HttpResult http = get.apply(StripeGateway.REFUNDS_PATH + "/" + id);
         ProviderResult result = StripeReplies.findResult(id, http);
         if (result.reports().isEmpty() || !(http instanceof Replied reply)) {
             return result;
@@ -128,16 +127,15 @@ final class StripePayments {
             case REFUND ->
                 payment.refundedTotalHint == null
                         ? result
-                        : ProviderResult.found(
+                        : ProviderResult.fromFoundRefund(
                                 id,
                                 StripeReplies.toEvent(id, StripeBody.parse(reply.body()), payment.refundedTotalHint));
-            case RELEASED -> new ProviderResult(new Failed(id, RELEASED_REST_CATEGORY), null);
-            case PRESUMABLY_RELEASED ->
+            case UNCAPTURED_RELEASE -> new ProviderResult(new Failed(id, RELEASED_REST_CATEGORY), null);
+            case PRESUMED_RELEASE ->
                 new ProviderResult(new Declined(RELEASED_REST_CATEGORY), null, result.reports());
-            // The refund may be just the release of an uncaptured amount. Unknown lowers the payment's refundable
-            // balance only until a later look-up tells. Returned as a real refund, it would lower that balance for
-            // good.
-            case UNANSWERED -> new ProviderResult(new Unknown("the refund's payment could not be read"), null);
+            // The entry may be just the release of an uncaptured amount. As Unknown, it lowers the payment's refundable balance only until
+            // a later look-up decides that. As a real refund, it would lower the balance for good.
+            case UNDETERMINED -> new ProviderResult(new Unknown("the refund's payment could not be read"), null);
         };
     }
 
@@ -165,7 +163,7 @@ final class StripePayments {
         StripeRefund oldest =
                 items == null || items.isEmpty() ? null : items.getLast().parseRefund();
         EntryKind kind = oldest == null || !page.isLastPage() ? EntryKind.REFUND : payment.fetchKindOf(oldest, true);
-        if (oldest == null || kind == EntryKind.REFUND || kind == EntryKind.UNANSWERED) {
+        if (oldest == null || kind == EntryKind.REFUND || kind == EntryKind.UNDETERMINED) {
             return result;
         }
         List<ProviderEvent> others = result.reports().stream()
@@ -183,7 +181,7 @@ final class StripePayments {
         StripeBody charge = chargeOf(payment);
         long refunded = rememberRefundedTotal(charge, captured.currency());
         if (requireField(charge.booleanField("disputed"))) {
-            listDisputes();
+            fetchAndAddDisputes();
         }
         Money total = StripeAmounts.fromWire(refunded, captured.currency());
         Long ours = query.knownRefundedMinor();
@@ -195,7 +193,7 @@ final class StripePayments {
                 : listAndAssessRefunds(query, charge, captured.currency(), matchesOurRecords);
         return new PaymentRead.Described(
                 captured,
-                charge.idIn("source_transfer").isEmpty() ? null : PLATFORM_TRANSFER_REASON,
+                charge.idIn("source_transfer").isEmpty() ? null : PLATFORM_TRANSFER_MESSAGE,
                 disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
                 refunds,
                 isListBelowTotal ? refundedTotalHint : null,
@@ -241,7 +239,7 @@ final class StripePayments {
 
     // Fetches the disputes, because the charge's flag "disputed" stays set after an inquiry or a won dispute, which
     // stop no refund.
-    private void listDisputes() throws PaymentReadException {
+    private void fetchAndAddDisputes() throws PaymentReadException {
         StripeBody page = fetch(listPath("/v1/disputes"), "Disputes");
         List<StripeBody> items = requireField(page.items());
         requireReadable(page.isLastPage() && !items.isEmpty());
@@ -260,7 +258,7 @@ final class StripePayments {
     private RefundCoverage listAndAssessRefunds(
             PaymentQuery query, StripeBody charge, String currency, boolean matchesOurRecords)
             throws PaymentReadException {
-        boolean complete = listRefunds();
+        boolean complete = fetchAndAddRefunds();
         List<StripeRefund> entries = listed.stream()
                 .map(item -> Objects.requireNonNull(item.parseRefund()))
                 .toList();
@@ -272,10 +270,10 @@ final class StripePayments {
         if (key != null && entries.stream().anyMatch(entry -> key.value().equals(entry.providerKey()))) {
             return RefundCoverage.CONTAINS_THIS_REFUND;
         }
-        boolean mayHavePaidAlready = oldest == EntryKind.PRESUMABLY_RELEASED
-                && mayHavePaidSameRequest(entries.getLast().amount(), query);
-        // The list is newer than the total, so its sum may be higher. Failed refunds are left out, because their amount
-        // could hide a refund that the list still lacks.
+        boolean mayHavePaidAlready = oldest == EntryKind.PRESUMED_RELEASE
+                && mayAlreadyHavePaidCustomer(entries.getLast().amount(), query);
+        // The list was fetched after the charge's refunded total, so its sum may be higher. Failed refunds are left out, because their
+        // amount could hide a refund that the list still lacks.
         long listedSum = entries.stream()
                 .filter(entry -> !hasFailed(entry))
                 .mapToLong(StripeRefund::wireAmount)
@@ -301,17 +299,17 @@ final class StripePayments {
             StripeBody later = chargeOf(fetchPayment());
             isListBelowTotal = listedSum < rememberRefundedTotal(later, currency);
             if (requireField(later.booleanField("disputed")) && !requireField(charge.booleanField("disputed"))) {
-                listDisputes();
+                fetchAndAddDisputes();
             }
             // The refunded total is also unchanged if a listed refund has since failed and a new one has its amount. So
             // list again.
-            return isListBelowTotal || hasListChanged(entries) ? RefundCoverage.UNEXPLAINED : RefundCoverage.EXPLAINED;
+            return isListBelowTotal || refetchAndMergeChanges(entries) ? RefundCoverage.UNEXPLAINED : RefundCoverage.EXPLAINED;
         }
         return RefundCoverage.EXPLAINED;
     }
 
-    /** Lists the newest refunds again. Those that are new, or have failed since {@code before}, go into {@link #listed}. */
-    private boolean hasListChanged(List<StripeRefund> before) throws PaymentReadException {
+    /** Refetches the first page. Returns whether any refund is new or failed since {@code before}; those go into {@link #listed}. */
+    private boolean refetchAndMergeChanges(List<StripeRefund> before) throws PaymentReadException {
         List<StripeBody> changed = new ArrayList<>();
         for (StripeBody item :
                 requireField(fetch(refundsPagePath(Optional.empty()), "Refunds").items())) {
@@ -338,10 +336,10 @@ final class StripePayments {
         return listed < Objects.requireNonNullElse(query.knownRefundedMinor(), 0L);
     }
 
-    // Whether a listed refund of this amount may already have paid the customer what we are about to pay. Before a
-    // manual bank transfer (a query without an idempotency key), so may a larger one: Stripe refuses an excessive
-    // refund, but nothing stops a transfer.
-    private static boolean mayHavePaidSameRequest(@Nullable Money entry, PaymentQuery query) {
+    // Whether a listed refund of this amount may already have paid the customer what we are about to pay: true if the amounts are equal.
+    // Before a manual bank transfer (a query without an idempotency key), a larger refund counts too, because Stripe refuses an excessive
+    // refund but cannot stop a transfer.
+    private static boolean mayAlreadyHavePaidCustomer(@Nullable Money entry, PaymentQuery query) {
         return query.amount().equals(entry)
                 || (query.key() == null
                         && entry != null
@@ -350,7 +348,7 @@ final class StripePayments {
     }
 
     /** Fills {@link #listed}, newest first. Returns false if the list has more than {@link #maxPages} pages. */
-    private boolean listRefunds() throws PaymentReadException {
+    private boolean fetchAndAddRefunds() throws PaymentReadException {
         Optional<String> last = Optional.empty();
         for (int pages = 0; pages < maxPages; pages++) {
             StripeBody page = fetch(refundsPagePath(last), "Refunds");
@@ -382,7 +380,7 @@ final class StripePayments {
                     : new PaymentHint(List.of(paymentId), disputed ? new Money(0, total.currency()) : total);
             return kindOf(refund, chargeOf(payment), knownAsOldest);
         } catch (PaymentReadException missing) {
-            return missing.notSent().reason() == StopReason.PAYMENT_NOT_FOUND ? EntryKind.REFUND : EntryKind.UNANSWERED;
+            return missing.notSent().reason() == StopReason.PAYMENT_NOT_FOUND ? EntryKind.REFUND : EntryKind.UNDETERMINED;
         }
     }
 
@@ -394,18 +392,18 @@ final class StripePayments {
             return EntryKind.REFUND;
         }
         if (refund.wireAmount() > requireField(charge.number("amount_captured"))) {
-            return EntryKind.RELEASED;
+            return EntryKind.UNCAPTURED_RELEASE;
         }
-        if (!knownAsOldest && !isOldest(refund)) {
+        if (!knownAsOldest && !fetchIsOldestRefund(refund)) {
             return EntryKind.REFUND;
         }
         if (refund.balanceTransaction().isEmpty()) {
-            return refund.state() == ReportedRefund.Status.PENDING ? EntryKind.REFUND : EntryKind.PRESUMABLY_RELEASED;
+            return refund.mappedStatus() == ReportedRefund.Status.PENDING ? EntryKind.REFUND : EntryKind.PRESUMED_RELEASE;
         }
         // Unless the balance transaction shows the release of an uncaptured amount, assume a refund. A wrong guess then
         // only lowers the refundable balance, whereas overlooking a refund could pay the customer twice.
-        return reportingCategory(refund.balanceTransaction()).equals(RELEASED_REST_CATEGORY)
-                ? EntryKind.RELEASED
+        return fetchReportingCategory(refund.balanceTransaction()).equals(RELEASED_REST_CATEGORY)
+                ? EntryKind.UNCAPTURED_RELEASE
                 : EntryKind.REFUND;
     }
 
@@ -414,17 +412,17 @@ final class StripePayments {
     }
 
     private static boolean hasFailed(StripeRefund refund) {
-        return refund.state() == ReportedRefund.Status.FAILED;
+        return refund.mappedStatus() == ReportedRefund.Status.FAILED;
     }
 
-    private boolean isOldest(StripeRefund refund) throws PaymentReadException {
-        return listRefunds()
+    private boolean fetchIsOldestRefund(StripeRefund refund) throws PaymentReadException {
+        return fetchAndAddRefunds()
                 && !listed.isEmpty()
                 && listed.getLast().string("id").equals(refund.id());
     }
 
     /** The balance transaction's category; empty if Stripe refuses to show it, since that permission is optional. */
-    private String reportingCategory(String transaction) throws PaymentReadException {
+    private String fetchReportingCategory(String transaction) throws PaymentReadException {
         if (!StripeBody.ID_PATTERN.matcher(transaction).matches()) {
             return "";
         }
@@ -473,7 +471,7 @@ final class StripePayments {
     }
 
     private String refundsPagePath(Optional<String> last) {
-        return listPath(StripeGateway.REFUNDS)
+        return listPath(StripeGateway.REFUNDS_PATH)
                 + last.map(id -> "&starting_after=" + id).orElse("");
     }
 

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** Stripe as a provider. {@code docs/providers/stripe.md} describes its settings. */
 public final class StripeProvider extends BuiltInProvider {
 
-    // A publishable key (pk_) cannot refund, and a line break would corrupt the header.
+    // A publishable key (pk_) cannot refund, and a line break would corrupt the Authorization header.
     private static final Pattern API_KEY_PATTERN = Pattern.compile("(sk|rk)_[A-Za-z0-9_]{3,250}");
 
     public StripeProvider() {

@@ -64,11 +64,11 @@ final class StripeReplies {
     }
 
     static ProviderResult sendResult(SendRequest send, HttpResult http) {
-        return new StripeReplies(send, NextAction.SEND).read(http);
+        return new StripeReplies(send, NextAction.SEND).interpret(http);
     }
 
     static ProviderResult lookUpResult(SendRequest send, HttpResult http) {
-        return new StripeReplies(send, NextAction.RECONCILE).read(http);
+        return new StripeReplies(send, NextAction.RECONCILE).interpret(http);
     }
 
     /** The refund in {@code object} as an event with that id; null if {@code object} is no readable refund. */
@@ -81,9 +81,8 @@ final class StripeReplies {
         if (refund == null) {
             return null;
         }
-        // Stripe gives the time in whole seconds, and we do not round it up. So somebody else's refund from the very
-        // second in which ours succeeded is taken as the earlier one, and operators are asked whether the customer was
-        // paid twice.
+        // Stripe gives the creation time in whole seconds, and we do not round it up. So a refund that somebody else made in the same
+        // second as ours succeeded counts as made before ours, and operators are asked whether the customer was paid twice.
         Instant createdNoLaterThan = refund.createdAt();
         return new ProviderEvent(
                 id,
@@ -91,7 +90,7 @@ final class StripeReplies {
                 refund.toParsedRefund()::comparedWith,
                 object.toReply("no_status", hint),
                 new ReportedRefund(
-                        refund.id(), object.paymentIds(), refund.amount(), refund.state(), createdNoLaterThan));
+                        refund.id(), object.paymentIds(), refund.amount(), refund.mappedStatus(), createdNoLaterThan));
     }
 
     /** Interprets the reply to a look-up by refund id. The refund need not be one that we sent. */
@@ -102,7 +101,7 @@ final class StripeReplies {
         StripeBody body = StripeBody.parse(reply.body());
         String code = StripeRefusals.errorCode(body);
         return switch (reply.status()) {
-            case 200 -> ProviderResult.found(id, toEvent(id, body));
+            case 200 -> ProviderResult.fromFoundRefund(id, toEvent(id, body));
             case 429 -> new ProviderResult(new NotSent("rate_limited", reply.retryAfter()), null);
             default ->
                 new ProviderResult(
@@ -151,7 +150,7 @@ final class StripeReplies {
         return new RefundListSearch.Page(body.toReply(LISTED_STATUS), refunds, body.isLastPage(), lastId);
     }
 
-    private ProviderResult read(HttpResult http) {
+    private ProviderResult interpret(HttpResult http) {
         return ProviderResult.fromHttp(http, reply -> {
             StripeBody body = StripeBody.parse(reply.body());
             ProviderOutcome outcome = outcome(reply, body);
@@ -185,7 +184,7 @@ final class StripeReplies {
                 if (isFromStripe(body) && code.equals("rate_limit")) {
                     yield new NotSent("rate_limited", reply.retryAfter());
                 }
-                yield StripeRefusals.of(reply, body)
+                yield StripeRefusals.declinedOutcome(reply, body)
                         .filter(refusal -> action == NextAction.SEND)
                         .orElse(unknownOutcome(reply, code));
             }
@@ -230,8 +229,8 @@ final class StripeReplies {
         private static final Set<String> FINAL_REFUSAL_CODES = Set.of(
                 "refund_window_expired", "partial_refund_refused", "amount_too_small", "expired_card", "card_declined");
 
-        // Gives a code to an error that has none, by a part of its message; the first match wins. Stripe may reword a
-        // message, so the match only selects the refusal's code and whether the refund goes to manual review.
+        // Gives a code to an error that has none, by a part of its message; the first match wins. Stripe may reword a message, so a match
+        // never decides whether Stripe refused, only the refusal's code and whether the refund goes to manual review.
         private static final List<Map.Entry<String, String>> CODES_BY_MESSAGE = List.of(
                 Map.entry("insufficient", "insufficient_balance"),
                 Map.entry("api version", "parameter_invalid"),
@@ -254,7 +253,7 @@ final class StripeReplies {
 
         static boolean saysAlreadyRefundedOrDisputed(StripeBody body) {
             return REFUNDED_OR_DISPUTED_CODES.contains(errorCode(body))
-                    || REFUNDED_OR_DISPUTED_WORDS.matcher(message(body)).find();
+                    || REFUNDED_OR_DISPUTED_WORDS.matcher(lowerCaseMessage(body)).find();
         }
 
         /** Stripe's error code; empty if there is none. */
@@ -265,11 +264,11 @@ final class StripeReplies {
         }
 
         /** The outcome of a 400, 402 or 404 in reply to a send; empty if it is not a refusal by Stripe. */
-        static Optional<ProviderOutcome> of(Replied reply, StripeBody body) {
+        static Optional<ProviderOutcome> declinedOutcome(Replied reply, StripeBody body) {
             String code = errorCode(body).isEmpty() ? codeFromMessage(body) : errorCode(body);
             if (!REFUSING_TYPES.contains(body.string("error", "type"))
                     || UNKNOWN_OUTCOME_CODES.matcher(code).matches()
-                    || message(body).contains("idempoten")) {
+                    || lowerCaseMessage(body).contains("idempoten")) {
                 return Optional.empty();
             }
             boolean replayed = "true".equals(reply.headers().get("idempotent-replayed"));
@@ -294,13 +293,13 @@ final class StripeReplies {
 
         private static String codeFromMessage(StripeBody body) {
             return CODES_BY_MESSAGE.stream()
-                    .filter(known -> message(body).contains(known.getKey()))
+                    .filter(known -> lowerCaseMessage(body).contains(known.getKey()))
                     .map(Map.Entry::getValue)
                     .findFirst()
                     .orElse(body.string("error", "param").equals("amount") ? "amount_refused" : "refused_without_code");
         }
 
-        private static String message(StripeBody body) {
+        private static String lowerCaseMessage(StripeBody body) {
             return body.string("error", "message").toLowerCase(Locale.ROOT);
         }
     }

@@ -29,16 +29,16 @@ record StripeRequest(String version, String form) {
     private static final int MAX_METADATA_LENGTH = 500;
 
     /**
-     * The reasons that we pass on. Stripe's third one, {@code fraudulent}, would also block the customer's card and
-     * e-mail address, which a caller's free text should not cause.
+     * The refund reasons that we pass on in Stripe's parameter {@code reason}. Stripe's third one, {@code fraudulent}, would also block the
+     * customer's card and e-mail address, which a caller's free text should not cause.
      */
     private static final Set<String> FORWARDED_REASONS = Set.of("duplicate", "requested_by_customer");
 
     private static final Pattern PAYMENT_ID = Pattern.compile("(pi|ch|py)_[A-Za-z0-9_]{1,250}");
     private static final String VERSION_HEADER = "Stripe-Version: ";
-    private static final String END_OF_HEAD = "\n\n";
+    private static final String HEADER_BODY_SEPARATOR = "\n\n";
     private static final Pattern STORED_REQUEST_PATTERN =
-            Pattern.compile(VERSION_HEADER + "\\d{4}-\\d\\d-\\d\\d(?:\\.[a-z]+)?" + END_OF_HEAD + "(.*)");
+            Pattern.compile(VERSION_HEADER + "\\d{4}-\\d\\d-\\d\\d(?:\\.[a-z]+)?" + HEADER_BODY_SEPARATOR + "(.*)");
 
     /** Always sets the amount: without one, Stripe refunds whatever is left. */
     static StripeRequest of(SendRequest send, RefundLabels labels, Split takenBack) {
@@ -68,15 +68,15 @@ record StripeRequest(String version, String form) {
 
     /** Reads what {@link #toString} wrote. */
     static StripeRequest parse(String stored) {
-        int end = stored.indexOf(END_OF_HEAD);
+        int end = stored.indexOf(HEADER_BODY_SEPARATOR);
         if (!stored.startsWith(VERSION_HEADER) || end < 0) {
             throw new IllegalArgumentException("sent_request is no request to Stripe");
         }
         return new StripeRequest(
-                stored.substring(VERSION_HEADER.length(), end), stored.substring(end + END_OF_HEAD.length()));
+                stored.substring(VERSION_HEADER.length(), end), stored.substring(end + HEADER_BODY_SEPARATOR.length()));
     }
 
-    /** Whether {@code stored} has exactly these parameters. Their order and the version may differ between our releases. */
+    /** Whether {@code stored} has exactly these parameters. Order and API version are ignored: our releases may differ in both. */
     boolean hasSameParameters(String stored) {
         Matcher other = STORED_REQUEST_PATTERN.matcher(stored);
         return other.matches() && parameters(other.group(1)).equals(parameters(form));
@@ -88,7 +88,7 @@ record StripeRequest(String version, String form) {
 
     @Override
     public String toString() {
-        return VERSION_HEADER + version + END_OF_HEAD + form;
+        return VERSION_HEADER + version + HEADER_BODY_SEPARATOR + form;
     }
 
     /**

@@ -68,7 +68,7 @@ final class StripeWebhooks implements WebhookReader {
         if (text == null) {
             return new Forged("its body is not UTF-8: let every proxy pass the body on unchanged");
         }
-        if (!hasOurSignature(header, signed.group(1) + "." + text)) {
+        if (!isSignedWithAnySecret(header, signed.group(1) + "." + text)) {
             return new Forged(
                     "its signature matches none of webhook-secrets: set that to the endpoint's signing secret");
         }
@@ -80,7 +80,7 @@ final class StripeWebhooks implements WebhookReader {
     }
 
     /** During the rotation of a secret, the header has one {@code v1} for each secret. Other schemes, such as {@code v0}, are ignored. */
-    private boolean hasOurSignature(String header, String signedText) {
+    private boolean isSignedWithAnySecret(String header, String signedText) {
         // Not Hmac.matches, which computes the HMAC again for each signature: a forged header can hold thousands.
         List<byte[]> expected = secrets.stream()
                 .map(secret -> Hmac.sign(secret, signedText.getBytes(StandardCharsets.UTF_8)))
@@ -138,8 +138,8 @@ final class StripeWebhooks implements WebhookReader {
                     : new WebhookMessage.Hinted(new PaymentHint(object.paymentIds(), null));
         }
 
-        // A Stripe Connect endpoint also gets the sellers' events, and both test and live ones. Our API key cannot read
-        // their objects.
+        // A Stripe Connect endpoint also gets the events of sellers' accounts and of the other mode (test or live). Our API key cannot read
+        // the objects in those events.
         private static boolean isOfAnotherAccount(StripeBody event, String account) {
             String named = event.string("account");
             Boolean live = event.booleanField("livemode");

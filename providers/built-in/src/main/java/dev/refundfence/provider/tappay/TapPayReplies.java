@@ -31,7 +31,7 @@ final class TapPayReplies {
 
     private TapPayReplies() {}
 
-    /** Empty if the body has no status code. */
+    /** TapPay's own code in the body's field {@code status}, not the HTTP status; empty if it is missing or malformed. */
     static String statusCode(Json body) {
         String code = body.scalar("status");
         return CODE.matcher(code).matches() ? code : "";

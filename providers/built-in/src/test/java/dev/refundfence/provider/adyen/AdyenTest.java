@@ -56,7 +56,7 @@ class AdyenTest {
         for (String currency : TestAccount.currencies()) {
             String payment = "0000000000000" + currency;
             adyen.capture(payment, 100_000, currency);
-            SendRequest send = account.sendRequest(payment, new Money(1_200, currency));
+            SendRequest send = account.newSendRequest(payment, new Money(1_200, currency));
 
             assertThat(account.gateway().send(send).outcome()).isInstanceOf(Pending.class);
             assertThat(adyen.paidOrPendingAmounts(payment)).containsExactly(1_200L);
@@ -96,7 +96,7 @@ class AdyenTest {
         try (var server = new RawServer(answering(status, body, "transient-error: " + isTransient))) {
             var scripted = new TestAccount(new AdyenProvider(), server.address(), adyen.settings());
             ProviderOutcome outcome =
-                    scripted.gateway().send(scripted.sendRequest(PAYMENT, TEN)).outcome();
+                    scripted.gateway().send(scripted.newSendRequest(PAYMENT, TEN)).outcome();
 
             String review = outcome instanceof Declined declined && declined.reviewReason() != null
                     ? " " + declined.reviewReason().word()
@@ -120,7 +120,7 @@ class AdyenTest {
         """)
     void a_refusal_by_webhook_keeps_its_reason_which_decides_what_follows(
             String reason, String code, ReviewReason review, boolean saysMoneyLeft) {
-        SendRequest send = account.sendRequest(PAYMENT, TEN);
+        SendRequest send = account.newSendRequest(PAYMENT, TEN);
         String body =
                 adyen.event("R1", PAYMENT, "ShopECOM", send.providerKey().value(), "1000", "EUR", "REFUND", "false");
 
@@ -199,7 +199,7 @@ class AdyenTest {
 
     @Test
     void a_reversal_without_our_key_is_doubted_and_one_of_another_amount_is_unknown() {
-        SendRequest larger = account.sendRequest(PAYMENT, new Money(3_000, "EUR"));
+        SendRequest larger = account.newSendRequest(PAYMENT, new Money(3_000, "EUR"));
 
         assertThat(event(item("order-1", "REFUNDED_REVERSED", "true")).reply().hint())
                 .isNotNull();
@@ -211,7 +211,7 @@ class AdyenTest {
 
     @Test
     void a_reversal_under_a_reference_of_its_own_is_about_the_refund_that_has_our_key() {
-        SendRequest sent = account.sendRequest(PAYMENT, TEN);
+        SendRequest sent = account.newSendRequest(PAYMENT, TEN);
         var booked = new SendRequest(sent.key(), "adyen", sent.providerKey(), PAYMENT, TEN, "OURS", null, null);
 
         assertThat(event(item(sent.providerKey().value(), "REFUNDED_REVERSED", "true"))

@@ -37,17 +37,17 @@ class EcPayFakeTest {
             ecPay.setDelays(Duration.ofHours(1), Duration.ZERO);
             ecPay.authorise(id, 150_000);
             assertThat(new EcPayProvider().validate(account.settings())).isEmpty();
-            assertThat(total(account.read(id, twd(150_000))).capture()).isEqualTo(Capture.AWAITED);
+            assertThat(total(account.readPayment(id, twd(150_000))).capture()).isEqualTo(Capture.AWAITED);
             assertThat(refund(account, id, 50_000)).isInstanceOf(Declined.class);
 
             ecPay.capture(id, 150_000, "TWD");
             assertThat(refund(account, id, 50_000)).isInstanceOf(Pending.class);
             ecPay.refundInDashboard(id, 20_000);
             assertThat(refund(account, id, 80_100)).isInstanceOf(Declined.class);
-            assertThat(total(account.read(id, twd(150_000))).pending()).isTrue();
+            assertThat(total(account.readPayment(id, twd(150_000))).pending()).isTrue();
 
             ecPay.advanceClock(Duration.ofHours(1));
-            assertThat(total(account.read(id, twd(150_000))))
+            assertThat(total(account.readPayment(id, twd(150_000))))
                     .extracting(RefundedTotal::capture, RefundedTotal::minor, RefundedTotal::pending)
                     .containsExactly(Capture.DONE, 70_000L, false);
             assertThat(ecPay.paidOrPendingAmounts(id)).containsExactly(50_000L, 20_000L);
@@ -59,13 +59,13 @@ class EcPayFakeTest {
         try (var ecPay = new FakeEcPay()) {
             var account = new TestAccount(new EcPayProvider(), ecPay.address(), ecPay.settings());
             String id = ecPay.paymentId(1);
-            assertThat(unread(account.read(id, twd(100))).reason()).isEqualTo(StopReason.PAYMENT_NOT_FOUND);
+            assertThat(unread(account.readPayment(id, twd(100))).reason()).isEqualTo(StopReason.PAYMENT_NOT_FOUND);
 
             ecPay.violate(FakeProvider.ContractViolation.REFUSES_CREDENTIALS);
-            assertThat(unread(account.read(id, twd(100))).reason()).isEqualTo(StopReason.CREDENTIALS_REFUSED);
+            assertThat(unread(account.readPayment(id, twd(100))).reason()).isEqualTo(StopReason.CREDENTIALS_REFUSED);
 
             ecPay.lockOut(Duration.ofMinutes(30));
-            assertThat(unread(account.read(id, twd(100))).reason()).isEqualTo(StopReason.LOCKED_OUT);
+            assertThat(unread(account.readPayment(id, twd(100))).reason()).isEqualTo(StopReason.LOCKED_OUT);
         }
     }
 
@@ -74,25 +74,25 @@ class EcPayFakeTest {
         try (var ecPay = new FakeEcPay()) {
             var account = new TestAccount(new EcPayProvider(), ecPay.address(), ecPay.settings());
             List<String> asked = new CopyOnWriteArrayList<>();
-            ecPay.observe((request, reply) -> asked.add(NAMES.get(request.path())));
+            ecPay.observeRequestsAndReplies((request, reply) -> asked.add(NAMES.get(request.path())));
             String id = ecPay.paymentId(1);
-            account.read(id, twd(100));
+            account.readPayment(id, twd(100));
             ecPay.capture(id, 100, "TWD");
-            account.read(id, twd(100));
-            account.read(id, twd(100));
+            account.readPayment(id, twd(100));
+            account.readPayment(id, twd(100));
             assertThat(asked).containsExactly("card", "card", "order", "gwsr", "card");
 
             String other = ecPay.paymentId(3);
             ecPay.capture(other, 100, "TWD");
             String withOthersGwsr = id.substring(0, id.lastIndexOf('/')) + other.substring(other.lastIndexOf('/'));
             for (String wrong : List.of(id.replace("A1/", "A2/"), id.replace("/26", "/27"), withOthersGwsr)) {
-                assertThat(List.of(account.read(wrong, twd(100)), account.read(wrong, twd(100))))
+                assertThat(List.of(account.readPayment(wrong, twd(100)), account.readPayment(wrong, twd(100))))
                         .allMatch(read -> unread(read).reason() == StopReason.PAYMENT_NOT_FOUND);
             }
         }
     }
 
     private static ProviderOutcome refund(TestAccount account, String payment, long minor) {
-        return account.gateway().send(account.sendRequest(payment, twd(minor))).outcome();
+        return account.gateway().send(account.newSendRequest(payment, twd(minor))).outcome();
     }
 }

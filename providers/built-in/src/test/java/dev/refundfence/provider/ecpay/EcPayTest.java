@@ -78,7 +78,7 @@ class EcPayTest {
     void a_refund_is_stored_in_dollars_and_signed_only_when_it_is_sent() throws IOException {
         try (var server = new RawServer(answering(200, OURS + "&RtnCode=1&RtnMsg=Succeeded."))) {
             var account = new TestAccount(new EcPayProvider(), server.address(), SETTINGS);
-            SendRequest send = account.sendRequest(PAYMENT, twd(5_000));
+            SendRequest send = account.newSendRequest(PAYMENT, twd(5_000));
 
             assertThat(account.gateway().send(send).outcome()).isInstanceOf(Pending.class);
             assertThat(send.sentRequest())
@@ -241,8 +241,8 @@ class EcPayTest {
 
         assertThat(account.gateway().supportsCurrency("TWD")).isTrue();
         assertThat(account.gateway().supportsCurrency("USD")).isFalse();
-        assertThatIllegalArgumentException().isThrownBy(() -> account.sendRequest(PAYMENT, twd(150_050)));
-        assertThatIllegalArgumentException().isThrownBy(() -> account.read(account.sendRequest(PAYMENT, twd(100))));
+        assertThatIllegalArgumentException().isThrownBy(() -> account.newSendRequest(PAYMENT, twd(150_050)));
+        assertThatIllegalArgumentException().isThrownBy(() -> account.readPayment(account.newSendRequest(PAYMENT, twd(100))));
         for (String id : List.of("A1/2301011234567890", "A1/2/03", "A&Action=N/2/3")) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> account.gateway().requirePaymentId(id))
@@ -280,7 +280,7 @@ class EcPayTest {
     private static ProviderResult send(int status, String body) throws IOException {
         try (var server = new RawServer(answering(status, body))) {
             var account = new TestAccount(new EcPayProvider(), server.address(), SETTINGS);
-            return account.gateway().send(account.sendRequest(PAYMENT, twd(5_000)));
+            return account.gateway().send(account.newSendRequest(PAYMENT, twd(5_000)));
         }
     }
 
@@ -294,7 +294,7 @@ class EcPayTest {
 
     private static PaymentRead read(int status, String body) throws IOException {
         try (var server = new RawServer(answering(status, body), order(PAYMENT, "Tea", KEY, IV))) {
-            return new TestAccount(new EcPayProvider(), server.address(), SETTINGS).read(PAYMENT, twd(100_000));
+            return new TestAccount(new EcPayProvider(), server.address(), SETTINGS).readPayment(PAYMENT, twd(100_000));
         }
     }
 

@@ -89,7 +89,7 @@ class LinePayTest {
 
     @Test
     void a_refund_goes_out_in_dollars_and_is_read_back_in_minor_units() {
-        assertThat(account.sendRequest(PAYMENT, PAID).sentRequest()).isEqualTo("{\"refundAmount\":1500}");
+        assertThat(account.newSendRequest(PAYMENT, PAID).sentRequest()).isEqualTo("{\"refundAmount\":1500}");
 
         assertThat(send(TWENTY))
                 .isInstanceOfSatisfying(
@@ -97,7 +97,7 @@ class LinePayTest {
                         pending -> assertThat(pending.providerRefundId()).isEqualTo(REFUND));
 
         assertThat(linePay.paidOrPendingAmounts(PAYMENT)).containsExactly(2_000L);
-        assertThat(((PaymentRead.Described) account.read(PAYMENT, PAID)).captured())
+        assertThat(((PaymentRead.Described) account.readPayment(PAYMENT, PAID)).captured())
                 .isEqualTo(PAID);
         assertThat(total().minor()).isEqualTo(2_000);
         assertThat(total().listed()).isEqualTo(Map.of(REFUND, 2_000L));
@@ -105,8 +105,8 @@ class LinePayTest {
 
     @Test
     void cents_other_currencies_and_other_ids_are_refused() {
-        assertThatIllegalArgumentException().isThrownBy(() -> account.sendRequest(PAYMENT, new Money(1_550, "TWD")));
-        assertThatIllegalArgumentException().isThrownBy(() -> account.sendRequest(PAYMENT, new Money(1_500, "JPY")));
+        assertThatIllegalArgumentException().isThrownBy(() -> account.newSendRequest(PAYMENT, new Money(1_550, "TWD")));
+        assertThatIllegalArgumentException().isThrownBy(() -> account.newSendRequest(PAYMENT, new Money(1_500, "JPY")));
         assertThat(TestAccount.currencies().stream().filter(account.gateway()::supportsCurrency))
                 .containsExactly("TWD");
         for (String id : List.of("", "order-1", PAYMENT + "0", PAYMENT + "/void", "2.026010100000000E18")) {
@@ -149,9 +149,9 @@ class LinePayTest {
         Map<String, String> wrong = new HashMap<>(linePay.settings());
         wrong.put("channel-secret", "another");
 
-        assertThat(reason(new TestAccount(type, linePay.address(), wrong).read(PAYMENT, PAID)))
+        assertThat(reason(new TestAccount(type, linePay.address(), wrong).readPayment(PAYMENT, PAID)))
                 .isEqualTo(StopReason.CREDENTIALS_REFUSED);
-        assertThat(reason(account.read(linePay.paymentId(2), PAID))).isEqualTo(StopReason.PAYMENT_NOT_FOUND);
+        assertThat(reason(account.readPayment(linePay.paymentId(2), PAID))).isEqualTo(StopReason.PAYMENT_NOT_FOUND);
         linePay.violate(FakeProvider.ContractViolation.REFUSES_CREDENTIALS);
         assertThat(send(TWENTY)).isEqualTo(new NotSent(StopReason.CREDENTIALS_REFUSED));
     }
@@ -273,7 +273,7 @@ class LinePayTest {
         String secret = linePay.settings().get("channel-secret");
         List<String> nonces = new CopyOnWriteArrayList<>();
         List<String> requests = new CopyOnWriteArrayList<>();
-        linePay.observe((request, reply) -> {
+        linePay.observeRequestsAndReplies((request, reply) -> {
             nonces.add(request.header("x-line-authorization-nonce"));
             requests.add(request.toString());
         });
@@ -315,23 +315,23 @@ class LinePayTest {
     }
 
     private ProviderOutcome send(Money amount) {
-        return account.gateway().send(account.sendRequest(PAYMENT, amount)).outcome();
+        return account.gateway().send(account.newSendRequest(PAYMENT, amount)).outcome();
     }
 
     private RefundedTotal total() {
-        return ((PaymentRead.Described) account.read(PAYMENT, PAID)).total();
+        return ((PaymentRead.Described) account.readPayment(PAYMENT, PAID)).total();
     }
 
     private ProviderResult sent(int status, String reply) throws IOException {
         try (var server = new RawServer(answering(status, reply))) {
             var scripted = new TestAccount(type, server.address(), linePay.settings());
-            return scripted.gateway().send(scripted.sendRequest(PAYMENT, TWENTY));
+            return scripted.gateway().send(scripted.newSendRequest(PAYMENT, TWENTY));
         }
     }
 
     private PaymentRead read(String reply) throws IOException {
         try (var server = new RawServer(answering(200, reply))) {
-            return new TestAccount(type, server.address(), linePay.settings()).read(PAYMENT, PAID);
+            return new TestAccount(type, server.address(), linePay.settings()).readPayment(PAYMENT, PAID);
         }
     }
 }

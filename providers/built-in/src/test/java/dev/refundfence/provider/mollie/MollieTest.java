@@ -61,18 +61,18 @@ class MollieTest {
     void every_currency_arrives_and_comes_back_as_requested() {
         for (String currency : TestAccount.currencies()) {
             mollie.capture("tr_" + currency, 100_000, currency);
-            assertThat(send(account.sendRequest("tr_" + currency, new Money(1_234, currency))))
+            assertThat(send(account.newSendRequest("tr_" + currency, new Money(1_234, currency))))
                     .isInstanceOf(Pending.class);
             assertThat(mollie.paidOrPendingAmounts("tr_" + currency)).containsExactly(1_234L);
         }
-        assertThat(account.sendRequest("tr_1", new Money(10, "JPY")).sentRequest())
+        assertThat(account.newSendRequest("tr_1", new Money(10, "JPY")).sentRequest())
                 .contains("\"10\"");
-        assertThat(account.sendRequest("tr_1", TEN).sentRequest()).contains("\"10.00\"");
+        assertThat(account.newSendRequest("tr_1", TEN).sentRequest()).contains("\"10.00\"");
     }
 
     @Test
     void the_key_lives_too_briefly_for_any_resend() {
-        SendRequest send = account.sendRequest("tr_1", TEN);
+        SendRequest send = account.newSendRequest("tr_1", TEN);
         send(send);
         mollie.advanceClock(Duration.ofMinutes(61));
 
@@ -86,8 +86,8 @@ class MollieTest {
 
     @Test
     void an_equal_refund_waits_an_hour_and_needs_no_person() {
-        send(account.sendRequest("tr_1", TEN));
-        SendRequest second = account.sendRequest("tr_1", TEN);
+        send(account.newSendRequest("tr_1", TEN));
+        SendRequest second = account.newSendRequest("tr_1", TEN);
 
         assertThat(send(second)).isInstanceOfSatisfying(NotSent.class, notSent -> {
             assertThat(notSent.reason()).isEqualTo(StopReason.ASKED_TO_WAIT);
@@ -101,7 +101,7 @@ class MollieTest {
     void any_other_conflict_is_unknown() {
         mollie.injectFaults("tr_1", FakeProvider.Fault.KEY_IN_USE);
 
-        assertThat(send(account.sendRequest("tr_1", TEN))).isEqualTo(new Unknown("http_409"));
+        assertThat(send(account.newSendRequest("tr_1", TEN))).isEqualTo(new Unknown("http_409"));
     }
 
     @Test
@@ -110,14 +110,14 @@ class MollieTest {
         try (var proxy = new RawServer(answering(503, problem, "Content-Type: application/problem+json"))) {
             var behind = new TestAccount(new MollieProvider(), proxy.address(), mollie.settings());
 
-            assertThat(behind.gateway().send(behind.sendRequest("tr_1", TEN)).outcome())
+            assertThat(behind.gateway().send(behind.newSendRequest("tr_1", TEN)).outcome())
                     .isEqualTo(new Unknown("http_503"));
         }
     }
 
     @Test
     void a_lost_reply_is_found_on_the_second_page_but_not_beyond_it() {
-        SendRequest send = account.sendRequest("tr_1", TEN);
+        SendRequest send = account.newSendRequest("tr_1", TEN);
         mollie.injectFaults("tr_1", FakeProvider.Fault.REPLY_IS_LOST);
         assertThat(send(send)).isInstanceOf(Unknown.class);
 
@@ -136,7 +136,7 @@ class MollieTest {
     void a_total_that_the_list_lacks_is_unexplained() {
         mollie.refundInDashboard("tr_1", 500);
         mollie.hideRefunds("tr_1", 1);
-        SendRequest send = account.sendRequest("tr_1", TEN);
+        SendRequest send = account.newSendRequest("tr_1", TEN);
 
         assertThat(shown(send).hint()).isEqualTo(new PaymentHint(List.of("tr_1"), new Money(500, "EUR")));
         assertThat(shown(send).coverage()).isEqualTo(RefundCoverage.EXPLAINED);
@@ -152,7 +152,7 @@ class MollieTest {
         String empty = "{\"count\":0,\"_embedded\":{\"refunds\":[],\"chargebacks\":[]},\"_links\":{}}";
         try (var server = new RawServer(answering(200, payment), answering(200, empty), answering(200, empty))) {
             PaymentRead read =
-                    new TestAccount(new MollieProvider(), server.address(), mollie.settings()).read("tr_1", TEN);
+                    new TestAccount(new MollieProvider(), server.address(), mollie.settings()).readPayment("tr_1", TEN);
 
             assertThat(((PaymentRead.Described) read).coverage()).isEqualTo(verdict);
         }
@@ -163,7 +163,7 @@ class MollieTest {
         mollie.refundInDashboard("tr_1", 500);
         mollie.beforeAnswering("/v2/payments/tr_1/refunds", () -> mollie.refundInDashboard("tr_1", 1_000));
 
-        assertThat(shown(account.sendRequest("tr_1", TEN)).coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
+        assertThat(shown(account.newSendRequest("tr_1", TEN)).coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
     }
 
     @Test
@@ -171,7 +171,7 @@ class MollieTest {
         mollie.capture("tr_2", 100_000, "EUR");
         mollie.refundInDashboard("tr_1", 500);
         List<String> asked = new CopyOnWriteArrayList<>();
-        mollie.observe((request, reply) -> asked.add(request.path()));
+        mollie.observeRequestsAndReplies((request, reply) -> asked.add(request.path()));
 
         assertThat(account.gateway().find("re_0", "tr_1").reports()).hasSize(1);
         assertThat(asked).containsExactly("/v2/payments/tr_1/refunds/re_0");
@@ -184,7 +184,7 @@ class MollieTest {
         mollie.dispute("tr_1", "received");
         mollie.beforeAnswering("/v2/payments/tr_1", () -> mollie.dispute("tr_1", "reversed"));
 
-        assertThat(account.read(account.sendRequest("tr_1", TEN)).read()).isInstanceOf(PaymentRead.NoAnswer.class);
+        assertThat(account.readPayment(account.newSendRequest("tr_1", TEN)).read()).isInstanceOf(PaymentRead.NoAnswer.class);
     }
 
     @ParameterizedTest
@@ -192,7 +192,7 @@ class MollieTest {
     void a_chargeback_shows_in_its_event_and_in_the_read(String word, Dispute.Status status) {
         mollie.dispute("tr_1", word);
 
-        assertThat(account.read(account.sendRequest("tr_1", TEN)).disputes())
+        assertThat(account.readPayment(account.newSendRequest("tr_1", TEN)).disputes())
                 .extracting(Dispute::status)
                 .containsExactly(status);
         assertThat(hear(mollie.events().getLast()))
@@ -239,7 +239,7 @@ class MollieTest {
     }
 
     private PaymentRead.Described shown(SendRequest send) {
-        return (PaymentRead.Described) account.read(send).read();
+        return (PaymentRead.Described) account.readPayment(send).read();
     }
 
     private WebhookMessage hear(String event) {

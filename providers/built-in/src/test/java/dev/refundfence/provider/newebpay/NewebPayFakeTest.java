@@ -30,11 +30,11 @@ class NewebPayFakeTest {
             var account = new TestAccount(new NewebPayProvider(), newebPay.address(), newebPay.settings());
             String id = newebPay.paymentId(1);
             var whole = new Money(150_000, "TWD");
-            SendRequest send = account.sendRequest(id, whole);
+            SendRequest send = account.newSendRequest(id, whole);
             newebPay.setDelays(Duration.ofHours(1), Duration.ZERO);
             newebPay.authorise(id, 150_000);
             assertThat(new NewebPayProvider().validate(account.settings())).isEmpty();
-            assertThat(total(account.read(id, whole)).capture()).isEqualTo(Capture.AWAITED);
+            assertThat(total(account.readPayment(id, whole)).capture()).isEqualTo(Capture.AWAITED);
             assertThat(account.gateway().send(send).outcome().text()).isEqualTo("declined: TRA10035");
 
             newebPay.capture(id, 150_000, "TWD");
@@ -42,10 +42,10 @@ class NewebPayFakeTest {
             assertThat(account.gateway().send(send, stalled).outcome().text()).isEqualTo("declined: TRA40014");
             assertThat(account.gateway().send(send).outcome()).isInstanceOf(Pending.class);
             assertThat(account.gateway().send(send).outcome().text()).isEqualTo("declined: TRA10036");
-            assertThat(total(account.read(id, whole)).pending()).isTrue();
+            assertThat(total(account.readPayment(id, whole)).pending()).isTrue();
 
             newebPay.advanceClock(Duration.ofHours(1));
-            assertThat(total(account.read(id, whole)))
+            assertThat(total(account.readPayment(id, whole)))
                     .extracting(RefundedTotal::capture, RefundedTotal::minor, RefundedTotal::pending)
                     .containsExactly(Capture.DONE, 150_000L, false);
             assertThat(newebPay.paidOrPendingAmounts(id)).containsExactly(150_000L);
@@ -57,18 +57,18 @@ class NewebPayFakeTest {
         try (var newebPay = new FakeNewebPay()) {
             var account = new TestAccount(new NewebPayProvider(), newebPay.address(), newebPay.settings());
             String id = newebPay.paymentId(1);
-            assertThat(unread(account.read(id, THIRTY)).reason()).isEqualTo(StopReason.PAYMENT_NOT_FOUND);
+            assertThat(unread(account.readPayment(id, THIRTY)).reason()).isEqualTo(StopReason.PAYMENT_NOT_FOUND);
 
             newebPay.capture(id, 3_000, "TWD");
             newebPay.injectFaults(id, FakeProvider.Fault.WRONG_AMOUNT);
-            assertThat(account.gateway().send(account.sendRequest(id, THIRTY)).outcome())
+            assertThat(account.gateway().send(account.newSendRequest(id, THIRTY)).outcome())
                     .isInstanceOf(Mismatch.class);
 
             newebPay.violate(FakeProvider.ContractViolation.REFUSES_CREDENTIALS);
-            assertThat(unread(account.read(id, THIRTY)).reason()).isEqualTo(StopReason.CREDENTIALS_REFUSED);
+            assertThat(unread(account.readPayment(id, THIRTY)).reason()).isEqualTo(StopReason.CREDENTIALS_REFUSED);
 
             newebPay.lockOut(Duration.ofHours(1));
-            assertThat(unread(account.read(id, THIRTY)).reason()).isEqualTo(StopReason.LOCKED_OUT);
+            assertThat(unread(account.readPayment(id, THIRTY)).reason()).isEqualTo(StopReason.LOCKED_OUT);
         }
     }
 }

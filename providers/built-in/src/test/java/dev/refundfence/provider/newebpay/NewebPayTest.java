@@ -64,7 +64,7 @@ class NewebPayTest {
     @Test
     void the_query_of_the_manual_is_signed_and_read_as_it_says() throws IOException {
         try (var server = new RawServer(answering(200, payment("1", "0", "0", "30")))) {
-            var shown = (PaymentRead.Described) account(server).read(PAYMENT, THIRTY);
+            var shown = (PaymentRead.Described) account(server).readPayment(PAYMENT, THIRTY);
 
             assertThat(server.requests().getFirst())
                     .startsWith("POST /API/QueryTradeInfo ")
@@ -82,7 +82,7 @@ class NewebPayTest {
         Map<String, String> composite = new HashMap<>(SETTINGS);
         composite.put("merchant-id", "MS512345678");
         try (var server = new RawServer(answering(200, "{}"))) {
-            new TestAccount(new NewebPayProvider(), server.address(), composite).read(PAYMENT, THIRTY);
+            new TestAccount(new NewebPayProvider(), server.address(), composite).readPayment(PAYMENT, THIRTY);
 
             assertThat(server.requests().getFirst()).endsWith("&Gateway=Composite");
         }
@@ -95,7 +95,7 @@ class NewebPayTest {
         String sent = "RespondType=JSON&Version=1.1&" + fields + "&TimeStamp=1641348593";
         try (var server = new RawServer(answering(200, ACCEPTED))) {
             TestAccount account = account(server);
-            SendRequest send = account.sendRequest(PAYMENT, THIRTY);
+            SendRequest send = account.newSendRequest(PAYMENT, THIRTY);
 
             ProviderResult result = account.gateway().send(send, new SendContext(Instant.ofEpochSecond(1641348593), 0));
 
@@ -255,8 +255,8 @@ class NewebPayTest {
         assertThat(account.gateway().contract().capabilities().partialRefunds()).isFalse();
         assertThat(account.gateway().supportsCurrency("TWD")).isTrue();
         assertThat(account.gateway().supportsCurrency("USD")).isFalse();
-        assertThatIllegalArgumentException().isThrownBy(() -> account.sendRequest(PAYMENT, new Money(3_050, "TWD")));
-        assertThatIllegalArgumentException().isThrownBy(() -> account.read(account.sendRequest(PAYMENT, THIRTY)));
+        assertThatIllegalArgumentException().isThrownBy(() -> account.newSendRequest(PAYMENT, new Money(3_050, "TWD")));
+        assertThatIllegalArgumentException().isThrownBy(() -> account.readPayment(account.newSendRequest(PAYMENT, THIRTY)));
         for (String id : List.of("23092714215835071", "a/1/2", "a&Cancel=1/2")) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> account.gateway().requirePaymentId(id))
@@ -301,13 +301,13 @@ class NewebPayTest {
     private static ProviderResult send(String body) throws IOException {
         try (var server = new RawServer(answering(200, body))) {
             TestAccount account = account(server);
-            return account.gateway().send(account.sendRequest(PAYMENT, THIRTY));
+            return account.gateway().send(account.newSendRequest(PAYMENT, THIRTY));
         }
     }
 
     private static PaymentRead read(String body) throws IOException {
         try (var server = new RawServer(answering(200, body))) {
-            return account(server).read(PAYMENT, THIRTY);
+            return account(server).readPayment(PAYMENT, THIRTY);
         }
     }
 

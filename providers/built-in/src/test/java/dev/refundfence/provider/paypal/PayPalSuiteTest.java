@@ -57,7 +57,7 @@ class PayPalSuiteTest extends ProviderSuite {
 
     @Override
     protected void prepare(ProviderGateway gateway) {
-        assertThat(((PayPalGateway) gateway).api.renewIfDue()).isNull();
+        assertThat(((PayPalGateway) gateway).api.renewTokenIfDue()).isNull();
     }
 
     @Override

@@ -66,7 +66,7 @@ class PayPalTest {
         paypal = new FakePayPal();
         account = new TestAccount(new PayPalProvider(), paypal.address(), paypal.settings());
         paypal.capture(CAPTURE, 10_000, "EUR");
-        send = account.sendRequest(CAPTURE, TEN);
+        send = account.newSendRequest(CAPTURE, TEN);
     }
 
     @AfterEach
@@ -76,16 +76,16 @@ class PayPalTest {
 
     @Test
     void every_currency_arrives_and_comes_back_as_requested() {
-        account.read(send);
+        account.readPayment(send);
         for (String currency : TestAccount.currencies()) {
             paypal.capture(CAPTURE + currency, 100_000, currency);
-            assertThat(send(account.sendRequest(CAPTURE + currency, new Money(1_200, currency))))
+            assertThat(send(account.newSendRequest(CAPTURE + currency, new Money(1_200, currency))))
                     .isInstanceOf(Succeeded.class);
             assertThat(paypal.paidOrPendingAmounts(CAPTURE + currency)).containsExactly(1_200L);
         }
-        assertThat(account.sendRequest(CAPTURE, new Money(1_200, "TWD")).sentRequest())
+        assertThat(account.newSendRequest(CAPTURE, new Money(1_200, "TWD")).sentRequest())
                 .contains("\"12\"");
-        assertThatThrownBy(() -> account.sendRequest(CAPTURE, new Money(1_250, "HUF")))
+        assertThatThrownBy(() -> account.newSendRequest(CAPTURE, new Money(1_250, "HUF")))
                 .hasMessageContaining("12.50 HUF");
     }
 
@@ -96,16 +96,16 @@ class PayPalTest {
         assertThat(send(send)).isEqualTo(new NotSent("access_token_refused"));
         assertThat(paypal.paidOrPendingAmounts(CAPTURE)).isEmpty();
 
-        account.read(send);
+        account.readPayment(send);
 
         assertThat(send(send)).isInstanceOf(Succeeded.class);
     }
 
     @Test
     void after_the_keys_life_a_repeat_is_refused_by_its_invoice_id_and_that_is_no_failure() {
-        account.read(send);
+        account.readPayment(send);
         send(send);
-        paypal.forgetKeys();
+        paypal.forgetIdempotencyKeys();
 
         assertThat(send(send)).isEqualTo(new Unknown("http_422_duplicate_invoice_id"));
     }
@@ -168,7 +168,7 @@ class PayPalTest {
 
         assertThat(hear(Map.of()))
                 .containsExactly(new WebhookMessage.Hinted(new PaymentHint(List.of(CAPTURE), null, "PP-" + CAPTURE)));
-        assertThat(account.read(send).disputes()).extracting(Dispute::status).containsExactly(status);
+        assertThat(account.readPayment(send).disputes()).extracting(Dispute::status).containsExactly(status);
         assertThat(shown().disputeOpen()).isEqualTo(status == Dispute.Status.OPEN);
     }
 
@@ -223,7 +223,7 @@ class PayPalTest {
                 Stream.of("{\"access_token\":\"t\",\"expires_in\":9000}", capture, itsOrder, disputes, dispute)
                         .map(body -> answering(200, body))
                         .toArray(RawServer.Reaction[]::new))) {
-            return new TestAccount(new PayPalProvider(), server.address(), paypal.settings()).read(send);
+            return new TestAccount(new PayPalProvider(), server.address(), paypal.settings()).readPayment(send);
         }
     }
 
@@ -258,7 +258,7 @@ class PayPalTest {
     void no_certificate_is_fetched_for_another_address(String address) {
         paypal.refundInDashboard(CAPTURE, 1_000);
         List<String> asked = new CopyOnWriteArrayList<>();
-        paypal.observe((request, reply) -> asked.add(request.path()));
+        paypal.observeRequestsAndReplies((request, reply) -> asked.add(request.path()));
 
         assertThat(hear(Map.of("paypal-cert-url", address))).hasOnlyElementsOfType(Forged.class);
         assertThat(asked).isEmpty();
@@ -396,7 +396,7 @@ class PayPalTest {
     }
 
     private PaymentRead.Described shown() {
-        return (PaymentRead.Described) account.read(send).read();
+        return (PaymentRead.Described) account.readPayment(send).read();
     }
 
     /** The last event, with these headers in place of its own. */

@@ -95,24 +95,24 @@ final class Playback implements AutoCloseable {
      */
     ProviderResult compareFake(String currency, String disputeStatus, String... documented) {
         Map<String, Set<String>> given = new ConcurrentHashMap<>();
-        fake.observe((request, reply) ->
+        fake.observeRequestsAndReplies((request, reply) ->
                 note(given, replyKind(request.method(), request.path(), reply.status()), reply.body()));
         var account = new TestAccount(type, fake.address(), fake.settings());
         String payment = fake.paymentId(1);
         var captured = new Money(15_000, currency);
         var part = new Money(10_000, currency);
         fake.capture(payment, captured.minor(), currency);
-        account.read(payment, captured);
-        SendRequest send = account.sendRequest(payment, part);
+        account.readPayment(payment, captured);
+        SendRequest send = account.newSendRequest(payment, part);
         String refund = account.gateway().send(send).outcome().namedRefundId();
         if (refund != null) {
             account.gateway().find(refund);
         }
-        ProviderResult excess = account.gateway().send(account.sendRequest(payment, part));
-        account.gateway().send(account.sendRequest(fake.paymentId(2), part));
-        account.read(fake.paymentId(2), captured);
+        ProviderResult excess = account.gateway().send(account.newSendRequest(payment, part));
+        account.gateway().send(account.newSendRequest(fake.paymentId(2), part));
+        account.readPayment(fake.paymentId(2), captured);
         fake.dispute(payment, disputeStatus);
-        account.read(payment, captured);
+        account.readPayment(payment, captured);
         fake.events().forEach(event -> note(given, eventKind(event), event));
 
         given.keySet().retainAll(recordedFields.keySet());

@@ -96,7 +96,7 @@ class RecordingsTest {
             playback.answer("/v1/refunds", exchange.status(), reply);
             if (exchange.status() == 200) {
                 SendRequest send =
-                        account.sendRequest(reply.path("payment_intent").asText(), stripeMoney(reply, "amount"));
+                        account.newSendRequest(reply.path("payment_intent").asText(), stripeMoney(reply, "amount"));
                 playback.judge(
                         "refund", file, succeeded, Meanings.of(account.gateway().send(send)));
             } else {
@@ -106,7 +106,7 @@ class RecordingsTest {
             }
         } else if (exchange.call().startsWith("GET /v1/refunds/re_")) {
             playback.answer("/v1/refunds/" + id, exchange.status(), reply);
-            SendRequest send = account.sendRequest(reply.path("payment_intent").asText(), stripeMoney(reply, "amount"));
+            SendRequest send = account.newSendRequest(reply.path("payment_intent").asText(), stripeMoney(reply, "amount"));
             var known = new SendRequest(
                     send.key(), "", send.providerKey(), send.providerPaymentId(), send.amount(), id, null, null);
             playback.judge(
@@ -568,7 +568,7 @@ class RecordingsTest {
     }
 
     private static String send(TestAccount account, String payment, Money amount) {
-        return Meanings.of(account.gateway().send(account.sendRequest(payment, amount)));
+        return Meanings.of(account.gateway().send(account.newSendRequest(payment, amount)));
     }
 
     private static JsonNode fields(String form) {

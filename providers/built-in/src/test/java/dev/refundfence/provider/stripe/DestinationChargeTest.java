@@ -49,8 +49,8 @@ class DestinationChargeTest {
     void only_a_transfer_or_fee_that_exists_is_taken_back(
             String payment, String transfer, String fee, boolean reversed, boolean feeRefunded) {
         TestAccount account = account(transfer, fee);
-        SendRequest send = account.sendRequest(payment, TEN);
-        var read = (PaymentRead.Described) account.read(send).read();
+        SendRequest send = account.newSendRequest(payment, TEN);
+        var read = (PaymentRead.Described) account.readPayment(send).read();
         String request = account.gateway().render(send, read);
         var rendered = new SendRequest(send.key(), "stripe", send.providerKey(), payment, TEN, null, request, null);
 
@@ -67,12 +67,12 @@ class DestinationChargeTest {
     void without_the_settings_the_refusal_names_them() {
         TestAccount account = account("", "");
 
-        assertThat(((PaymentRead.Described) account.read("pi_fee", TEN)).unsupportedReason())
+        assertThat(((PaymentRead.Described) account.readPayment("pi_fee", TEN)).unsupportedReason())
                 .contains("reverse-transfer", "refund-application-fee");
-        assertThat(((PaymentRead.Described) account.read("pi_fee", TEN)).split())
+        assertThat(((PaymentRead.Described) account.readPayment("pi_fee", TEN)).split())
                 .as("what keeps operators from overruling that")
                 .isEqualTo(PaymentRead.Split.TRANSFER_AND_FEE);
-        assertThat(((PaymentRead.Described) account.read("pi_plain", TEN)).unsupportedReason())
+        assertThat(((PaymentRead.Described) account.readPayment("pi_plain", TEN)).unsupportedReason())
                 .isNull();
     }
 

@@ -70,15 +70,15 @@ class TapPayTest {
 
     @Test
     void a_refund_goes_out_in_dollars_and_is_read_back_in_minor_units() {
-        assertThat(account.sendRequest(PAYMENT, PAID).sentRequest())
+        assertThat(account.newSendRequest(PAYMENT, PAID).sentRequest())
                 .isEqualTo("{\"rec_trade_id\":\"D1\",\"amount\":1500}");
 
-        ProviderResult result = account.gateway().send(account.sendRequest(PAYMENT, TWENTY));
+        ProviderResult result = account.gateway().send(account.newSendRequest(PAYMENT, TWENTY));
 
         assertThat(result.outcome()).isEqualTo(new Succeeded("DR0"));
         assertThat(result.reply().amount()).isEqualTo(TWENTY);
         assertThat(tapPay.paidOrPendingAmounts(PAYMENT)).containsExactly(2_000L);
-        assertThat(((PaymentRead.Described) account.read(PAYMENT, PAID)).captured())
+        assertThat(((PaymentRead.Described) account.readPayment(PAYMENT, PAID)).captured())
                 .isEqualTo(PAID);
         assertThat(total().minor()).isEqualTo(2_000);
         assertThat(total().listed()).isEmpty();
@@ -86,8 +86,8 @@ class TapPayTest {
 
     @Test
     void cents_other_currencies_and_other_ids_are_refused() {
-        assertThatIllegalArgumentException().isThrownBy(() -> account.sendRequest(PAYMENT, new Money(1_550, "TWD")));
-        assertThatIllegalArgumentException().isThrownBy(() -> account.sendRequest(PAYMENT, new Money(1_500, "USD")));
+        assertThatIllegalArgumentException().isThrownBy(() -> account.newSendRequest(PAYMENT, new Money(1_550, "TWD")));
+        assertThatIllegalArgumentException().isThrownBy(() -> account.newSendRequest(PAYMENT, new Money(1_500, "USD")));
         assertThat(TestAccount.currencies().stream().filter(account.gateway()::supportsCurrency))
                 .containsExactly("TWD");
         for (String id : List.of("", "order-1", "D".repeat(21), "D1\"")) {
@@ -98,7 +98,7 @@ class TapPayTest {
 
     @Test
     void a_refusal_before_the_capture_uses_the_key_up_and_the_next_send_has_another() {
-        SendRequest send = account.sendRequest(PAYMENT, TWENTY);
+        SendRequest send = account.newSendRequest(PAYMENT, TWENTY);
         tapPay.authorise(PAYMENT, PAID.minor());
         assertThat(total().capture()).isEqualTo(Capture.AWAITED);
 
@@ -152,11 +152,11 @@ class TapPayTest {
 
     @Test
     void a_wrong_key_another_merchant_and_an_unknown_payment_are_named() {
-        assertThat(reason(with("partner-key", "partner_another").read(PAYMENT, PAID)))
+        assertThat(reason(with("partner-key", "partner_another").readPayment(PAYMENT, PAID)))
                 .isEqualTo(StopReason.CREDENTIALS_REFUSED);
-        assertThat(reason(with("merchant-id", "another_ESUN").read(PAYMENT, PAID)))
+        assertThat(reason(with("merchant-id", "another_ESUN").readPayment(PAYMENT, PAID)))
                 .isEqualTo(StopReason.PAYMENT_NOT_FOUND);
-        assertThat(reason(account.read("D2", PAID))).isEqualTo(StopReason.PAYMENT_NOT_FOUND);
+        assertThat(reason(account.readPayment("D2", PAID))).isEqualTo(StopReason.PAYMENT_NOT_FOUND);
         tapPay.violate(FakeProvider.ContractViolation.REFUSES_CREDENTIALS);
         assertThat(send(TWENTY)).isEqualTo(new NotSent(StopReason.CREDENTIALS_REFUSED));
     }
@@ -272,7 +272,7 @@ class TapPayTest {
         String key = tapPay.settings().get("partner-key");
         String echo = "{\"status\":80,\"msg\":\"%1$s\",\"partner_key\":\"%1$s\"}".formatted(key);
 
-        assertThat(List.of(account.sendRequest(PAYMENT, TWENTY), sent(200, echo), read(echo), total())
+        assertThat(List.of(account.newSendRequest(PAYMENT, TWENTY), sent(200, echo), read(echo), total())
                         .toString())
                 .doesNotContain(key)
                 .doesNotContain("A Customer");
@@ -325,7 +325,7 @@ class TapPayTest {
     }
 
     private ProviderOutcome send(Money amount) {
-        return send(account.sendRequest(PAYMENT, amount), 0);
+        return send(account.newSendRequest(PAYMENT, amount), 0);
     }
 
     private ProviderOutcome send(SendRequest send, int refusedBefore) {
@@ -335,19 +335,19 @@ class TapPayTest {
     }
 
     private RefundedTotal total() {
-        return ((PaymentRead.Described) account.read(PAYMENT, PAID)).total();
+        return ((PaymentRead.Described) account.readPayment(PAYMENT, PAID)).total();
     }
 
     private ProviderResult sent(int status, String reply) throws IOException {
         try (var server = new RawServer(answering(status, reply))) {
             var scripted = new TestAccount(type, server.address(), tapPay.settings());
-            return scripted.gateway().send(scripted.sendRequest(PAYMENT, TWENTY));
+            return scripted.gateway().send(scripted.newSendRequest(PAYMENT, TWENTY));
         }
     }
 
     private PaymentRead read(String reply) throws IOException {
         try (var server = new RawServer(answering(200, reply))) {
-            return new TestAccount(type, server.address(), tapPay.settings()).read(PAYMENT, PAID);
+            return new TestAccount(type, server.address(), tapPay.settings()).readPayment(PAYMENT, PAID);
         }
     }
 }

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One provider's replies and webhooks for the situations that {@link ProviderSuite} tests. Every message about a refund must also carry
- * {@link #PERSONAL_DATA} in a field that the provider really has. Override the methods about look-ups and webhooks only if it has them.
+ * {@link #PERSONAL_DATA} in a field that the provider really has. Override the look-up and webhook methods only if the provider has these
+ * features.
  */
 public abstract class ProviderFixture {
 
@@ -49,7 +50,7 @@ public abstract class ProviderFixture {
     /** The provider whose adapter is tested. */
     protected abstract ProviderType type();
 
-    /** The adapter's own settings by key, such as its API key. The suite checks that no value appears in anything stored. */
+    /** The adapter's credentials by setting name. The suite checks that no value appears in a rendered request or a stored reply. */
     protected abstract Map<String, String> credentials();
 
     /** The value of the provider's setting {@code account}. */
@@ -79,33 +80,33 @@ public abstract class ProviderFixture {
     }
 
     /**
-     * The reply to {@link #paymentQuery} when the payment is fully refunded. Override it if the provider has no look-up, so
-     * that a refund is recognised by the rise of the payment's refunded total.
+     * The reply to {@link #paymentQuery} when the payment is fully refunded. Override it if the provider cannot look up single refunds, and
+     * we recognise one by the rise of the payment's refunded total.
      */
     protected Reaction whollyRefunded() {
         throw new AssertionError("override whollyRefunded if the contract goes by the difference, and else payment");
     }
 
     /**
-     * The replies to {@link #paymentQuery}, in order. They are used only if the adapter implements
-     * {@link ProviderGateway#findPayment}, which gets the same replies.
+     * The provider's replies, in order, to the HTTP requests that fetch the test payment. They are used only if the adapter implements
+     * {@link ProviderGateway#findPayment}, to test that method and {@link ProviderGateway#readPayment} against each other.
      */
     protected List<Reaction> payment() {
         return List.of(whollyRefunded());
     }
 
-    /** The provider's reply to the refund request that says {@code reported}; null if this provider's replies cannot say that. */
+    /** A reply to the refund request that shows the refund as {@code reported}; null if this provider's replies cannot show that. */
     protected abstract @Nullable Reaction reply(RefundCase reported);
 
     /** The provider's reply when it refuses the refund request for good, because of the payment or the amount. */
     protected abstract Reaction refusalReply();
 
-    /** Whether {@link #refusalReply} is final. Override it if the provider's final refusals cannot be told from temporary ones. */
+    /** False if the provider's final refusals look like temporary ones, so that {@link #refusalReply} must lead to a manual review. */
     protected boolean hasFinalRefusals() {
         return true;
     }
 
-    /** The body of the provider's own 401, 403 or 429; null unless that body shows that the provider, and not a proxy, has answered. */
+    /** The body of the provider's reply with this status (401, 403 or 429); null if that reply cannot be told from a proxy's. */
     protected @Nullable String rejectionBody(int status) {
         return null;
     }
@@ -115,7 +116,7 @@ public abstract class ProviderFixture {
         return Map.of();
     }
 
-    /** Runs before each tested call. Override it if a send needs something that the adapter remembers from fetching the payment. */
+    /** Runs before each tested send or look-up. Override it if these need something that the adapter caches when it fetches the payment. */
     protected void prepare(ProviderGateway gateway) {}
 
     /** The provider's reply to a look-up by {@code way} that finds our refund in the state {@code reported}. */
@@ -148,12 +149,12 @@ public abstract class ProviderFixture {
         return body + " ";
     }
 
-    /** An age at which a signature is too old, where the provider signs the time. */
+    /** An age at which the adapter must reject a webhook's signature as too old. It matters only if the provider signs a timestamp. */
     protected Duration expiredSignatureAge() {
         return Duration.ofMinutes(10);
     }
 
-    /** The headers, by name in lower case, with which the provider sends that body at that moment. */
+    /** The signature headers, by lower-case name, of a webhook with this {@code body} that the provider sends at the time {@code at}. */
     protected Map<String, List<String>> signed(String body, Instant at) {
         throw new AssertionError("there is a webhook secret: override signed");
     }

@@ -59,7 +59,7 @@ public abstract class ProviderSuite extends ProviderFixture {
     private static final Duration LONG_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration SHORT_TIMEOUT = Duration.ofMillis(200);
 
-    private interface Call extends BiFunction<ProviderGateway, SendRequest, ProviderResult> {}
+    private interface GatewayCall extends BiFunction<ProviderGateway, SendRequest, ProviderResult> {}
 
     private record Exchange(ProviderResult result, List<String> requests) {
         ProviderOutcome outcome() {
@@ -71,7 +71,7 @@ public abstract class ProviderSuite extends ProviderFixture {
     public final List<DynamicTest> keeps_its_contract() {
         Map<String, Executable> cases = new LinkedHashMap<>();
         cases.put("its settings are valid, and missing credentials are one", this::checkSettings);
-        cases.put("a request is rendered the same each time, without secrets", this::checkRendering);
+        cases.put("a request is rendered the same each time, without secrets", this::checkRequestIsStableWithoutSecrets);
         cases.put("a success can be proven", this::checkSuccessIsProvable);
         cases.put("it implements what its contract promises", this::checkPromisedMethodsAreOverridden);
         addSendTests(cases);
@@ -81,7 +81,7 @@ public abstract class ProviderSuite extends ProviderFixture {
         } else {
             type().contract().lookup().ways().forEach(way -> addLookUpTests(cases, way));
         }
-        if (type().contract().showsOutflows()) {
+        if (type().contract().canReadRefundsOfPayment()) {
             cases.put("a payment that cannot be read is not shown", this::checkUnreadablePayment);
         }
         if (implementsFindPayment()) {
@@ -106,7 +106,7 @@ public abstract class ProviderSuite extends ProviderFixture {
                 .isNotEmpty();
     }
 
-    private void checkRendering() {
+    private void checkRequestIsStableWithoutSecrets() {
         assertThat(gateway(UNREACHABLE_ADDRESS, SHORT_TIMEOUT).render(sendRequest()))
                 .isEqualTo(gateway(UNREACHABLE_ADDRESS, LONG_TIMEOUT).render(sendRequest()))
                 .doesNotContain(credentials().values());
@@ -170,14 +170,14 @@ public abstract class ProviderSuite extends ProviderFixture {
                 }
             }
         });
-        addRejectionTest(
+        addAuthOrRateLimitTest(
                 cases, 429, "a rate limit keeps its wait", new NotSent("rate_limited", Duration.ofSeconds(12)));
         for (int status : List.of(401, 403)) {
-            addRejectionTest(cases, status, "the credentials are refused", new NotSent(StopReason.CREDENTIALS_REFUSED));
+            addAuthOrRateLimitTest(cases, status, "the credentials are refused", new NotSent(StopReason.CREDENTIALS_REFUSED));
         }
     }
 
-    private void addRejectionTest(Map<String, Executable> cases, int status, String meaning, NotSent expected) {
+    private void addAuthOrRateLimitTest(Map<String, Executable> cases, int status, String meaning, NotSent expected) {
         String body = rejectionBody(status);
         if (body != null) {
             cases.put(
@@ -190,8 +190,8 @@ public abstract class ProviderSuite extends ProviderFixture {
 
     private void addLookUpTests(Map<String, Executable> cases, LookupWay way) {
         String name = "a look-up by " + way;
-        Call lookUp = (gateway, send) ->
-                gateway.lookUp(way == LookupWay.PROVIDER_ID ? renderedRequest(gateway, refundId()) : send, way);
+        GatewayCall lookUp = (gateway, send) ->
+                gateway.lookUp(way == LookupWay.PROVIDER_ID ? renderedRequest(gateway, sendAndGetRefundId()) : send, way);
         addReplyTests(cases, name, lookUp, reported -> found(way, reported));
         if (way == LookupWay.PROVIDER_ID) {
             cases.put("any refund is found by its id, and by no other", this::checkFindRefundById);
@@ -205,7 +205,7 @@ public abstract class ProviderSuite extends ProviderFixture {
     }
 
     private void checkFindRefundById() {
-        String id = refundId();
+        String id = sendAndGetRefundId();
         Reaction done = foundByIdAloneReply();
         assertThat(exchange((gateway, send) -> gateway.find(id), done, LONG_TIMEOUT)
                         .result()
@@ -221,7 +221,7 @@ public abstract class ProviderSuite extends ProviderFixture {
     }
 
     private void addReplyTests(
-            Map<String, Executable> cases, String name, Call call, Function<RefundCase, @Nullable Reaction> replies) {
+            Map<String, Executable> cases, String name, GatewayCall call, Function<RefundCase, @Nullable Reaction> replies) {
         for (RefundCase reported : RefundCase.values()) {
             Reaction reply = replies.apply(reported);
             if (reply != null) {
@@ -330,7 +330,7 @@ public abstract class ProviderSuite extends ProviderFixture {
             Map<String, List<String>> now = signed(body, Instant.now());
             assertThat(List.of(readWebhook(now, tampered(body)), readWebhook(Map.of(), body)))
                     .hasOnlyElementsOfType(WebhookMessage.Forged.class);
-            // Not every provider signs the time, so headers that are the same at another time are skipped.
+            // A signature that is too old or from the future must be rejected. The filter skips providers that sign no timestamp.
             Stream.of(expiredSignatureAge().negated(), Duration.ofMinutes(10))
                     .map(offset -> signed(body, Instant.now().plus(offset)))
                     .filter(then -> !then.equals(now))
@@ -375,8 +375,8 @@ public abstract class ProviderSuite extends ProviderFixture {
                 .toList();
     }
 
-    /** The id that the reply to a send gives our refund. */
-    private String refundId() {
+    /** Sends the test refund, and returns the provider's id of it, as the adapter reads it from the reply. */
+    private String sendAndGetRefundId() {
         Reaction accepted = Objects.requireNonNullElseGet(
                 reply(RefundCase.DONE), () -> Objects.requireNonNull(reply(RefundCase.PENDING)));
         return Objects.requireNonNull(
@@ -404,7 +404,7 @@ public abstract class ProviderSuite extends ProviderFixture {
         return exchange(ProviderGateway::send, reaction, LONG_TIMEOUT);
     }
 
-    private Exchange exchange(Call call, Reaction reaction, Duration readTimeout) {
+    private Exchange exchange(GatewayCall call, Reaction reaction, Duration readTimeout) {
         try {
             RawServer server = new RawServer(sideReplies(), reaction);
             ProviderGateway gateway = gateway(server.address(), readTimeout);

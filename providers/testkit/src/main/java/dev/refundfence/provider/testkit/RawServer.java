@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  */
 public final class RawServer implements AutoCloseable {
 
-    /** What to do after reading a request. The result says whether the connection stays open. */
+    /** What the server does after reading a request. It returns true to keep the connection open; {@code closing} signals shutdown. */
     @FunctionalInterface
     public interface Reaction {
         boolean respond(OutputStream out, CountDownLatch closing) throws IOException, InterruptedException;

@@ -55,12 +55,12 @@ public final class TestAccount {
     }
 
     /** A refund under a new random key, with its provider request already rendered, ready to be sent. */
-    public SendRequest sendRequest(String payment, Money amount) {
-        return sendRequest(payment, amount, SendRequest.CallerFields.NONE);
+    public SendRequest newSendRequest(String payment, Money amount) {
+        return newSendRequest(payment, amount, SendRequest.CallerFields.NONE);
     }
 
-    /** Like {@link #sendRequest(String, Money)}, with these fields of the caller's refund request. */
-    public SendRequest sendRequest(String payment, Money amount, SendRequest.CallerFields fields) {
+    /** Like {@link #newSendRequest(String, Money)}, but with these optional fields from the service that requests the refund. */
+    public SendRequest newSendRequest(String payment, Money amount, SendRequest.CallerFields fields) {
         var key = new RefundKey(
                 new Caller("shop"), new OperationKey(UUID.randomUUID().toString()));
         ProviderKey ours = type.contract().key().keyOf(key);
@@ -70,13 +70,13 @@ public final class TestAccount {
     }
 
     /** Fetches the refund's payment as the application does before a send, assuming that our records have no paid refund of it. */
-    public PaymentResult read(SendRequest send) {
+    public PaymentResult readPayment(SendRequest send) {
         return gateway.readPayment(new PaymentQuery(
                 type.name(), settings.account(), send.providerPaymentId(), send.amount(), send.providerKey(), 0L));
     }
 
-    /** Reads a payment that is registered with this amount. */
-    public PaymentRead read(String payment, Money registered) {
+    /** Fetches a payment from the provider while no refund is being sent. {@code registered} is its amount in our records. */
+    public PaymentRead readPayment(String payment, Money registered) {
         return gateway.readPayment(
                         new PaymentQuery(type.name(), settings.account(), payment, registered, null, null, registered))
                 .read();
@@ -94,7 +94,7 @@ public final class TestAccount {
     public static List<String> currencies() {
         return Currency.getAvailableCurrencies().stream()
                 .map(Currency::getCurrencyCode)
-                .filter(Money::isInUse)
+                .filter(Money::isCurrencyInUse)
                 .sorted()
                 .toList();
     }

@@ -7,10 +7,10 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jooq.DSLContext;
 
-/** Publishes {@code outside.booked} and {@code outside.reversed}, for money that left other than by the caller's refunds. */
-final class OutsideEvents {
+/** Tells the caller of money that left its payment other than by its refunds: {@code outside.booked} and {@code outside.reversed}. */
+final class OutsideMoneyEvents {
 
-    private OutsideEvents() {}
+    private OutsideMoneyEvents() {}
 
     /** {@code moved}: whether the outflow (a refund, chargeback or transfer) now belongs to another payment than before. */
     static void publish(DSLContext sql, OutflowsRecord before, OutflowsRecord after, boolean moved, Instant now) {
@@ -32,7 +32,7 @@ final class OutsideEvents {
         }
     }
 
-    /** A provider's refund that pays one of the caller's refunds is left out, because that refund has its own events. */
+    /** False for the provider's refund that pays a refund request of the caller, because that request has its own events. */
     private static boolean isAnnouncedAsOutsideMoney(OutflowsRecord row) {
         Outflow outflow = Outflows.toOutflow(row);
         return row.getCaller() != null
