@@ -4,13 +4,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** An exclusive lock on a folder. The operating system releases it when the process dies. */
 final class FolderLock implements AutoCloseable {
+    /** Checked before a lock file is opened, because closing any channel to a file releases this process's lock on that file. */
+    private static final Set<Path> LOCKED_IN_THIS_JVM = ConcurrentHashMap.newKeySet();
+
     /** Must stay referenced, or the garbage collector may release the lock. */
     private final FileLock lock;
 
@@ -26,11 +29,16 @@ final class FolderLock implements AutoCloseable {
     }
 
     /** @throws FolderInUseException if another process or thread has locked the folder */
-    static FolderLock acquire(Path folder) {
-        Path file = Folders.create(folder).resolve("in-use.lock");
+    static FolderLock acquire(Path path) {
+        Path folder = Folders.create(path);
+        Path file = folder.resolve("in-use.lock");
+        if (!LOCKED_IN_THIS_JVM.add(folder)) {
+            throw new FolderInUseException(folder);
+        }
+        FileLock lock = null;
         try {
             FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            FileLock lock = tryLock(channel);
+            lock = channel.tryLock();
             if (lock == null) {
                 channel.close();
                 throw new FolderInUseException(folder);
@@ -38,6 +46,10 @@ final class FolderLock implements AutoCloseable {
             return new FolderLock(lock, folder);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot lock " + file, e);
+        } finally {
+            if (lock == null) {
+                LOCKED_IN_THIS_JVM.remove(folder);
+            }
         }
     }
 
@@ -51,20 +63,17 @@ final class FolderLock implements AutoCloseable {
         }
     }
 
-    private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
-        try {
-            return channel.tryLock();
-        } catch (OverlappingFileLockException heldInThisJvm) {
-            return null;
-        }
-    }
-
     @Override
     public void close() {
+        if (!lock.isValid()) {
+            return;
+        }
         try {
             lock.acquiredBy().close();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot free a folder's lock", e);
+        } finally {
+            LOCKED_IN_THIS_JVM.remove(folder);
         }
     }
 

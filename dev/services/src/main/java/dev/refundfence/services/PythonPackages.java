@@ -37,7 +37,7 @@ public final class PythonPackages {
 
     private static void install(Path python3, Path folder, List<String> packages) {
         // Two builds at once must not install into one folder.
-        try (FolderLock lock = FolderLock.acquire(folder.resolveSibling(folder.getFileName() + "-install"))) {
+        try (FolderLock lock = FolderLock.acquireWhenFree(folder.resolveSibling(folder.getFileName() + "-install"))) {
             Path log = lock.folder().resolve("install.log");
             ChildProcess.run(List.of(python3.toString(), "-m", "venv", folder.toString()), log, VENV_TIMEOUT);
             String pip = folder.resolve("bin/pip").toString();
