@@ -45,7 +45,7 @@ public record RefundActivitiesImpl(
     }
 
     @Override
-    public void replaceRun() {
+    public void replaceCancelledRun() {
         ActivityExecutionContext context = Activity.getExecutionContext();
         RefundStarts.replaceCancelledRun(
                 context.getWorkflowClient(),

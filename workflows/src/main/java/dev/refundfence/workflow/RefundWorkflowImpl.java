@@ -187,7 +187,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         if (workflowCancelRequest.isCompleted()) {
             // After a cancel request the SDK closes a run as "Canceled", whatever it returns. That would look like a
             // cancelled refund, so terminate this run and start another.
-            regularStep("cancel refused: go on in a new run").replaceRun();
+            regularStep("cancel refused: go on in a new run").replaceCancelledRun();
         }
     }
 }

@@ -49,7 +49,7 @@ final class ScriptedWorkers {
         return switch (step) {
             case "accept" -> script().answer(step, arguments.get(0, RefundRequest.class));
             case "status", "summary" -> script().answer(step, arguments.get(0, StatusRequest.class));
-            case "replaceRun" -> {
+            case "replaceCancelledRun" -> {
                 RefundStarts.replaceCancelledRun(
                         context.getWorkflowClient(),
                         context.getInfo().getWorkflowId(),

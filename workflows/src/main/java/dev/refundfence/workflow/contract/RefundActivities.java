@@ -34,8 +34,8 @@ public interface RefundActivities {
     CancelAnswer cancel(RefundRequest keyOnlyRequest);
 
     /** After somebody has cancelled the workflow, which must not stop the refund: terminates the calling run and starts a new one. */
-    @ActivityMethod(name = "replaceRun")
-    void replaceRun();
+    @ActivityMethod(name = "replaceCancelledRun")
+    void replaceCancelledRun();
 
     /**
      * Takes the exclusive right to make one provider call for the refund, if a call is due and the provider's rate limit has room.
