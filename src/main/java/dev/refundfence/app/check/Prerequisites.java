@@ -50,7 +50,7 @@ final class Prerequisites {
     }
 
     private static Finding unrefundableFinding(String why) {
-        return finding(BROKEN, "Each refund of such a payment would go to review: " + why + ".");
+        return finding(BROKEN, "Each refund of such a payment would fail or go to review: " + why + ".");
     }
 
     private static Finding finding(Verdict verdict, String text) {

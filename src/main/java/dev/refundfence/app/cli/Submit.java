@@ -204,12 +204,12 @@ final class Submit implements Callable<Integer> {
         });
         long seconds = preview.path("seconds").asLong();
         print("sending takes at least " + (seconds < 120 ? seconds + " s" : seconds / 60 + " min"));
-        printLinesWithVerdict(api, batch, "refused", "are refused, and will not be paid");
+        printLinesWithVerdict(api, batch, "refused", "refused lines, which will not be paid");
         printLinesWithVerdict(
                 api,
                 batch,
                 "looks_repeated",
-                "WILL BE PAID, although their payments already have a refund of that amount");
+                "lines that WILL BE PAID, although a refund or another batch has the same payment and amount");
     }
 
     private void printLinesWithVerdict(ApiClient api, JsonNode batch, String verdict, String meaning) {
@@ -217,7 +217,7 @@ final class Submit implements Callable<Integer> {
         if (all == 0) {
             return;
         }
-        print(all + " lines " + meaning + (all > MAX_PREVIEW_LINES ? "; the first " + MAX_PREVIEW_LINES + ":" : ":"));
+        print(meaning + ": " + all + (all > MAX_PREVIEW_LINES ? "; the first " + MAX_PREVIEW_LINES + " follow" : ""));
         for (JsonNode line : api.get(
                         "/batches/" + batch.path("id") + "/lines?verdict=" + verdict + "&limit=" + MAX_PREVIEW_LINES)
                 .path("items")) {

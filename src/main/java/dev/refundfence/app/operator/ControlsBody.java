@@ -40,7 +40,7 @@ public record ControlsBody(
             throw StrictJson.invalid("give sends_paused, requests_per_second or both");
         }
         if (requestsPerSecond != null && !(requestsPerSecond >= MIN_RATE && requestsPerSecond <= MAX_RATE)) {
-            throw StrictJson.invalid("requests_per_second must be more than zero and at most 100000;"
+            throw StrictJson.invalid("requests_per_second must be between 0.001 and 100000;"
                     + " to stop sends, give sends_paused: look-ups must go on");
         }
         if (acceptsNewDatabase() && !isResume()) {

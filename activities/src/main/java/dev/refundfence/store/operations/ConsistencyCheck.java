@@ -5,6 +5,7 @@ import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import java.util.stream.Stream;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.CasesRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
@@ -37,7 +38,7 @@ public record ConsistencyCheck(Transactions transactions) {
     /**
      * An inconsistency in our records.
      *
-     * @param what a balance column, {@code plain}, {@code outflows}, {@code number of cases} or {@code number of payments}
+     * @param what a balance column, {@code plain}, {@code outflows}, {@code number of missing or outdated cases} or {@code number of payments}
      * @param where the payment or refund, with its caller
      * @param recomputed the value that follows from the other rows: an amount in minor units, or a count
      */
@@ -113,8 +114,12 @@ public record ConsistencyCheck(Transactions transactions) {
             found.add(new Inconsistency("plain", where, 0, 1));
         }
         Set<String> expectedCases = books.cases().stream().map(Cases::digest).collect(Collectors.toSet());
-        if (!expectedCases.equals(cases.stream().map(CasesRecord::getDigest).collect(Collectors.toSet()))) {
-            found.add(new Inconsistency("number of cases", where, expectedCases.size(), cases.size()));
+        Set<String> storedCases = cases.stream().map(CasesRecord::getDigest).collect(Collectors.toSet());
+        long wrongCases = Stream.concat(expectedCases.stream(), storedCases.stream())
+                .filter(digest -> expectedCases.contains(digest) != storedCases.contains(digest))
+                .count();
+        if (wrongCases > 0) {
+            found.add(new Inconsistency("number of missing or outdated cases", where, 0, wrongCases));
         }
         return found;
     }

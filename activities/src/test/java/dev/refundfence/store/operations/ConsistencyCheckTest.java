@@ -91,7 +91,7 @@ class ConsistencyCheckTest {
         assertThat(books.findInconsistencies())
                 .contains(new Inconsistency("refunded_minor", "payment shop/" + payment, 1_400, 1_500))
                 .extracting(Inconsistency::what)
-                .contains("number of cases");
+                .contains("number of missing or outdated cases");
         store.asOwner("UPDATE outflows SET amount_minor = 1500 WHERE job_id = " + fence.jobId());
     }
 
@@ -103,7 +103,7 @@ class ConsistencyCheckTest {
         assertThat(books.findInconsistencies())
                 .contains(new Inconsistency("outflows", "refund row " + -job, 0, 1_500))
                 .extracting(Inconsistency::what)
-                .contains("outside_minor", "plain", "number of cases");
+                .contains("outside_minor", "plain", "number of missing or outdated cases");
         store.asOwner("UPDATE outflows SET job_id = -job_id WHERE job_id < 0");
     }
 

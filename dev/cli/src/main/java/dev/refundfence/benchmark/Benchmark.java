@@ -83,13 +83,13 @@ final class Benchmark {
     /** The contenders' environment variables: the fake ledger as their provider, and limits that they do not reach. */
     private Map<String, String> contenderEnvironment() {
         return Map.of(
-                "REFUNDS_CALLERS_SHOP_REQUESTSPERSECOND",
+                "REFUNDS_CALLERS_SHOP_REQUESTS_PER_SECOND",
                 "" + RATE_LIMIT,
                 "REFUNDS_PROVIDERS_LEDGER_BASE_URL",
                 BenchHttp.url(servers.providerPort),
                 "REFUNDS_PROVIDERS_LEDGER_SECRET",
                 servers.secret,
-                "REFUNDS_PROVIDERS_LEDGER_REQUESTSPERSECOND",
+                "REFUNDS_PROVIDERS_LEDGER_REQUESTS_PER_SECOND",
                 "" + RATE_LIMIT,
                 "REFUNDS_PROVIDERS_LEDGER_READTIMEOUT",
                 FakeLedger.READ_TIMEOUT.toSeconds() + "s",
