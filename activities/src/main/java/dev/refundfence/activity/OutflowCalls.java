@@ -49,7 +49,7 @@ public final class OutflowCalls {
     }
 
     /** Fetches the payment from its provider, if that is still due. Returns how long the provider's other look-ups should pause. */
-    public Duration readPayment(String provider, String caller, String paymentId) {
+    public Duration readPaymentIfDueAndGetPause(String provider, String caller, String paymentId) {
         ProviderContract contract = providers.get(provider).contract();
         PaymentReads reads = lookUps.paymentReads();
         PaymentReads.Claim claim = reads.claim(caller, paymentId, contract).orElse(null);

@@ -72,7 +72,7 @@ public final class ProviderCall {
         BeginAnswer answer =
                 calls.begin(fence, kind, PaymentRead.NOT_READ, 0, send -> requestBody(send, PaymentRead.NOT_READ));
         if (answer instanceof BeginAnswer.ReadFirst(PaymentQuery query, long readVersion)) {
-            PaymentRead read = readPayment(query);
+            PaymentRead read = readPaymentPausingOnBadCredentials(query);
             started = nanoClock.getAsLong();
             answer = calls.begin(fence, kind, read, readVersion, send -> requestBody(send, read));
         }
@@ -85,7 +85,7 @@ public final class ProviderCall {
             case Begun(SendRequest send, SendContext sending) -> {
                 ProviderResult result = callProvider(fence, send, kind == NextAction.SEND ? sending : null, started);
                 LOG.info("{} of attempt {} returned {}", kind.word(), fence.attempt(), result.outcome());
-                unstoredResults.put(fence, () -> storeReceived(send, fence, kind, result));
+                unstoredResults.put(fence, () -> storeResultAndApplyPauses(send, fence, kind, result));
                 if (!tryToStore(fence)) {
                     Thread.ofVirtual().name("store-call-result").start(() -> retryUntilStored(fence));
                 }
@@ -108,7 +108,7 @@ public final class ProviderCall {
         return unstoredResults.size();
     }
 
-    private PaymentRead readPayment(PaymentQuery query) {
+    private PaymentRead readPaymentPausingOnBadCredentials(PaymentQuery query) {
         PaymentRead read = new PaymentReader(providers, controls, inbox).readBeforePaying(query);
         if (read instanceof PaymentRead.NoAnswer missing) {
             pauseIfCredentialsRefused(query.provider(), missing.notSent());
@@ -163,7 +163,7 @@ public final class ProviderCall {
         if (query == null) {
             return superseded;
         }
-        return switch (readPayment(query)) {
+        return switch (readPaymentPausingOnBadCredentials(query)) {
             case PaymentRead.Described shown ->
                 calls.evaluateRefundedTotal(fence, shown.captured().minor(), Objects.requireNonNull(shown.total()))
                         .map(judged -> new ProviderResult(judged.outcome(), judged.reply()))
@@ -182,7 +182,7 @@ public final class ProviderCall {
         };
     }
 
-    private void storeReceived(SendRequest send, Fence fence, NextAction kind, ProviderResult received) {
+    private void storeResultAndApplyPauses(SendRequest send, Fence fence, NextAction kind, ProviderResult received) {
         var result = new CallResult(send.key(), fence, kind, received.outcome(), received.reply());
         String provider = send.provider();
         // First store any other refunds of the payment that the reply lists. Once the outcome "not found" is stored, our

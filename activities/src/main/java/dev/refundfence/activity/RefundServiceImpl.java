@@ -46,7 +46,7 @@ public record RefundServiceImpl(
 
     @OperationImpl
     public OperationHandler<StatusRequest, String> status() {
-        return syncRequiringSignature(StatusRequest::signature, statuses::readSignedJson);
+        return syncRequiringSignature(StatusRequest::signature, statuses::verifyAndRenderSignedStatus);
     }
 
     @OperationImpl

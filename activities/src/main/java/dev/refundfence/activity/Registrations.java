@@ -96,7 +96,7 @@ public final class Registrations {
         // again, because more may have been captured by now.
         if (stored != null
                 && (matchByProviderId || request.captured() != null)
-                && isAlreadyStored(request, stored.payment())) {
+                && addsNothingToStored(request, stored.payment())) {
             return new RegisterAnswer.AlreadyRegistered(stored);
         }
         Payment payment = resolvePaymentToStore(payments, request, stored, matchByProviderId);
@@ -135,7 +135,7 @@ public final class Registrations {
         return RegisterAnswer.catchingRefusal(() -> {
             StoredPayment stored =
                     findStored(known, request, request.providerRef().providerPaymentId(), true);
-            if (stored != null && isAlreadyStored(request, stored.payment())) {
+            if (stored != null && addsNothingToStored(request, stored.payment())) {
                 return new RegisterAnswer.AlreadyRegistered(stored);
             }
             Payment payment = resolvePaymentToStore(known, request, stored, true);
@@ -206,7 +206,7 @@ public final class Registrations {
     }
 
     // If the request names no merchant account, it matches the stored one, even if another account is configured now.
-    private boolean isAlreadyStored(ValidPaymentRequest request, Payment stored) {
+    private boolean addsNothingToStored(ValidPaymentRequest request, Payment stored) {
         ValidPaymentRequest.ProviderRef ref = request.providerRef();
         String account =
                 Objects.requireNonNullElse(ref.account(), stored.providerRef().account());
@@ -274,11 +274,11 @@ public final class Registrations {
             ValidPaymentRequest.ProviderRef ref = request.providerRef();
             // For a registered payment whose provider allows only one capture, keep the registered amount. A higher amount at the provider
             // then means a wrong registration (such as dollars for cents), which must block refunds until the caller corrects it.
-            Payment shown = findVisiblePayment(new Payment.ProviderRef(
+            Payment shown = findPaymentVisibleToOperator(new Payment.ProviderRef(
                             ref.provider(), requireGateway(ref).account(), ref.providerPaymentId()))
                     .filter(registered -> !mayHaveFurtherCapture(registered))
                     .orElseGet(() -> resolvePayment(request));
-            Payment known = findVisiblePayment(shown.providerRef()).orElse(null);
+            Payment known = findPaymentVisibleToOperator(shown.providerRef()).orElse(null);
             String newId = hasCallerChosenId(request)
                     ? request.paymentId()
                     : shown.providerRef().providerPaymentId();
@@ -303,7 +303,7 @@ public final class Registrations {
         });
     }
 
-    private Optional<Payment> findVisiblePayment(Payment.ProviderRef ref) {
+    private Optional<Payment> findPaymentVisibleToOperator(Payment.ProviderRef ref) {
         return payments.find(ref)
                 .map(StoredPayment::payment)
                 .filter(payment -> VisibleCallers.isVisible(payment.caller().value()));

@@ -35,12 +35,12 @@ public record StatusActivityImpl(RequestVerifier verifier, RefundRenderer render
 
     @Override
     public @Nullable String summary(StatusRequest request) {
-        return StepRunner.run("summary", () -> Optional.ofNullable(readSignedJson(request)))
+        return StepRunner.run("summary", () -> Optional.ofNullable(verifyAndRenderSignedStatus(request)))
                 .orElse(null);
     }
 
     @Nullable
-    String readSignedJson(StatusRequest request) {
+    String verifyAndRenderSignedStatus(StatusRequest request) {
         VerifiedRequest verified = verify(request);
         return verified == null
                 ? null

@@ -146,7 +146,7 @@ record CaseRules(PaymentBooks books) {
         Outflow solePayout = paid.getFirst();
         Booking booking = refund.booking();
         if (booking != null) {
-            boolean matchesBooking = books.isBookedPayout(solePayout)
+            boolean matchesBooking = books.isPayoutReportedToCaller(solePayout)
                     && (solePayout.amount() == null || booking.moved().equals(solePayout.amount()));
             if (!matchesBooking || mayRefundIdBeMistyped(solePayout)) {
                 return CaseReason.BOOKING_DIFFERS;
@@ -184,11 +184,11 @@ record CaseRules(PaymentBooks books) {
      */
     private boolean mayRefundIdBeMistyped(Outflow booked) {
         return booked.status().proven() == null
-                && booked.source().isRefutable()
+                && booked.source().isSettlementFileOrOperator()
                 && books.outflows().stream()
                         .anyMatch(other -> other.kind() == Kind.REFUND
                                 && Objects.equals(other.paysRefundId(), booked.paysRefundId())
-                                && !other.source().isRefutable());
+                                && !other.source().isSettlementFileOrOperator());
     }
 
     private boolean coversItsRefunds(Outflow outflow) {
@@ -216,13 +216,13 @@ record CaseRules(PaymentBooks books) {
         if (own == null
                 || !(outflow.kind() == Kind.TRANSFER
                         ? own.isReportedToCallerAsPaid()
-                        : books.isBookedPayout(outflow))) {
+                        : books.isPayoutReportedToCaller(outflow))) {
             return declaredPaidMinor;
         }
         // The outflow has also paid the refund that it belongs to ("own"), so add that amount, unless operators have said that "own" and
         // the other refunds that they declared paid by this outflow ask for the same money.
         boolean isOwedSeparately =
-                (outflow.kind() == Kind.REFUND && !own.matchesOwnSend(outflow, books.countedMinor(outflow)))
+                (outflow.kind() == Kind.REFUND && !own.matchesWhatWeSent(outflow, books.countedMinor(outflow)))
                         || books.sameDebtAnswers().stream()
                                 .anyMatch(answer -> answer.isSameDebt()
                                         && Objects.equals(answer.outflowId(), outflow.id())

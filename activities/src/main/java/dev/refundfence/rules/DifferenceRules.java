@@ -55,7 +55,7 @@ public final class DifferenceRules {
                         .filter(outflow -> outflow.kind() == Outflow.Kind.REFUND)
                         .noneMatch(outflow -> outflow.paysRefundId() == null
                                 || outflow.assigned()
-                                || outflow.source().isRefutable());
+                                || outflow.source().isSettlementFileOrOperator());
     }
 
     /** Whether an operator has closed a refund of the payment as unpaid, although the provider never refused our request to pay it. */
@@ -112,7 +112,7 @@ public final class DifferenceRules {
         if (providerRefundId != null) {
             Long listed = total.listed().get(providerRefundId);
             if (listed == null) {
-                return unclearOutcome(send);
+                return unknownOrNeedsReview(send);
             }
             return listed == send.amountMinor()
                     ? new ProviderOutcome.Succeeded(providerRefundId)
@@ -120,7 +120,7 @@ public final class DifferenceRules {
         }
         long rise = total.minor() - send.baselineMinor();
         if (total.capture() != RefundedTotal.Capture.DONE || (rise != 0 && rise != send.amountMinor())) {
-            return unclearOutcome(send);
+            return unknownOrNeedsReview(send);
         }
         // Do not report a success yet, because a pending refund can still be cancelled in the provider's dashboard.
         if (total.pending()) {
@@ -129,16 +129,16 @@ public final class DifferenceRules {
         if (rise == 0) {
             return send.pendingReply() == null && !send.wasPending()
                     ? new ProviderOutcome.NotFound("the payment's total")
-                    : unclearOutcome(send);
+                    : unknownOrNeedsReview(send);
         }
         // If the payment is now refunded in full, the customer cannot be owed more, whoever made the last refund.
         boolean isOurs = send.pendingReply() != null || total.minor() == read.capturedMinor() || read.isOnlyRefunder();
         String id = read.bookingId(send.amountMinor(), send.localId());
-        return isOurs && id != null ? new ProviderOutcome.Succeeded(id) : unclearOutcome(send);
+        return isOurs && id != null ? new ProviderOutcome.Succeeded(id) : unknownOrNeedsReview(send);
     }
 
     // UNCLEAR leads to manual review, so return it only when our own request can no longer change the total. Until then, look up again.
-    private static ProviderOutcome unclearOutcome(Send send) {
+    private static ProviderOutcome unknownOrNeedsReview(Send send) {
         return send.canNoLongerArrive() ? UNCLEAR : new ProviderOutcome.Unknown("the total does not tell yet");
     }
 }

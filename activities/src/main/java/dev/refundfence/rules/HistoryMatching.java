@@ -53,15 +53,15 @@ public final class HistoryMatching {
             List<EarlierRefund> declared, String currency, Collection<KnownRefund> known) {
         List<BiPredicate<EarlierRefund, KnownRefund>> rulesSurestFirst = List.of(
                 (refund, other) -> other.reference().equals(refund.providerRefundId()),
-                (refund, other) -> mayBeTheSame(refund, other, currency)
+                (refund, other) -> hasSameAmountAndNoIdConflict(refund, other, currency)
                         && (other.lowersBalance() || other.shouldBeDeclared())
                         && other.operationKey() != null
                         && other.operationKey().equals(refund.operationKey()),
-                (refund, other) -> mayBeTheSame(refund, other, currency)
+                (refund, other) -> hasSameAmountAndNoIdConflict(refund, other, currency)
                         && other.lowersBalance()
                         && other.operationKey() == null
                         && datesMayMatch(refund, other),
-                (refund, other) -> mayBeTheSame(refund, other, currency)
+                (refund, other) -> hasSameAmountAndNoIdConflict(refund, other, currency)
                         && other.shouldBeDeclared()
                         && other.lowersBalance()
                         && refund.operationKey() == null
@@ -87,7 +87,7 @@ public final class HistoryMatching {
         return matches;
     }
 
-    private static boolean mayBeTheSame(EarlierRefund refund, KnownRefund other, String currency) {
+    private static boolean hasSameAmountAndNoIdConflict(EarlierRefund refund, KnownRefund other, String currency) {
         return new Money(refund.amountMinor(), currency).equals(other.amount())
                 && (refund.providerRefundId() == null || !other.hasProviderId());
     }

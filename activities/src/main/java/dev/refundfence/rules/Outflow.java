@@ -98,7 +98,7 @@ public record Outflow(
         /**
          * Whether the source is a settlement file or an operator. We drop their reports if the provider repeatedly cannot find the money.
          */
-        public boolean isRefutable() {
+        public boolean isSettlementFileOrOperator() {
             return this == SETTLEMENT || this == OPERATOR;
         }
     }

@@ -286,7 +286,7 @@ public record OutflowStatus(
     /**
      * The status after operators have said that this outflow paid a refund. If it was unconfirmed, a hint is opened to get it looked up.
      */
-    public OutflowStatus afterOperatorBooking(Instant now) {
+    public OutflowStatus afterOperatorsAssignToRefund(Instant now) {
         if (state == State.CONFIRMED) {
             return new OutflowStatus(state, proven, true, openHint);
         }

@@ -90,11 +90,11 @@ public final class PaymentBooks {
         }
 
         /** Whether the outflow is exactly what we sent for this refund, and the refund never ended unpaid. */
-        boolean isOrdinaryPayout(Outflow outflow, long countedMinor) {
-            return !endedUnpaid && matchesOwnSend(outflow, countedMinor);
+        boolean matchesSendAndNeverEndedUnpaid(Outflow outflow, long countedMinor) {
+            return !endedUnpaid && matchesWhatWeSent(outflow, countedMinor);
         }
 
-        boolean matchesOwnSend(Outflow outflow, long countedMinor) {
+        boolean matchesWhatWeSent(Outflow outflow, long countedMinor) {
             return sent
                     && !noSendExecuted
                     && outflow.kind() == Kind.REFUND
@@ -136,7 +136,7 @@ public final class PaymentBooks {
             boolean isSameDebt,
             Instant at) {
         /** Whether the answer is about this outflow, and was given after we last learnt that its money is gone. */
-        boolean isAboutOutflow(Outflow outflow) {
+        boolean isCurrentForOutflow(Outflow outflow) {
             return Objects.equals(outflowId, outflow.id()) && !at.isBefore(outflow.learntAt());
         }
 
@@ -294,7 +294,7 @@ public final class PaymentBooks {
     }
 
     /** Whether two operators have said that this refund is owed in addition to the money that {@code about} selects. */
-    boolean isAlsoOwed(Refund refund, Predicate<SameDebtAnswer> about) {
+    boolean operatorsSaidAlsoOwed(Refund refund, Predicate<SameDebtAnswer> about) {
         return sameDebtAnswers.stream()
                 .anyMatch(answer -> !answer.isSameDebt() && answer.refundId() == refund.id() && about.test(answer));
     }
@@ -324,11 +324,11 @@ public final class PaymentBooks {
     }
 
     /** Whether the outflow is exactly what we sent for a refund, which has no other outflow and cannot be replacing an unpaid request. */
-    private boolean isOrdinarySend(Outflow outflow) {
+    private boolean isSoleExpectedPayoutOfItsRefund(Outflow outflow) {
         Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null
-                && refund.isOrdinaryPayout(outflow, countedMinor(outflow))
-                && (refund.booking() == null || (isBookedPayout(outflow) && !outflow.isPending()))
+                && refund.matchesSendAndNeverEndedUnpaid(outflow, countedMinor(outflow))
+                && (refund.booking() == null || (isPayoutReportedToCaller(outflow) && !outflow.isPending()))
                 && !mayReplaceUnpaidRequest(refund)
                 && unreversedOutflowsOf(refund).size() == 1;
     }
@@ -366,10 +366,10 @@ public final class PaymentBooks {
         Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null
                 && outflow.kind() == Kind.REFUND
-                && (!outflow.lowersBalance() || !refund.state().isClosed() || isBookedPayout(outflow));
+                && (!outflow.lowersBalance() || !refund.state().isClosed() || isPayoutReportedToCaller(outflow));
     }
 
-    boolean isBookedPayout(Outflow outflow) {
+    boolean isPayoutReportedToCaller(Outflow outflow) {
         Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null
                 && refund.booking() != null
@@ -388,13 +388,13 @@ public final class PaymentBooks {
     /** The payment's balance. Each refund lowers it by the sum of its outflows, and by at least its own amount while it is open. */
     public BalanceBreakdown balance() {
         long reserved = openRefunds().mapToLong(Refund::amountMinor).sum();
-        long refunded = sumCountedMinor(outflow -> outflow.isConfirmed() && isBookedPayout(outflow));
-        long taken = outflowsPlusReservations(Outflow::lowersBalance);
+        long refunded = sumCountedMinor(outflow -> outflow.isConfirmed() && isPayoutReportedToCaller(outflow));
+        long taken = sumOutflowsAndReservations(Outflow::lowersBalance);
         return new BalanceBreakdown(
                 reserved + summedRefunds.reserved(),
                 refunded + summedRefunds.refunded(),
                 taken - reserved - refunded,
-                taken - outflowsPlusReservations(Outflow::isConfirmed),
+                taken - sumOutflowsAndReservations(Outflow::isConfirmed),
                 Math.max(0, taken + summedRefunds.reserved() + summedRefunds.refunded() - captured.minor()));
     }
 
@@ -408,7 +408,9 @@ public final class PaymentBooks {
                 && refunds.values().stream().noneMatch(Refund::paidAnotherWay)
                 && outflows.stream()
                         .noneMatch(outflow -> outflow.lowersBalance()
-                                ? !isOrdinarySend(outflow) || paysOperatorsRefund(outflow) || isUnprovenOrContradicted(outflow)
+                                ? !isSoleExpectedPayoutOfItsRefund(outflow)
+                                        || paysOperatorsRefund(outflow)
+                                        || isUnprovenOrContradicted(outflow)
                                 : outflow.isDismissedButShownPaid() || outflow.isReversedButContradicted())
                 // A negative sum shows that the stored balance is wrong.
                 && summedRefunds.reserved() >= 0
@@ -417,7 +419,7 @@ public final class PaymentBooks {
     }
 
     /** Whether nobody has asked us for a refund: the caller has at most declared refunds by another system. Needs all refunds loaded. */
-    public boolean hasOnlyDeclaredRefunds() {
+    public boolean hasNoRefundRequestToUs() {
         return firstRefusedAt == null && refunds.values().stream().allMatch(this::isDeclaredEarlierRefund);
     }
 
@@ -460,7 +462,7 @@ public final class PaymentBooks {
      *
      * @param askedAt a database time before we fetched the payment from its provider
      */
-    public boolean mayUnansweredSendArrive(Refund refund, ProviderContract contract, Instant askedAt) {
+    public boolean mayOtherUnpaidRefundStillBePaid(Refund refund, ProviderContract contract, Instant askedAt) {
         Instant visibleIfSentBy = askedAt.minus(contract.sendVisibleWithin());
         return refunds.values().stream()
                 .filter(other -> other.endedUnpaid() && other.id() != refund.id())
@@ -474,11 +476,11 @@ public final class PaymentBooks {
      */
     private boolean isUnprovenOrContradicted(Outflow outflow) {
         OutflowStatus status = outflow.status();
-        return (outflow.isConfirmed() || isBookedPayout(outflow))
+        return (outflow.isConfirmed() || isPayoutReportedToCaller(outflow))
                 && (status.hasContradictingHint() || status.proven() == null);
     }
 
-    private long outflowsPlusReservations(Predicate<Outflow> which) {
+    private long sumOutflowsAndReservations(Predicate<Outflow> which) {
         return sumCountedMinor(which)
                 + openRefunds()
                         .mapToLong(refund -> remainingReservation(refund, which))
@@ -553,8 +555,8 @@ public final class PaymentBooks {
                         outflows.stream()
                                 .filter(outflow -> outflow.isReversedButContradicted()
                                         || outflow.mayHaveFurtherChargeback()
-                                        || (isBookedPayout(outflow) && outflow.mayHaveComeBack())),
-                        outflowsBeyondOwnSends().filter(outflow -> !outflow.isConfirmed()))
+                                        || (isPayoutReportedToCaller(outflow) && outflow.mayHaveComeBack())),
+                        unreversedUnexpectedOutflows().filter(outflow -> !outflow.isConfirmed()))
                 .toList();
     }
 
@@ -585,12 +587,12 @@ public final class PaymentBooks {
     Stream<Outflow> outflowsForFingerprint() {
         return outflows.stream()
                 .filter(outflow -> outflow.lowersBalance()
-                        && (!isOrdinarySend(outflow) || paysOperatorsRefund(outflow) || outflow.watched()));
+                        && (!isSoleExpectedPayoutOfItsRefund(outflow) || paysOperatorsRefund(outflow) || outflow.watched()));
     }
 
     /** The outflows that lower the balance and are not just our own sends, such as dashboard refunds. */
-    public Stream<Outflow> outflowsBeyondOwnSends() {
-        return outflows.stream().filter(outflow -> outflow.lowersBalance() && !isOrdinarySend(outflow));
+    public Stream<Outflow> unreversedUnexpectedOutflows() {
+        return outflows.stream().filter(outflow -> outflow.lowersBalance() && !isSoleExpectedPayoutOfItsRefund(outflow));
     }
 
     private Stream<Refund> openRefunds() {

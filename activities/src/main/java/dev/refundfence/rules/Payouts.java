@@ -34,7 +34,7 @@ record Payouts(PaymentBooks books) {
      */
     List<DoublePayment> findDoublePayments(List<Payout> payouts) {
         List<Payout> ordered = payouts.stream()
-                .sorted(Comparator.comparing((Payout payout) -> !wasSentByUs(payout))
+                .sorted(Comparator.comparing((Payout payout) -> !isExpectedPayoutOfOurSend(payout))
                         .thenComparing(payout -> payout.refunds().isEmpty())
                         .thenComparingLong(payout -> payout.outflow().id()))
                 .toList();
@@ -42,7 +42,7 @@ record Payouts(PaymentBooks books) {
         for (int i = 0; i < ordered.size(); i++) {
             Payout payout = ordered.get(i);
             // Two refunds that we sent are never a double payment: SendRules checked each for duplicates first.
-            if (!wasSentByUs(payout)) {
+            if (!isExpectedPayoutOfOurSend(payout)) {
                 // Skip two payouts for the same refund, because CaseRules already reports those to operators.
                 List<Payout> possibleDuplicates = ordered.subList(0, i).stream()
                         .filter(other -> Collections.disjoint(payout.refunds(), other.refunds()))
@@ -60,7 +60,7 @@ record Payouts(PaymentBooks books) {
         if (operatorsSaidBothOwed(payout, other) || operatorsSaidBothOwed(other, payout)) {
             return true;
         }
-        if (wasSentByUs(other)) {
+        if (isExpectedPayoutOfOurSend(other)) {
             return predatesRefundRequest(payout, other)
                     || (wasMadeAfterSendSucceeded(payout, other) && looksDeliberate(payout, other));
         }
@@ -73,9 +73,9 @@ record Payouts(PaymentBooks books) {
     }
 
     /** Whether we sent the payout for a refund, with the requested amount, and that refund never ended unpaid. */
-    private boolean wasSentByUs(Payout payout) {
+    private boolean isExpectedPayoutOfOurSend(Payout payout) {
         Outflow outflow = payout.outflow();
-        return books.isBookedPayout(outflow) && refundOf(payout).isOrdinaryPayout(outflow, books.countedMinor(outflow));
+        return books.isPayoutReportedToCaller(outflow) && refundOf(payout).matchesSendAndNeverEndedUnpaid(outflow, books.countedMinor(outflow));
     }
 
     private Refund refundOf(Payout payout) {
@@ -86,16 +86,16 @@ record Payouts(PaymentBooks books) {
     private boolean operatorsSaidBothOwed(Payout payout, Payout other) {
         return paysOnlyRefundsMatching(
                 payout,
-                refund -> books.isAlsoOwed(refund, answer -> answer.isAboutOutflow(other.outflow()))
+                refund -> books.operatorsSaidAlsoOwed(refund, answer -> answer.isCurrentForOutflow(other.outflow()))
                         || paysOnlyRefundsMatching(
-                                other, otherRefund -> books.isAlsoOwed(refund, answer -> answer.isAboutRefund(otherRefund))));
+                                other, otherRefund -> books.operatorsSaidAlsoOwed(refund, answer -> answer.isAboutRefund(otherRefund))));
     }
 
     /**
      * Whether all the payout's money is for refunds that pass the test. Money beyond their amounts may be for anything.
      */
     private boolean paysOnlyRefundsMatching(Payout payout, Predicate<Refund> test) {
-        List<Refund> refunds = wasSentByUs(payout) ? List.of(refundOf(payout)) : payout.refunds();
+        List<Refund> refunds = isExpectedPayoutOfOurSend(payout) ? List.of(refundOf(payout)) : payout.refunds();
         return !refunds.isEmpty()
                 && books.countedMinor(payout.outflow())
                         <= refunds.stream().mapToLong(Refund::amountMinor).sum()

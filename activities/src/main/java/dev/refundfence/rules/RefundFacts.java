@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The claims and provider calls of one refund, as {@link RefundPolicy} needs them. A worker takes a <em>claim</em> for each call: a
- * <em>send</em>, which asks the provider to pay, or a <em>look-up</em> of its outcome. An <em>open send</em> is one that may have reached
- * the provider. All times are database time.
+ * <em>send</em>, which asks the provider to pay, or a <em>look-up</em> of its outcome. All times are database time.
  *
  * @param action what the current claim is for
  * @param firstSentAt when the first send under the present idempotency key began; null if none has
@@ -50,7 +49,7 @@ public record RefundFacts(
     public @Nullable Wait currentWait() {
         return calls.isEmpty()
                 ? waitBefore
-                : Wait.afterCall(waitBefore, calls.getLast(), !openSends().isEmpty());
+                : Wait.afterCall(waitBefore, calls.getLast(), !sendsThatMayHaveArrived().isEmpty());
     }
 
     /** The claims that have not reached the provider since {@link #currentWait} began, oldest first. */
@@ -76,13 +75,13 @@ public record RefundFacts(
     }
 
     /** The sends that may have reached the provider, oldest first. */
-    public List<Call> openSends() {
-        return calls.stream().filter(Call::isOpenSend).toList();
+    public List<Call> sendsThatMayHaveArrived() {
+        return calls.stream().filter(Call::isSendThatMayHaveArrived).toList();
     }
 
     /** The sends that may have reached the provider, and that it has not declined, oldest first. */
-    public List<Call> undeclinedSends() {
-        return calls.stream().filter(Call::isUndeclinedSend).toList();
+    public List<Call> undeclinedSendsThatMayHaveArrived() {
+        return calls.stream().filter(Call::isUndeclinedSendThatMayHaveArrived).toList();
     }
 
     /** When the latest send began, counting one that the database may have lost; empty if there is none. */
@@ -93,7 +92,7 @@ public record RefundFacts(
     /** When the latest send without an answer began, counting one that the database may have lost; empty if none. */
     public Optional<Instant> lastUnansweredSendAt() {
         return latestStartIncludingLost(
-                openSends().stream().filter(send -> send.outcome() == null || Call.UNKNOWN.equals(send.outcome())));
+                sendsThatMayHaveArrived().stream().filter(send -> send.outcome() == null || Call.UNKNOWN.equals(send.outcome())));
     }
 
     private Optional<Instant> latestStartIncludingLost(Stream<Call> sends) {
@@ -117,7 +116,7 @@ public record RefundFacts(
     public boolean isLookUpOfUnsentRefund() {
         return action == NextAction.RECONCILE
                 && failoverDoubt() == null
-                && openSends().isEmpty();
+                && sendsThatMayHaveArrived().isEmpty();
     }
 
     /** Whether the current claim's look-up was not made, because the provider offers none for this payment. */
@@ -129,7 +128,7 @@ public record RefundFacts(
      * Whether a send got no answer, and no look-up has begun since the latest time at which it can have arrived.
      * {@code arrivesBy} computes that time from the send's start.
      */
-    public boolean needsLookUpAfterLastSend(UnaryOperator<Instant> arrivesBy) {
+    public boolean needsLookUpAfterUnansweredSend(UnaryOperator<Instant> arrivesBy) {
         return lastUnansweredSendAt()
                 .map(arrivesBy)
                 .filter(arrived -> calls.stream()
@@ -170,7 +169,7 @@ public record RefundFacts(
 
     /** How many of the newest sends that may have reached the provider it has declined in a row. */
     long declinedSendsInARow() {
-        return openSends().reversed().stream().takeWhile(Call::isDeclined).count();
+        return sendsThatMayHaveArrived().reversed().stream().takeWhile(Call::isDeclined).count();
     }
 
     /** Whether the provider has answered any send by creating a refund, whatever that refund's status. */
@@ -180,7 +179,7 @@ public record RefundFacts(
 
     /** Whether the provider declined all sends that may have reached it, and at least one, so that no money moved or will move. */
     public boolean everySendWasDeclined() {
-        return hasDeclinedSend() && undeclinedSends().isEmpty();
+        return hasDeclinedSend() && undeclinedSendsThatMayHaveArrived().isEmpty();
     }
 
     /**
@@ -188,7 +187,7 @@ public record RefundFacts(
      * guards every-send-was-refused and stored-refusal-is-final in docs/reference/fencing-guards.md.
      */
     public boolean maySendHaveMovedMoney(ProviderContract contract) {
-        return !(contract.key().resend().storesRefusals() ? openSends() : undeclinedSends()).isEmpty();
+        return !(contract.key().resend().storesRefusals() ? sendsThatMayHaveArrived() : undeclinedSendsThatMayHaveArrived()).isEmpty();
     }
 
     /**
@@ -196,7 +195,7 @@ public record RefundFacts(
      * although the refund has failed since.
      */
     public boolean maySuccessBeReplayed() {
-        return undeclinedSends().size() > 1 && !calls.getLast().isLookUpWithOutcome(Call.SUCCEEDED);
+        return undeclinedSendsThatMayHaveArrived().size() > 1 && !calls.getLast().isLookUpWithOutcome(Call.SUCCEEDED);
     }
 
     /** Whether a send at {@code now} could pay twice, because the provider may have forgotten our idempotency key by its arrival. */
@@ -217,7 +216,7 @@ public record RefundFacts(
      * Claims from before a database failover do not count.
      */
     public Optional<Instant> timeLimitsStart() {
-        return undeclinedSends().stream()
+        return undeclinedSendsThatMayHaveArrived().stream()
                 .filter(send -> hasDeclinedSend())
                 .findFirst()
                 .map(Call::begunAt)
@@ -234,7 +233,7 @@ public record RefundFacts(
      * when commits are lost. If a look-up then times out, the time limit starts now, not three days ago.
      */
     Optional<Instant> outcomeUnknownSince() {
-        return failoverDoubt() == null || !openSends().isEmpty()
+        return failoverDoubt() == null || !sendsThatMayHaveArrived().isEmpty()
                 ? timeLimitsStart()
                 : latestCallsWhile(call -> call.kind() == NextAction.RECONCILE
                                 && call.isInconclusive()
@@ -286,11 +285,11 @@ public record RefundFacts(
         private static final String UNKNOWN = new ProviderOutcome.Unknown("").word();
         private static final Set<String> INCONCLUSIVE = Set.of(UNKNOWN, NOT_FOUND, NOT_SENT);
 
-        public boolean isUndeclinedSend() {
-            return isOpenSend() && !isDeclined();
+        public boolean isUndeclinedSendThatMayHaveArrived() {
+            return isSendThatMayHaveArrived() && !isDeclined();
         }
 
-        public boolean isOpenSend() {
+        public boolean isSendThatMayHaveArrived() {
             return kind == NextAction.SEND && !isUnsent();
         }
 

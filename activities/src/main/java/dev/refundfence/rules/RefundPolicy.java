@@ -72,7 +72,7 @@ public final class RefundPolicy {
     }
 
     /** After a database failover: whether further look-ups could tell nothing more about a send that may be lost. */
-    public static boolean hasExhaustedLookUps(RefundFacts facts, ProviderContract contract) {
+    public static boolean areLookUpsForLostSendExhausted(RefundFacts facts, ProviderContract contract) {
         return !contract.lookup().findsWithoutId()
                 || new AbsenceCheck(facts, contract).isConfirmed()
                 || facts.isFailureReportedAfter(facts.sendsVisibleFrom(contract));
@@ -116,8 +116,8 @@ public final class RefundPolicy {
     private Decision onFailed(Failed failed) {
         // If only one send may have reached the provider, the failure is final. Some providers execute a failed refund
         // again when another send arrives, so after several sends, wait until none of them can arrive any more.
-        boolean hasOtherSend = facts.openSends().size() > 1 || facts.failoverDoubt() != null;
-        if (!hasOtherSend || contract.key().resend().keepsFailedRefundsFailed() || isFailureNewerThanAllSends()) {
+        boolean hasOtherSend = facts.sendsThatMayHaveArrived().size() > 1 || facts.failoverDoubt() != null;
+        if (!hasOtherSend || contract.key().resend().keepsFailedRefundsFailed() || isFailureAfterLastPossibleArrival()) {
             return onFinalFailure(failed);
         }
         String text = "failed (" + failed.code() + "), but another send may have arrived since";
@@ -182,12 +182,12 @@ public final class RefundPolicy {
         // next claim replaces the key (KeyRenewal). This applies only to a resend: the first send under a key cannot
         // get a replayed reply, and must not start an endless series of new keys.
         if (declined.replayed()
-                && facts.openSends().size() > 1
+                && facts.sendsThatMayHaveArrived().size() > 1
                 && facts.action() == NextAction.SEND
                 && !hasExpired(contract.timeLimits().pendingFor(), facts.timeLimitsStart())) {
             return new Reschedule(
                     NextAction.SEND,
-                    Backoff.delayAfterTries(facts.openSends().size() - 1),
+                    Backoff.delayAfterTries(facts.sendsThatMayHaveArrived().size() - 1),
                     Explanation.because(text + "; that is the provider's stored reply, so it is sent under a new key"));
         }
         return review(reason, text + "; our request paid nothing");
@@ -202,7 +202,7 @@ public final class RefundPolicy {
         if (doubt == null || areLostCommitsRuledOut(facts, contract)) {
             return null;
         }
-        if (hasExhaustedLookUps(facts, contract)) {
+        if (areLookUpsForLostSendExhausted(facts, contract)) {
             return review(
                     ReviewReason.LOST_COMMITS, text + "; the database may have lost a cancel, a decision or a send");
         }
@@ -247,7 +247,7 @@ public final class RefundPolicy {
     private Decision onNotSent(NotSent notSent) {
         Explanation why = Explanation.because("not sent: " + notSent.why());
         SendRules.Consequence consequence = SendRules.consequence(notSent.reason());
-        boolean mayHavePaid = !facts.undeclinedSends().isEmpty();
+        boolean mayHavePaid = !facts.undeclinedSendsThatMayHaveArrived().isEmpty();
         return switch (consequence.effect()) {
             case LOOK_UP -> onUnknown(new Unknown(notSent.why()));
             case RETRY, WAIT -> retryOrReview(notSent, why);
@@ -270,7 +270,7 @@ public final class RefundPolicy {
         // that risk once, for all refunds.
         if (reason != StopReason.WEBHOOK_GAP
                 && !timeUntilReview(wait).plus(grace).isPositive()
-                && !isFirstStopForNewCause(reason, wait)) {
+                && !isFirstOverdueStopWithNewCause(reason, wait)) {
             return reviewAfterTimeLimit(wait, why);
         }
         int tries = facts.unsentCallsOfCurrentWait().size();
@@ -279,7 +279,7 @@ public final class RefundPolicy {
             case TURN_TAKEN, WEBHOOK_GAP, LOCKED_OUT -> Duration.ZERO;
             case DAILY_BATCH -> contract.account().timeUntilBatchEnds(now, contract.longestCallTimeout());
             case NOT_CAPTURED, OTHER_REFUND_PENDING ->
-                Backoff.shorter(timeUntilReview(wait), contract.timeLimits().pollDelay(Math.max(0, tries - 1)));
+                Backoff.shorter(timeUntilReview(wait), contract.timeLimits().pollDelayIgnoringWebhooks(Math.max(0, tries - 1)));
             case TOTAL_DIFFERS -> backoffAfterTries(tries);
             default -> Backoff.atLeastRetryAfter(Backoff.delayAfterTries(tries), notSent);
         };
@@ -290,7 +290,7 @@ public final class RefundPolicy {
      * Whether this is the first call that was stopped after the wait's time limit, and for another cause than before. For example, a refund
      * waits a day until a webhook about its payment proves false, and its send then gets one 429. It is retried, not sent to review.
      */
-    private boolean isFirstStopForNewCause(StopReason reason, Wait wait) {
+    private boolean isFirstOverdueStopWithNewCause(StopReason reason, Wait wait) {
         Wait before = facts.waitBefore();
         return before != null
                 && before.cause() != reason
@@ -315,13 +315,13 @@ public final class RefundPolicy {
                 : isLongWait ? limits.pendingFor() : limits.unknownFor();
         Instant changed = facts.pauseChangedAt();
         Instant since = changed != null && changed.isAfter(wait.since()) ? changed : wait.since();
-        return Duration.between(now, deadline(limit, since));
+        return Duration.between(now, deadlineExtendedForLockout(limit, since));
     }
 
     // Although the current call was not made, an earlier send may have paid. The review reason is then OUTCOME_UNKNOWN.
     private Decision reviewAfterTimeLimit(Wait wait, Explanation why) {
         return new ManualReview(
-                facts.undeclinedSends().isEmpty()
+                facts.undeclinedSendsThatMayHaveArrived().isEmpty()
                         ? SendRules.consequence(wait.cause()).review()
                         : ReviewReason.OUTCOME_UNKNOWN,
                 why);
@@ -329,7 +329,7 @@ public final class RefundPolicy {
 
     private NextAction actionToRetry() {
         // Retry a resend only while resending is still allowed. If the key expired during the outage, look up instead.
-        boolean maySend = facts.openSends().isEmpty()
+        boolean maySend = facts.sendsThatMayHaveArrived().isEmpty()
                 || isResendAllowedNow()
                 || (facts.everySendWasDeclined() && !contract.key().resend().storesRefusals());
         // While a resend keeps being stopped, the unanswered send may arrive after all. Look it up once it no longer can.
@@ -346,9 +346,9 @@ public final class RefundPolicy {
     }
 
     private Decision onInconclusiveLookUp(String text) {
-        if (!contract.lookup().findsWithoutId() && facts.openSends().isEmpty()) {
+        if (!contract.lookup().findsWithoutId() && facts.sendsThatMayHaveArrived().isEmpty()) {
             // No send can have reached the provider, and it has no look-up that could confirm that, so send now.
-            return onNothingSent();
+            return onNoSendReachedProvider();
         }
         if (facts.hasDeclinedSend()) {
             // The provider declined an earlier send, so the refund counts as declined until a look-up finds it.
@@ -359,7 +359,7 @@ public final class RefundPolicy {
         }
         if (facts.isLookUpUnsupported()
                 && facts.failoverDoubt() == null
-                && !facts.openSends().isEmpty()) {
+                && !facts.sendsThatMayHaveArrived().isEmpty()) {
             // The provider does not support the look-up, so only a resend can reveal the outcome, while it remembers the key.
             return isResendAllowedNow() && resendOrReview(text) instanceof Reschedule again
                     ? again
@@ -378,8 +378,8 @@ public final class RefundPolicy {
         if (lostSendDecision != null) {
             return lostSendDecision;
         }
-        if (facts.openSends().isEmpty()) {
-            return onNothingSent();
+        if (facts.sendsThatMayHaveArrived().isEmpty()) {
+            return onNoSendReachedProvider();
         }
         if (!contract.lookup().findsWithoutId()) {
             // This provider finds a refund only by its own refund id, so "not found" proves nothing.
@@ -417,7 +417,7 @@ public final class RefundPolicy {
     private @Nullable Duration untilLastLookUp() {
         boolean isNeeded = facts.failoverDoubt() == null
                 && contract.lookup().findsWithoutId()
-                && facts.needsLookUpAfterLastSend(this::latestArrivalOfSend);
+                && facts.needsLookUpAfterUnansweredSend(this::latestArrivalOfSend);
         return isNeeded
                 ? Duration.between(
                         now, latestArrivalOfSend(facts.lastUnansweredSendAt().orElseThrow()))
@@ -425,7 +425,7 @@ public final class RefundPolicy {
     }
 
     /** Decides for a refund of which no send can have reached the provider. The fencing token keeps older claims from sending. */
-    private Decision onNothingSent() {
+    private Decision onNoSendReachedProvider() {
         String text = "no send can have reached the provider";
         // If a worker dies before its send, another takes the refund over, looks it up and arrives here. That can
         // repeat, so it needs backoff and a time limit, or it would loop unnoticed.
@@ -450,7 +450,7 @@ public final class RefundPolicy {
         }
         // The first resend replaces a lost request. Later ones wait longer, as the provider may replay the same reply.
         Duration wait =
-                facts.undeclinedSends().size() == 1 ? Backoff.MIN_WAIT : Backoff.equalToElapsed(sinceFirstSend());
+                facts.undeclinedSendsThatMayHaveArrived().size() == 1 ? Backoff.MIN_WAIT : Backoff.equalToElapsed(sinceFirstSend());
         // If the key would be too old by the time of the resend, go to review now.
         return sinceFirstSend().plus(wait).compareTo(contract.resendWindow()) < 0
                 ? new Reschedule(NextAction.SEND, wait, Explanation.because(text + "; the same key may be sent again"))
@@ -471,7 +471,7 @@ public final class RefundPolicy {
      * Whether the failure was reported when no send could still arrive at the provider. An earlier report may be outdated by a send that
      * arrived later and paid (docs/reference/fencing-guards.md, failed-looks-again).
      */
-    private boolean isFailureNewerThanAllSends() {
+    private boolean isFailureAfterLastPossibleArrival() {
         return facts.lastSendBegunAt()
                 .map(this::latestArrivalOfSend)
                 .filter(facts::isFailureReportedAfter)
@@ -499,14 +499,14 @@ public final class RefundPolicy {
 
     /** A limit counts as expired at its exact end. False if {@code since} is empty. */
     private boolean hasExpired(Duration limit, Optional<Instant> since, Instant at) {
-        return since.filter(start -> !at.isBefore(deadline(limit, start))).isPresent();
+        return since.filter(start -> !at.isBefore(deadlineExtendedForLockout(limit, start))).isPresent();
     }
 
     /**
      * When a time limit ends. It is extended, by at most the time limit for pending refunds, so that it ends neither while the provider has
      * locked our account out nor in the hour after that.
      */
-    private Instant deadline(Duration limit, Instant start) {
+    private Instant deadlineExtendedForLockout(Duration limit, Instant start) {
         Instant usual = start.plus(limit);
         Instant lockedUntil = facts.lockedUntil();
         if (lockedUntil == null || !lockedUntil.isAfter(start)) {
@@ -526,7 +526,7 @@ public final class RefundPolicy {
         Duration usual = Backoff.delayAfterTries(tries);
         // Providers without keys lock out an account that calls too often, so they are polled more slowly.
         return contract.looksUpByDifference()
-                ? Backoff.longer(usual, contract.timeLimits().pollDelay(Math.max(0, tries - 1)))
+                ? Backoff.longer(usual, contract.timeLimits().pollDelayIgnoringWebhooks(Math.max(0, tries - 1)))
                 : usual;
     }
 

@@ -85,7 +85,7 @@ public final class SendRules {
     private static final List<Row> TABLE = List.of(
         // Whether the provider can be called now.
         onAnyCall(LOOK_UP_FIRST,          SendRules::hasUnreadEvidence,       "new evidence has not been evaluated yet"),
-        onAnyCall(WRONG_ACCOUNT,          SendRules::isOfAnotherAccount,      "this instance is not configured for the account"),
+        onAnyCall(WRONG_ACCOUNT,          SendRules::isAccountNotConfigured,  "this instance is not configured for the account"),
         onAnyCall(LOCKED_OUT,             SendRules::isLockedOut,             "the provider has locked the account out"),
         onSend(DAILY_BATCH,               SendRules::dailyBatchNote),
         onSend(TURN_TAKEN,                SendRules::isOtherRefundInFlight,   "another refund of the payment is in flight"),
@@ -94,15 +94,15 @@ public final class SendRules {
         // After a database failover. These come before any row that ends the refund, because a send that the database
         // has lost may have paid it.
         onSend(DATABASE_IN_DOUBT,         SendRules::mayDatabaseLackCommits,  "the database may have lost commits"),
-        onSend(LOOK_UP_FIRST,             SendRules::canLookUpLostSend,       "the database may have lost a send"),
+        onSend(LOOK_UP_FIRST,             SendRules::mustLookUpLostSend,      "the database may have lost a send"),
         onSend(WEBHOOK_GAP,               SendRules::isBlockedByWebhookGap,   "webhooks about the payment may have been lost"),
         onSend(OTHER_MONEY_UNCONFIRMED,   SendRules::mayLostSendArrive,       "a lost send may still reach the provider"),
         onSend(LOST_COMMITS,              SendRules::lostCommitsNote),
-        onSend(BATCH_CANCELLED,           SendRules::isCancelledAfterSend,    "its batch was cancelled"),
+        onSend(BATCH_CANCELLED,           SendRules::isSentButBatchCancelled, "its batch was cancelled"),
         onSend(DATABASE_IN_DOUBT,         SendRules::isCancelRequested,       "it or its batch was cancelled"),
 
         // Two findings of the payment's read come early, because they make the checks of our own records pointless.
-        onRead(PAYMENT_CURRENCY_DIFFERS,  SendRules::otherCurrencyNote),
+        onRead(PAYMENT_CURRENCY_DIFFERS,  SendRules::currencyDiffersNote),
         onRead(LOOK_UP_FIRST,             SendRules::listsThisRefund,         "the provider already lists a refund with this key"),
 
         // Our own records of the payment.
@@ -132,7 +132,7 @@ public final class SendRules {
         onTotal(CAPTURE_ENDED,            SendRules::willNotBeCaptured,       "the provider shows the payment as unpaid, voided or failed"),
         onTotal(OTHER_REFUND_PENDING,     SendRules::showsPendingRefund,      "another refund of the payment is still on its way"),
         onTotal(TOTAL_DIFFERS,            SendRules::totalDiffersNote),
-        onTotal(REFUSAL_UNEXPLAINED,      SendRules::wasJustDeclined,         "the last send was declined, and the payment shows no cause"),
+        onTotal(REFUSAL_UNEXPLAINED,      SendRules::hasUnexplainedDecline,   "the last send was declined, and the payment shows no cause"),
 
         // The claim's timing. Last, so that a slow worker does not hide a reason that would stop the next claim too.
         onAnyCall(STALLED,                SendRules::wouldOutlastLease,       "the lease would end during the call"),
@@ -257,7 +257,7 @@ public final class SendRules {
             return null;
         }
         if ((lacksApproval || disputed)
-                && history.openSends().isEmpty()
+                && history.sendsThatMayHaveArrived().isEmpty()
                 && !books.suspects(refund).hasLostDisputeSinceAcceptance()) {
             return lacksApproval ? HoldReason.APPROVAL : HoldReason.DISPUTED;
         }
@@ -284,7 +284,7 @@ public final class SendRules {
         return facts.claim().hasUnreadEvidence();
     }
 
-    private boolean isOfAnotherAccount() {
+    private boolean isAccountNotConfigured() {
         return facts.contract() == null;
     }
 
@@ -322,7 +322,7 @@ public final class SendRules {
                 || (trust.hasWebhookGap() && books.suspects(refund).mayRepeatDeclaredRefund());
     }
 
-    private boolean canLookUpLostSend() {
+    private boolean mustLookUpLostSend() {
         return trust.doubt() != null && contract().lookup().findsWithoutId();
     }
 
@@ -337,8 +337,8 @@ public final class SendRules {
         Instant repeatsSince = trust.lostRequestsSince();
         // The search for a replacement is skipped if the row possibleDuplicateNote will cause a review anyway, so that
         // operators need to decide only once.
-        if (repeatsSince != null && !isOverruled(LOST_COMMITS) && possibleDuplicateNote() == null) {
-            PaymentBooks.Refund other = books.suspects(refund).replacementSince(repeatsSince);
+        if (repeatsSince != null && !isOverruledByOperators(LOST_COMMITS) && possibleDuplicateNote() == null) {
+            PaymentBooks.Refund other = books.suspects(refund).possibleReplacementSince(repeatsSince);
             if (other != null) {
                 return "its refusal may be lost, and refund " + other.operationKey() + " may have replaced it";
             }
@@ -360,7 +360,7 @@ public final class SendRules {
     }
 
     // Only a refund that was never sent can become "cancelled". If its batch is cancelled after a send, it fails instead.
-    private boolean isCancelledAfterSend() {
+    private boolean isSentButBatchCancelled() {
         return isCancelRequested() && refund.batch() != null && refund.sent();
     }
 
@@ -369,7 +369,7 @@ public final class SendRules {
         return facts.refund().cancelRequested();
     }
 
-    private @Nullable String otherCurrencyNote() {
+    private @Nullable String currencyDiffersNote() {
         return fetchedPayment().captured().currency().equals(books.captured().currency()) ? null : capturedDiffersNote();
     }
 
@@ -415,7 +415,7 @@ public final class SendRules {
     }
 
     private boolean mayOtherSendArrive() {
-        return books.mayUnansweredSendArrive(refund, contract(), facts.claim().claimedAt());
+        return books.mayOtherUnpaidRefundStillBePaid(refund, contract(), facts.claim().claimedAt());
     }
 
     private boolean exceedsRefundable() {
@@ -438,7 +438,7 @@ public final class SendRules {
     }
 
     private @Nullable String openReplacementNote() {
-        return books.suspects(refund).openReplacements().stream()
+        return books.suspects(refund).replacementsToWaitFor().stream()
                 .findFirst()
                 .map(other ->
                         "an operator has asked for refund " + other.operationKey() + ", which may pay the same debt")
@@ -464,7 +464,7 @@ public final class SendRules {
     // 30.00 sent, but not one of 70.00.
     private @Nullable String capturedLessNote() {
         long captured = fetchedPayment().captured().minor();
-        return captured < books.captured().minor() && (captured < refund.amountMinor() || !isOverruled(CAPTURED_LESS))
+        return captured < books.captured().minor() && (captured < refund.amountMinor() || !isOverruledByOperators(CAPTURED_LESS))
                 ? capturedDiffersNote()
                 : null;
     }
@@ -472,7 +472,7 @@ public final class SendRules {
     // Operators can have an unsupported payment refunded anyway, unless it is split with a seller: only the account's
     // settings can say who bears such a refund.
     private @Nullable String unsupportedNote() {
-        return fetchedPayment().split() != PaymentRead.Split.NONE || !isOverruled(PAYMENT_UNSUPPORTED)
+        return fetchedPayment().split() != PaymentRead.Split.NONE || !isOverruledByOperators(PAYMENT_UNSUPPORTED)
                 ? fetchedPayment().unsupportedReason()
                 : null;
     }
@@ -480,11 +480,11 @@ public final class SendRules {
     private boolean showsUnexplainedRefunds() {
         return fetchedPayment().total() == null
                 && fetchedPayment().coverage() == RefundCoverage.UNEXPLAINED
-                && !isOverruled(REFUNDS_UNEXPLAINED);
+                && !isOverruledByOperators(REFUNDS_UNEXPLAINED);
     }
 
     private @Nullable String capturedMoreNote() {
-        return fetchedPayment().captured().minor() > books.captured().minor() && !isOverruled(CAPTURED_MORE)
+        return fetchedPayment().captured().minor() > books.captured().minor() && !isOverruledByOperators(CAPTURED_MORE)
                 ? capturedDiffersNote()
                 : null;
     }
@@ -510,7 +510,7 @@ public final class SendRules {
                         + new Money(booked, currency);
     }
 
-    private boolean wasJustDeclined() {
+    private boolean hasUnexplainedDecline() {
         return facts.refund().justDeclined();
     }
 
@@ -532,10 +532,10 @@ public final class SendRules {
     // At some providers we fetch the payment before every send; at others only if somebody may have refunded it by hand.
     private boolean mustReadPaymentFirst() {
         return facts.payment().read().equals(PaymentRead.NOT_READ)
-                && (contract().capabilities().readsPayment() || (contract().canReadRefundsOfPayment() && mayBePaidByHand()));
+                && (contract().capabilities().readsPayment() || (contract().canReadRefundsOfPayment() && needsCheckForRefundByHand()));
     }
 
-    private boolean mayBePaidByHand() {
+    private boolean needsCheckForRefundByHand() {
         return !books.isPlain()
                 || books.hasUnpaidRequestOrOutsideOutflow()
                 || facts.refund().neededOperator()
@@ -543,7 +543,7 @@ public final class SendRules {
                 || facts.now().isAfter(refund.requestedAt().plus(READ_PAYMENT_AFTER));
     }
 
-    private boolean isOverruled(StopReason reason) {
+    private boolean isOverruledByOperators(StopReason reason) {
         return facts.refund().overruled().contains(reason);
     }
 

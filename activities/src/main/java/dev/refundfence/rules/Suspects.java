@@ -28,7 +28,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
                 .filter(outflow -> !paysOtherLineOfSameBatch(outflow))
                 .filter(outflow -> mayRetryUnpaidRefund
                         || outflow.kind() == Outflow.Kind.DISPUTE
-                        || (books.isBookedPayout(outflow) && outflow.isPending())
+                        || (books.isPayoutReportedToCaller(outflow) && outflow.isPending())
                         || books.countedMinor(outflow) == refund.amountMinor()
                         || outflow.mayIncludeRefundOf(refund.amountMinor())
                         || books.unreversedOutflowsOf(refund).stream()
@@ -43,7 +43,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
                 && other.id() != refund.id()
                 && refund.isOfSameBatchAs(other)
                 && outflow.lowersBalance()
-                && other.isOrdinaryPayout(outflow, books.countedMinor(outflow))
+                && other.matchesSendAndNeverEndedUnpaid(outflow, books.countedMinor(outflow))
                 && books.unreversedOutflowsOf(other).size() == 1;
     }
 
@@ -52,7 +52,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
         Stream<Outflow> dismissed = books.outflows().stream().filter(Outflow::isDismissedButShownPaid);
         return Stream.concat(
                         dismissed,
-                        books.outflowsBeyondOwnSends().filter(outflow -> outflow.isConfirmed() && !outflow.isHistory()))
+                        books.unreversedUnexpectedOutflows().filter(outflow -> outflow.isConfirmed() && !outflow.isHistory()))
                 .filter(outflow -> !isOwedInAdditionTo(outflow))
                 .toList();
     }
@@ -76,7 +76,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
                         && !Outflow.isBefore(outflow.confirmedAt(), refund.acceptedAt()));
     }
 
-    public List<Outflow> dismissedOutflows() {
+    public List<Outflow> dismissedOutflowsShownAsPaid() {
         return outflowsBlockingTransfer().stream()
                 .filter(Outflow::isDismissedButShownPaid)
                 .toList();
@@ -105,7 +105,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
      * The open, unpaid refunds that operators may have requested in place of a refused or failed one. This refund may be the caller's own
      * retry of the same, so it waits for them. If an operator requested this refund as a replacement too, it waits only for older ones.
      */
-    public List<Refund> openReplacements() {
+    public List<Refund> replacementsToWaitFor() {
 
         return books.refunds().stream()
                 .filter(other -> !other.state().isClosed())
@@ -136,7 +136,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
      * @param since the start of the period whose commits may be lost. An older refund is no replacement, because the refusal before it
      *     would have survived too
      */
-    PaymentBooks.@Nullable Refund replacementSince(Instant since) {
+    PaymentBooks.@Nullable Refund possibleReplacementSince(Instant since) {
         return refund.sent() || refund.byOperator()
                 ? null
                 : books.refunds().stream()
@@ -166,7 +166,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
                     && mayBePaid
                     && (other.id() > refund.id()
                             || other.amountMinor() == refund.amountMinor()
-                            || isOpenOrPaidAfterRequest(other));
+                            || wasUnfinishedWhenThisWasRequested(other));
         }
         Long newestIdShown = refund.newestIdShownToApprover();
         // A line of an uploaded file gets its refund id only after the file's approval. So a refund that the approver
@@ -184,16 +184,16 @@ public record Suspects(PaymentBooks books, Refund refund) {
         return newestIdShown != null && newestIdShown < other.id() && (mayBePaid || !otherGivesWay);
     }
 
-    private boolean isOpenOrPaidAfterRequest(Refund other) {
+    private boolean wasUnfinishedWhenThisWasRequested(Refund other) {
         PaymentBooks.Booking booking = other.booking();
         return !other.state().isClosed() || (booking != null && booking.at().isAfter(books.firstRequestedAt(refund)));
     }
 
     private boolean isOwedInAdditionTo(Outflow outflow) {
-        return books.isAlsoOwed(refund, answer -> answer.isAboutOutflow(outflow));
+        return books.operatorsSaidAlsoOwed(refund, answer -> answer.isCurrentForOutflow(outflow));
     }
 
     private boolean isOwedInAdditionTo(Refund other) {
-        return books.isAlsoOwed(refund, answer -> answer.isAboutRefund(other));
+        return books.operatorsSaidAlsoOwed(refund, answer -> answer.isAboutRefund(other));
     }
 }

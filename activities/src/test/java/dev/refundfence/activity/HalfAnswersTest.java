@@ -132,7 +132,7 @@ class HalfAnswersTest extends ReadablePayment {
         putInReview(job);
         var ours = provider.make(store.rows.job(job).getProviderKey(), 3_000);
         unanswered = ours.id;
-        assertThat(books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(ours.id, null)))
+        assertThat(books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(ours.id, null)))
                 .isInstanceOf(ResolutionAnswer.Applied.class);
         unlisted = 1;
         books.tell(provider.event(provider.make(null, 2_900), DashboardProvider.Form.FULL));
@@ -151,7 +151,7 @@ class HalfAnswersTest extends ReadablePayment {
         long job = books.accept(3_000);
         assertThat(turn(job)).isEqualTo("manual_review");
         restOf = provider.name;
-        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking("rest", null));
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("rest", null));
 
         books.lookUp();
 

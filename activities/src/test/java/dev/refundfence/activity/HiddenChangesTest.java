@@ -125,7 +125,7 @@ class HiddenChangesTest extends ReadablePayment {
         store.rows.execute(
                 "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown', next_run_at = NULL WHERE id = "
                         + job);
-        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(forBoth.id, 5_000L));
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(forBoth.id, 5_000L));
         books.lookUp();
         assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
 
@@ -191,7 +191,7 @@ class HiddenChangesTest extends ReadablePayment {
         long second = books.accept(2_950);
         turn(second);
 
-        books.resolve(second, Resolution.CONFIRM_SUCCEEDED, Details.booking(outside.id, null));
+        books.resolve(second, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(outside.id, null));
 
         assertThat(books.cases()).contains("not_paid_after_all");
     }

@@ -189,7 +189,7 @@ class LateMoneyTest extends ReadablePayment {
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
         change(0, Status.SUCCEEDED);
 
-        var booking = Details.booking(provider.refunds.getFirst().id, null);
+        var booking = Details.forConfirmSucceeded(provider.refunds.getFirst().id, null);
         books.resolutions.propose(
                 store.proposal(job, Resolution.CONFIRM_SUCCEEDED, booking), Resolutions.DecisionMode.SINGLE);
 

@@ -94,7 +94,7 @@ class LostRefusalTest {
         topUp();
         stripe.forgetIdempotencyKeys();
         stripe.injectFaults(payment, REPLY_IS_LOST);
-        stripe.beforeAnswering(payment, () -> stripe.hideRefunds(payment, 3));
+        stripe.onceBeforeNextReply(payment, () -> stripe.emptyNextRefundLists(payment, 3));
 
         work();
 

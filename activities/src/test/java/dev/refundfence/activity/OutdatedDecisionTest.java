@@ -50,7 +50,7 @@ class OutdatedDecisionTest extends ReadablePayment {
             answer = whole;
         }
         putInReview(other);
-        assertThat(books.resolve(other, Resolution.CONFIRM_SUCCEEDED, Details.booking(byHand.id, 4_000L)))
+        assertThat(books.resolve(other, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(byHand.id, 4_000L)))
                 .isInstanceOf(ResolutionAnswer.Applied.class);
 
         turn(books.accept(3_000));
@@ -85,7 +85,7 @@ class OutdatedDecisionTest extends ReadablePayment {
     void a_refund_gives_up_a_mistaken_id_when_operators_dismiss_it() {
         long job = books.accept(3_000);
         putInReview(job);
-        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking("re_mistake_" + provider.name, 3_000L));
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("re_mistake_" + provider.name, 3_000L));
 
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
 

@@ -313,7 +313,7 @@ class OutsideRefundsTest {
     }
 
     private ResolutionAnswer confirm(long job, String id) {
-        return books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Proposal.Details.booking(id, null));
+        return books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Proposal.Details.forConfirmSucceeded(id, null));
     }
 
     private long orphans() {

@@ -226,7 +226,7 @@ class OverlookedMoneyTest extends ReadablePayment {
                         store.proposal(
                                 job,
                                 Resolution.CONFIRM_SUCCEEDED,
-                                Details.booking(provider.refunds.getFirst().id, null)),
+                                Details.forConfirmSucceeded(provider.refunds.getFirst().id, null)),
                         Resolutions.DecisionMode.SINGLE))
                 .as("booking it again would change nothing")
                 .isInstanceOf(ResolutionAnswer.Refused.class);
@@ -293,7 +293,7 @@ class OverlookedMoneyTest extends ReadablePayment {
         long job = books.accept(3_000);
         turn(job);
         unanswered = "mistyped";
-        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking("mistyped", null));
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("mistyped", null));
         books.aDayPasses();
         books.lookUp();
 

@@ -158,7 +158,7 @@ class PaidByHandTest extends ReadablePayment {
                 "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'amount_mismatch', next_run_at = NULL WHERE id = "
                         + job);
 
-        assertThat(books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(byHand.id, 2_000L)))
+        assertThat(books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(byHand.id, 2_000L)))
                 .isInstanceOfSatisfying(
                         ResolutionAnswer.Refused.class,
                         refused -> assertThat(refused.obstacle()).isEqualTo(ResolutionAnswer.Obstacle.TOO_EARLY));
@@ -182,7 +182,7 @@ class PaidByHandTest extends ReadablePayment {
         long first = failed();
         long second = books.accept(2_000);
         putInReview(second);
-        books.resolve(second, Resolution.CONFIRM_SUCCEEDED, Details.booking(provider.make(null, 4_000).id, 4_000L));
+        books.resolve(second, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(provider.make(null, 4_000).id, 4_000L));
         books.lookUp();
 
         books.resolve(
@@ -264,7 +264,7 @@ class PaidByHandTest extends ReadablePayment {
         long job = books.accept(3_500);
         putInReview(job);
 
-        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(provider.make(null, 3_000).id, 3_000L));
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(provider.make(null, 3_000).id, 3_000L));
 
         assertThat(books.cases()).containsExactly("paid_twice");
     }

@@ -284,7 +284,7 @@ class PersonalContentTest {
                 new Subject.OfRefund(store.rows.key(reviewed)),
                 store.standing(reviewed).version(),
                 Resolution.CONFIRM_SUCCEEDED,
-                Proposal.Details.booking("pr-" + reviewed, null),
+                Proposal.Details.forConfirmSucceeded("pr-" + reviewed, null),
                 new Proposal.Justification(NAME, NAME),
                 "ann"));
 

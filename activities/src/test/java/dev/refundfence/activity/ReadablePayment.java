@@ -235,7 +235,7 @@ abstract class ReadablePayment {
                 payment,
                 store.resolutions.reviewState(payment).version(),
                 Resolution.RECORD_TRANSFER,
-                Details.booking(null, minor),
+                Details.forConfirmSucceeded(null, minor),
                 new Proposal.Justification("the bank", "sent there"),
                 "ann");
     }

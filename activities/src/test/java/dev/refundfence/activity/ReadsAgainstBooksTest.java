@@ -96,7 +96,7 @@ class ReadsAgainstBooksTest extends ReadablePayment {
         long job = failed();
         hint(0);
         duringRead = () -> hint(0);
-        books.outflowCalls.readPayment(StoreFixture.LEDGER, StoreFixture.SHOP.value(), provider.name);
+        books.outflowCalls.readPaymentIfDueAndGetPause(StoreFixture.LEDGER, StoreFixture.SHOP.value(), provider.name);
 
         assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
         refusal = null;

@@ -178,7 +178,7 @@ class SameDebtTest extends ReadablePayment {
         books.tell(provider.event(late, DashboardProvider.Form.FULL));
         books.lookUp();
 
-        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(late.id, null));
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(late.id, null));
 
         assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
         assertThat(books.cases()).containsExactly("paid_twice");
@@ -229,7 +229,7 @@ class SameDebtTest extends ReadablePayment {
         store.rows.execute(
                 "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown', next_run_at = NULL WHERE id = "
                         + job);
-        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(small.id, null));
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(small.id, null));
         books.lookUp();
 
         proposeToAcceptCases();
@@ -312,7 +312,7 @@ class SameDebtTest extends ReadablePayment {
         long outflow = store.standing(first).suspects().getFirst().id();
 
         books.resolve(first, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(outflow));
-        books.resolve(second, Resolution.CONFIRM_SUCCEEDED, Details.booking(provider.refunds.getFirst().id, null));
+        books.resolve(second, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(provider.refunds.getFirst().id, null));
 
         assertThat(books.cases()).containsExactly("not_paid_after_all");
     }
@@ -333,7 +333,7 @@ class SameDebtTest extends ReadablePayment {
                         + job);
 
         assertThat(books.resolutions.propose(
-                        store.proposal(job, Resolution.CONFIRM_SUCCEEDED, Details.booking("other", null)),
+                        store.proposal(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("other", null)),
                         Resolutions.DecisionMode.SINGLE))
                 .isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
     }
@@ -366,7 +366,7 @@ class SameDebtTest extends ReadablePayment {
                 resolution,
                 resolution == Resolution.ALREADY_PAID
                         ? ProposalDetails.ofOutflow(suspect.id())
-                        : Details.booking(suspect.outflow().reference(), null));
+                        : Details.forConfirmSucceeded(suspect.outflow().reference(), null));
         provider.refunds.getFirst().status = Status.FAILED;
 
         books.lookUp();

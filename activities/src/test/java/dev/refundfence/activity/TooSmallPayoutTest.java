@@ -70,7 +70,7 @@ class TooSmallPayoutTest extends ReadablePayment {
     void the_accepted_shortfall_opens_again_when_the_rest_that_operators_booked_is_smaller() {
         long other = books.accept(1_000);
         assertThat(turn(other)).isEqualTo("manual_review");
-        books.resolve(other, Resolution.CONFIRM_SUCCEEDED, Details.booking(provider.make(null, 100).id, null));
+        books.resolve(other, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(provider.make(null, 100).id, null));
         acceptCases();
 
         books.lookUp();
@@ -87,7 +87,7 @@ class TooSmallPayoutTest extends ReadablePayment {
         books.lookUp();
         acceptCases();
 
-        books.resolve(other, Resolution.CONFIRM_SUCCEEDED, Details.booking(rest.id, null));
+        books.resolve(other, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(rest.id, null));
 
         assertThat(books.cases()).contains("not_paid_after_all");
     }

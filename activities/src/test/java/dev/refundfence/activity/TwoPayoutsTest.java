@@ -37,7 +37,7 @@ class TwoPayoutsTest extends ReadablePayment {
         long job = books.accept(3_000);
         assertThat(turn(job)).isEqualTo("manual_review");
 
-        apply(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(provider.refunds.getFirst().id, null));
+        apply(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(provider.refunds.getFirst().id, null));
 
         assertThat(books.cases()).containsExactly("paid_twice");
     }
@@ -97,7 +97,7 @@ class TwoPayoutsTest extends ReadablePayment {
         assertThat(books.cases()).isEmpty();
 
         if (booked) {
-            apply(first, Resolution.CONFIRM_SUCCEEDED, Details.booking(provider.refunds.getFirst().id, null));
+            apply(first, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(provider.refunds.getFirst().id, null));
         } else {
             apply(first, Resolution.ALREADY_PAID, moneyOutside(first));
         }
@@ -181,7 +181,7 @@ class TwoPayoutsTest extends ReadablePayment {
         apply(other, Resolution.ALREADY_PAID, suspect(other, surplus.id));
         comesBack(provider.refunds.getFirst());
 
-        apply(own, Resolution.CONFIRM_SUCCEEDED, Details.booking(surplus.id, null));
+        apply(own, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(surplus.id, null));
 
         assertThat(books.cases()).containsExactly("not_paid_after_all");
     }
@@ -254,7 +254,7 @@ class TwoPayoutsTest extends ReadablePayment {
                         other,
                         new Payment.ProviderRef(StoreFixture.LEDGER, provider.name, other),
                         THIRTY));
-        apply(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(other, null));
+        apply(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(other, null));
 
         var told = new ReportedRefund(other, List.of(other), new Money(2_000, "EUR"), Status.SUCCEEDED);
         books.tell(new ProviderEvent(

@@ -25,7 +25,7 @@ public final class WithoutTemporal {
             List<Map.Entry<String, String>> reads = new Rows(transactions).dueReads(provider, account);
             if ((due.isEmpty() && reads.isEmpty())
                     || reads.stream()
-                            .anyMatch(it -> calls.readPayment(provider, it.getKey(), it.getValue())
+                            .anyMatch(it -> calls.readPaymentIfDueAndGetPause(provider, it.getKey(), it.getValue())
                                     .isPositive())
                     || due.stream().anyMatch(id -> calls.lookUp(provider, id).isPositive())) {
                 return;

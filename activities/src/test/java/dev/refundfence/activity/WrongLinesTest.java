@@ -75,7 +75,7 @@ class WrongLinesTest extends ReadablePayment {
         long job = books.accept(3_000);
         turn(job);
         register(late);
-        assertThat(books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(id, null)))
+        assertThat(books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(id, null)))
                 .isInstanceOf(ResolutionAnswer.Applied.class);
 
         var files = new SettlementFiles(books.transactions);

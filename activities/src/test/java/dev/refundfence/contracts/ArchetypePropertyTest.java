@@ -161,7 +161,7 @@ class ArchetypePropertyTest {
         }
 
         boolean isSendOpen() {
-            return begunSends().stream().anyMatch(Call::isOpenSend);
+            return begunSends().stream().anyMatch(Call::isSendThatMayHaveArrived);
         }
 
         private List<Call> begunSends() {

@@ -55,7 +55,7 @@ final class AttemptRow {
         return isOpenSend() && result == CallOutcome.NONE;
     }
 
-    /** The call's outcome, as {@code RefundHistory.lastOutcome} reads it. */
+    /** The call's outcome, as {@code RefundHistory.outcomeOfNewestClaim} reads it. */
     CallOutcome outcome() {
         if (!called) {
             return needsLookUp ? CallOutcome.UNKNOWN : CallOutcome.NOT_SENT;

@@ -19,7 +19,7 @@ public final class ClaimFacts {
         Wait wait = null;
         boolean hasOpenSend = false;
         for (RefundFacts.Call call : calls.subList(0, calls.size() - 1)) {
-            hasOpenSend |= call.isOpenSend();
+            hasOpenSend |= call.isSendThatMayHaveArrived();
             wait = Wait.afterCall(wait, call, hasOpenSend);
         }
         return wait;

@@ -61,7 +61,7 @@ class OutflowStatusTest {
         OutflowStatus booked = OutflowStatus.NONE
                 .afterProof(Status.FAILED, true, false, START)
                 .afterHint(Status.SUCCEEDED, false, false, START)
-                .afterOperatorBooking(START);
+                .afterOperatorsAssignToRefund(START);
 
         assertThat(booked.afterFound(Status.FAILED, false, CONTRACT, NEXT_DAY).state())
                 .isEqualTo(Outflow.State.REVERSED);
@@ -237,14 +237,14 @@ class OutflowStatusTest {
 
     @Test
     void an_id_that_operators_have_booked_is_a_case_if_the_provider_denies_it_but_not_if_it_is_silent() {
-        OutflowStatus booked = NONE.afterOperatorBooking(START);
+        OutflowStatus booked = NONE.afterOperatorsAssignToRefund(START);
         OutflowStatus denied = booked.afterNotFound(true, CONTRACT, START.plusSeconds(5))
                 .afterNotFound(true, CONTRACT, START.plusSeconds(35));
 
         assertThat(denied.state()).isEqualTo(CONFIRMED);
         assertThat(denied.isOverdue()).isTrue();
         assertThat(booked.afterUnansweredLookUp(CONTRACT, NEXT_DAY)).isEqualTo(NONE.afterOperatorDecision(CONFIRMED));
-        assertThat(PAID.afterOperatorBooking(START)).isEqualTo(PAID.afterOperatorDecision(CONFIRMED));
+        assertThat(PAID.afterOperatorsAssignToRefund(START)).isEqualTo(PAID.afterOperatorDecision(CONFIRMED));
     }
 
     @ParameterizedTest
@@ -270,7 +270,7 @@ class OutflowStatusTest {
                 open.addAll(List.of(
                         status.afterOperatorDecision(CONFIRMED),
                         status.afterOperatorDecision(REVERSED),
-                        status.afterOperatorBooking(START)));
+                        status.afterOperatorsAssignToRefund(START)));
                 for (Status shown : Status.values()) {
                     open.add(status.afterProof(shown, false, true, START));
                     open.add(status.afterFound(shown, true, CONTRACT, START));

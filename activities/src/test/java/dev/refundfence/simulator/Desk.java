@@ -322,7 +322,7 @@ final class Desk {
         }
         product.tick();
         Proposal.Details details = switch (command.verb()) {
-            case BOOK, RECORD_TRANSFER -> Proposal.Details.booking(command.id(), command.number());
+            case BOOK, RECORD_TRANSFER -> Proposal.Details.forConfirmSucceeded(command.id(), command.number());
             case ALREADY_PAID, CONFIRM, DISMISS -> ProposalDetails.ofOutflow(command.number());
             case ACCEPT -> ProposalDetails.ofCase(command.number());
             case CLOSE_DISPUTE ->

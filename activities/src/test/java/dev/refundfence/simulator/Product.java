@@ -425,8 +425,8 @@ class Product {
             case WebhookMessage.Authentic authentic -> inbox.store(source, authentic.event());
             case WebhookMessage.Disputed disputed -> inbox.store(source, disputed.dispute());
             case WebhookMessage.Hinted hinted -> inbox.store(source, hinted.hint());
-            case WebhookMessage.Uncollected uncollected -> inbox.store(source, uncollected);
-            case WebhookMessage.Collected collected -> inbox.store(source, collected);
+            case WebhookMessage.Uncollected uncollected -> inbox.storeUncollected(source, uncollected);
+            case WebhookMessage.Collected collected -> inbox.reverseUncollected(source, collected);
             case WebhookMessage.Rejected rejected -> {}
             case WebhookMessage.Ignored ignored -> {}
         }
@@ -506,7 +506,7 @@ class Product {
         if (due.payment() == null) {
             outside.lookUp(PROVIDER, due.id());
         } else {
-            outside.readPayment(PROVIDER, SHOP.value(), due.payment());
+            outside.readPaymentIfDueAndGetPause(PROVIDER, SHOP.value(), due.payment());
         }
     }
 
@@ -514,7 +514,7 @@ class Product {
     void sweep() {
         tick();
         if (plan().refunds().stream().anyMatch(open -> open.dueAt() == null)) {
-            holds.liftAfterFailover(100);
+            holds.reevaluateAfterFailover(100);
         }
 
         new OrphanMatcher(transactions).matchNext(100);

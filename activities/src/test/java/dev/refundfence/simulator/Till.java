@@ -210,7 +210,7 @@ final class Till {
                 subject,
                 resolution,
                 switch (resolution) {
-                    case CONFIRM_SUCCEEDED -> Proposal.Details.booking(likelyId(name), null);
+                    case CONFIRM_SUCCEEDED -> Proposal.Details.forConfirmSucceeded(likelyId(name), null);
                     case ALREADY_PAID ->
                         ProposalDetails.ofOutflow(resolutions
                                 .reviewState(subject)

@@ -49,7 +49,7 @@ class WithoutKeysLateMoneyTest extends OnePaymentWithoutKeys {
     @Test
     void a_dashboard_refund_that_shows_only_after_a_transfer_becomes_a_case() {
         at("tappay", false);
-        account.provider.setDelays(Duration.ZERO, ofMinutes(15));
+        account.provider.setPendingAndInvisibleTimes(Duration.ZERO, ofMinutes(15));
         till.refundByHand(300);
         till.recordTransfer(300);
         till.pass(ofMinutes(1));
@@ -64,7 +64,7 @@ class WithoutKeysLateMoneyTest extends OnePaymentWithoutKeys {
         at("tappay", false);
         account.provider.capture(till.payment, 200_000, "TWD");
         refund("a", 300, ofMinutes(10));
-        account.provider.setDelays(Duration.ZERO, ofMinutes(15));
+        account.provider.setPendingAndInvisibleTimes(Duration.ZERO, ofMinutes(15));
         till.refundByHand(300);
         till.decide("a", Resolution.PAID_ANOTHER_WAY);
         till.pass(ofMinutes(1));
@@ -101,7 +101,7 @@ class WithoutKeysLateMoneyTest extends OnePaymentWithoutKeys {
     @Test
     void a_second_transfer_prolongs_the_reads() {
         at("ecpay", false);
-        account.provider.setDelays(ofDays(20), Duration.ZERO);
+        account.provider.setPendingAndInvisibleTimes(ofDays(20), Duration.ZERO);
         till.refundByHand(100);
         till.recordTransfer(300);
         till.pass(ofDays(15));

@@ -106,7 +106,7 @@ class WithoutKeysTest extends OnePaymentWithoutKeys {
     @Test
     void a_baseline_that_lacks_our_last_refund_is_not_taken() {
         at("tappay", true, Fault.NONE, Fault.REQUEST_IS_LOST);
-        account.provider.setDelays(Duration.ZERO, ofMinutes(20));
+        account.provider.setPendingAndInvisibleTimes(Duration.ZERO, ofMinutes(20));
         till.ask("a", 300);
 
         refund("b", 300, ofHours(3));
@@ -118,7 +118,7 @@ class WithoutKeysTest extends OnePaymentWithoutKeys {
     void a_total_that_stays_below_our_books_goes_to_a_person_in_spite_of_the_daily_batch() {
         at("ecpay", false);
         refund("a", 300, ofHours(1));
-        account.provider.returnRefunds(till.payment);
+        account.provider.failAllRefunds(till.payment);
 
         refund("b", 200, ofHours(31));
 
@@ -183,7 +183,7 @@ class WithoutKeysTest extends OnePaymentWithoutKeys {
     void an_inferred_refund_that_leaves_the_total_becomes_a_case() {
         at("tappay", true, Fault.REPLY_IS_LOST);
         refund("a", 300, ofMinutes(10));
-        account.provider.returnRefunds(till.payment);
+        account.provider.failAllRefunds(till.payment);
 
         till.pass(ofHours(2));
         till.pass(ofHours(25));
@@ -194,9 +194,9 @@ class WithoutKeysTest extends OnePaymentWithoutKeys {
     @Test
     void a_pending_refund_that_is_cancelled_in_the_dashboard_is_never_booked() {
         at("ecpay", true);
-        account.provider.setDelays(ofHours(8), Duration.ZERO);
+        account.provider.setPendingAndInvisibleTimes(ofHours(8), Duration.ZERO);
         refund("a", 300, ofHours(2));
-        account.provider.returnRefunds(till.payment);
+        account.provider.failAllRefunds(till.payment);
 
         till.pass(ofHours(12));
 

@@ -45,7 +45,7 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
     @ValueSource(strings = {"ecpay", "tappay"})
     void a_dashboard_refund_that_showed_only_after_our_answered_send_becomes_a_case(String provider) {
         at(provider, false);
-        account.provider.setDelays(Duration.ZERO, ofMinutes(15));
+        account.provider.setPendingAndInvisibleTimes(Duration.ZERO, ofMinutes(15));
         till.refundByHand(300);
         till.pass(ofMinutes(8));
 
@@ -73,7 +73,7 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
     void nor_can_a_send_beside_a_pending_refund_that_is_not_in_the_total_yet() {
         at("newebpay", false, Fault.REQUEST_IS_LOST);
         till.line.totalLags = true;
-        account.provider.setDelays(ofDays(1), Duration.ZERO);
+        account.provider.setPendingAndInvisibleTimes(ofDays(1), Duration.ZERO);
         refund("a", 1_000, ofHours(3));
         assertThat(till.state("a")).isEqualTo("no_resend_guarantee");
         till.refundByHand(1_000);
@@ -167,7 +167,7 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
     @Test
     void no_time_limit_ends_during_a_lock_out_or_in_the_hour_after_it() {
         at("ecpay", false);
-        account.provider.setDelays(ofDays(100), Duration.ZERO);
+        account.provider.setPendingAndInvisibleTimes(ofDays(100), Duration.ZERO);
         refund("a", 1_000, Duration.ofSeconds(1));
         new ProviderControls(till.transactions).recordLockOut("ecpay", ofDays(15));
 
@@ -252,7 +252,7 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
     @Test
     void a_refund_from_the_dashboard_that_is_pending_beside_a_transfer_is_counted_when_it_has_settled() {
         at("ecpay", false);
-        account.provider.setDelays(ofHours(8), Duration.ZERO);
+        account.provider.setPendingAndInvisibleTimes(ofHours(8), Duration.ZERO);
         till.refundByHand(300);
         till.recordTransfer(300);
         till.pass(ofHours(1));
@@ -326,10 +326,10 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
     @Test
     void a_refund_from_the_dashboard_that_is_cancelled_while_it_is_pending_never_counts() {
         at("ecpay", false);
-        account.provider.setDelays(ofHours(8), Duration.ZERO);
+        account.provider.setPendingAndInvisibleTimes(ofHours(8), Duration.ZERO);
         till.refundByHand(300);
         refund("a", 300, ofHours(1));
-        account.provider.returnRefunds(till.payment);
+        account.provider.failAllRefunds(till.payment);
 
         till.pass(ofDays(1));
 
@@ -341,7 +341,7 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
         at("tappay", false);
         till.refundByHand(300);
         refund("a", 300, ofMinutes(1));
-        account.provider.returnRefunds(till.payment);
+        account.provider.failAllRefunds(till.payment);
 
         assertThat(till.decide("a", Resolution.ALREADY_PAID)).asString().contains("may have come back");
     }

@@ -164,7 +164,7 @@ class ScaleTest {
         var outbox = new Outbox(transactions);
         Map<String, Runnable> tasks = new LinkedHashMap<>();
         tasks.put("gauges", new BacklogCounts(transactions)::read);
-        tasks.put("left-over holds", () -> new Holds(transactions).liftAfterFailover(PAGE));
+        tasks.put("left-over holds", () -> new Holds(transactions).reevaluateAfterFailover(PAGE));
         tasks.put("top-ups", () -> new LowBalances(transactions).releaseToppedUp(PAGE));
         tasks.put("orphan matching", () -> new OrphanMatcher(transactions).matchNext(PAGE));
         var inReview =

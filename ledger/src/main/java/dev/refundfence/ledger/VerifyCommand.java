@@ -25,7 +25,7 @@ final class VerifyCommand {
             DatabaseCheck check = context.getBean(DatabaseCheck.class);
             check.checkServer();
             check.checkTables();
-            return reportDifferences(context.getBean(LedgerAudit.class).findDifferences(), out);
+            return printAndReturnExitStatus(context.getBean(LedgerAudit.class).findDifferences(), out);
         } catch (LedgerStartException refused) {
             out.println(refused.getMessage());
             out.println(refused.suggestedFix());
@@ -33,7 +33,7 @@ final class VerifyCommand {
         }
     }
 
-    private static int reportDifferences(List<Difference> differences, PrintStream out) {
+    private static int printAndReturnExitStatus(List<Difference> differences, PrintStream out) {
         differences.forEach(out::println);
         out.println("differences: " + differences.size());
         return differences.isEmpty() ? 0 : 1;

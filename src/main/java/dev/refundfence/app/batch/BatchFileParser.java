@@ -64,7 +64,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
     }
 
     private void checkHeader() {
-        String amount = amountColumn("amount");
+        String amount = majorOrMinorColumn("amount");
         if (header.contains("provider_payment_id") && !header.contains("operation_key") && !header.contains(amount)) {
             throw new RefusedFileException(
                     BatchProblem.PAYMENTS_ONLY,
@@ -92,12 +92,12 @@ final class BatchFileParser implements Iterator<BatchLine> {
         return header.stream().anyMatch(name -> name.startsWith("provider") || name.startsWith("captured"))
                 ? new Columns(
                         List.of("operation_key", "provider", "provider_payment_id", amount),
-                        List.of("currency", "payment_id", "provider_account", amountColumn("captured"), "reason"))
+                        List.of("currency", "payment_id", "provider_account", majorOrMinorColumn("captured"), "reason"))
                 : new Columns(List.of("operation_key", "payment_id", amount), List.of("currency", "reason"));
     }
 
     /** The header's name for the column {@code amount} or {@code captured}: with the suffix {@code _minor} if it has that variant. */
-    private String amountColumn(String amount) {
+    private String majorOrMinorColumn(String amount) {
         return header.contains(amount + "_minor") ? amount + "_minor" : amount;
     }
 
@@ -199,13 +199,13 @@ final class BatchFileParser implements Iterator<BatchLine> {
         header.stream()
                 .filter(column -> isMetadata(column) && row.optional(column) != null)
                 .forEach(column -> metadata.put(column.substring(METADATA_PREFIX.length()), row.text(column)));
-        boolean isAll = row.text(amountColumn("amount")).equalsIgnoreCase("all");
+        boolean isAll = row.text(majorOrMinorColumn("amount")).equalsIgnoreCase("all");
         return new BatchLine.Request(
                 new OperationKey(key),
                 paymentId,
                 isAll
                         ? null
-                        : Long.valueOf(parseMoney(row, amountColumn("amount")).minor()),
+                        : Long.valueOf(parseMoney(row, majorOrMinorColumn("amount")).minor()),
                 isAll && row.optional("currency") == null ? null : parseCurrency(row),
                 parsePayment(row, paymentId),
                 reason,
@@ -215,7 +215,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
     /** The payment to register before it is refunded; null if the line's {@code provider*} and {@code captured} cells are all empty. */
     private @Nullable ValidPaymentRequest parsePayment(CsvRow row, String paymentId) throws InvalidValueException {
         Money captured =
-                row.optional(amountColumn("captured")) == null ? null : parseMoney(row, amountColumn("captured"));
+                row.optional(majorOrMinorColumn("captured")) == null ? null : parseMoney(row, majorOrMinorColumn("captured"));
         String account = row.optional("provider_account");
         if (captured == null
                 && account == null

@@ -51,7 +51,7 @@ public final class ProviderCheck {
 
     private static final Duration LOOK_UP_INTERVAL = Duration.ofSeconds(2);
     private static final String ADVICE_OTHER_PAYMENT = "Take a payment that is captured and has money left.";
-    private static final String ADVICE_REPORT = "Do not go live; report it, with the output of --json.";
+    private static final String ADVICE_REPORT_BUG = "Do not go live; report it, with the output of --json.";
 
     private final ProviderGateway gateway;
     private final ProviderContract contract;
@@ -91,7 +91,7 @@ public final class ProviderCheck {
             SendRequest second = nthRefundRequest(firstAmount, 2);
             checkLostReply(second);
             checkLookUpById(id);
-            awaitWebhook(listener, first, id);
+            awaitAndCheckWebhook(listener, first, id);
         }
         return Stream.of(Promise.values())
                 .map(promise -> findings.getOrDefault(
@@ -183,7 +183,7 @@ public final class ProviderCheck {
             setFinding(
                     Promise.AMOUNTS,
                     BROKEN,
-                    "We asked for " + send.amount() + "; " + outcome.text() + ". " + ADVICE_REPORT);
+                    "We asked for " + send.amount() + "; " + outcome.text() + ". " + ADVICE_REPORT_BUG);
         } else if (outcome instanceof Declined || outcome instanceof Failed || outcome.namedRefundId() == null) {
             setFinding(
                     Promise.AMOUNTS,
@@ -261,7 +261,7 @@ public final class ProviderCheck {
             } else if (id.equals(gateway.send(send).outcome().namedRefundId())) {
                 setFinding(Promise.LOST_REPLY, KEPT, "The resend gave the same refund, " + id + ".");
             } else {
-                setFinding(Promise.LOST_REPLY, BROKEN, "The resend did not give " + id + ". " + ADVICE_REPORT);
+                setFinding(Promise.LOST_REPLY, BROKEN, "The resend did not give " + id + ". " + ADVICE_REPORT_BUG);
             }
         }
     }
@@ -283,7 +283,7 @@ public final class ProviderCheck {
                 setFinding(
                         Promise.LOST_REPLY,
                         shows ? KEPT : BROKEN,
-                        shows ? "Our key found " + id + "." : "It is listed without our key. " + ADVICE_REPORT);
+                        shows ? "Our key found " + id + "." : "It is listed without our key. " + ADVICE_REPORT_BUG);
                 return;
             }
             boolean isLate = found instanceof NotFound && waited.compareTo(promised) >= 0;
@@ -317,11 +317,11 @@ public final class ProviderCheck {
                     Promise.BY_ID,
                     BROKEN,
                     id + ": " + found.outcome().text() + ". Each refund from the dashboard would need two operators. "
-                            + ADVICE_REPORT);
+                            + ADVICE_REPORT_BUG);
         }
     }
 
-    private void awaitWebhook(@Nullable WebhookListener listener, SendRequest send, String id)
+    private void awaitAndCheckWebhook(@Nullable WebhookListener listener, SendRequest send, String id)
             throws InterruptedException {
         if (listener == null) {
             setFinding(
@@ -358,7 +358,7 @@ public final class ProviderCheck {
             setFinding(Promise.PREREQUISITES, KEPT, "The webhook that ends a refund arrives.");
         }
         if (reported instanceof ProviderOutcome.Mismatch) {
-            setFinding(Promise.AMOUNTS, BROKEN, "The webhook says " + reported.text() + ". " + ADVICE_REPORT);
+            setFinding(Promise.AMOUNTS, BROKEN, "The webhook says " + reported.text() + ". " + ADVICE_REPORT_BUG);
         }
         if (reported instanceof Failed) {
             setFinding(
@@ -368,7 +368,7 @@ public final class ProviderCheck {
         // identifies a refund whose reply was lost.
         if (!contract.lookup().findsWithoutId()
                 && !send.providerKey().value().equals(event.refundRef().providerKey())) {
-            setFinding(Promise.LOST_REPLY, BROKEN, "The webhook lacks our key. " + ADVICE_REPORT);
+            setFinding(Promise.LOST_REPLY, BROKEN, "The webhook lacks our key. " + ADVICE_REPORT_BUG);
         }
     }
 

@@ -117,7 +117,7 @@ public final class RefundedTotalCheck {
             ProviderOutcome outcome = gateway.send(ProviderCheck.newRefundRequest(gateway, testPayment, amount))
                     .outcome();
             if (outcome instanceof ProviderOutcome.Succeeded || outcome instanceof ProviderOutcome.Pending) {
-                awaitHigherTotal(before, amount);
+                awaitAndCheckTotalChange(before, amount);
             } else {
                 setFinding(
                         Promise.AMOUNTS,
@@ -127,7 +127,7 @@ public final class RefundedTotalCheck {
         }
     }
 
-    private void awaitHigherTotal(RefundedTotal before, Money amount) throws InterruptedException {
+    private void awaitAndCheckTotalChange(RefundedTotal before, Money amount) throws InterruptedException {
         long sentAt = System.nanoTime();
         while (true) {
             Duration waited = Duration.ofNanos(System.nanoTime() - sentAt);

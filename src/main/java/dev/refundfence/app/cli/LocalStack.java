@@ -100,7 +100,7 @@ public final class LocalStack {
     }
 
     /** The stack's operator accounts, sorted by name. */
-    List<Login> operators() {
+    List<Login> operatorLogins() {
         return logins("operator.");
     }
 

@@ -37,7 +37,7 @@ record OperatorLogin(String url, String name, String authorization) {
             return withPassword(url, name, password);
         }
         return LocalStack.findRunning(stackFolder).stream()
-                .flatMap(stack -> stack.operators().stream())
+                .flatMap(stack -> stack.operatorLogins().stream())
                 .filter(operator -> name == null || operator.name().equals(name))
                 .findFirst()
                 .map(operator -> withPassword(url, operator.name(), operator.secret()))

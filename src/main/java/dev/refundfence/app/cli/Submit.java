@@ -98,7 +98,7 @@ final class Submit implements Callable<Integer> {
         if (hasState(batch, "checked")) {
             printPreview(api, batch);
             boolean mayStart = caller == null ? !batch.path("needs_approval").asBoolean() : !isNew;
-            if (mayStart && isConfirmed(batch)) {
+            if (mayStart && confirmByOptionOrPrompt(batch)) {
                 batch = startUnlessApproverNeeded(api, batch);
             } else {
                 print(
@@ -112,7 +112,7 @@ final class Submit implements Callable<Integer> {
                 api,
                 batch,
                 "paying",
-                Submit::hasAutomaticWorkLeft,
+                Submit::isProgressingWithoutOperator,
                 now -> now.path("lines").asLong() - countWithOutcome(now, "waiting"));
         return reportAndSaveResult(api, batch);
     }
@@ -175,7 +175,7 @@ final class Submit implements Callable<Integer> {
     }
 
     /** Whether the batch still has work that needs no operator's decision. */
-    private static boolean hasAutomaticWorkLeft(JsonNode batch) {
+    private static boolean isProgressingWithoutOperator(JsonNode batch) {
         boolean hasOnlyDecisionsLeft =
                 countWithOutcome(batch, "waiting") == 0 && countWithOutcome(batch, "needs_person") > 0;
         return (hasState(batch, "running") || hasState(batch, "cancelled"))
@@ -235,7 +235,7 @@ final class Submit implements Callable<Integer> {
 
     // If lines look like repeats of other refunds (same payment and amount), --yes also needs --pay-repeats. Nobody reads the preview when
     // a script runs, so refunds that were exported again under new idempotency keys would be paid twice.
-    private boolean isConfirmed(JsonNode batch) throws IOException {
+    private boolean confirmByOptionOrPrompt(JsonNode batch) throws IOException {
         if (yes || !Ansi.AUTO.enabled() || file.equals("-")) {
             return yes && (payLikelyDuplicates || !hasLikelyDuplicates(batch));
         }

@@ -104,7 +104,7 @@ class ApprovalController {
         List<HeldRefund> waiting = found.stream()
                 .limit(PAGE_SIZE)
                 .flatMap(item ->
-                        Stream.ofNullable(findHeldRefund(RefundViews.parseKey(item.caller(), Labels.itemName(item)))))
+                        Stream.ofNullable(findRefundAwaitingApproval(RefundViews.parseKey(item.caller(), Labels.itemName(item)))))
                 .toList();
         List<HeldRefund> requestedByOthers =
                 waiting.stream().filter(refund -> !isRequestedBy(refund, user)).toList();
@@ -124,7 +124,7 @@ class ApprovalController {
             OpenReview last = found.get(PAGE_SIZE - 1);
             model.addAttribute(
                     "later",
-                    query.after(new PageCursor(last.since(), last.id())).toUrl(LIST_PATH));
+                    query.withCursor(new PageCursor(last.since(), last.id())).toUrl(LIST_PATH));
         }
         return "approvals";
     }
@@ -137,7 +137,7 @@ class ApprovalController {
             Model model,
             RedirectAttributes redirect) {
         RefundKey refund = RefundViews.parseKey(caller, key);
-        HeldRefund waiting = findHeldRefund(refund);
+        HeldRefund waiting = findRefundAwaitingApproval(refund);
         if (waiting == null) {
             Notice.flashRefusal(redirect, message("approvals.not_waiting"));
             return "redirect:" + user.refundLink(caller, key);
@@ -147,7 +147,7 @@ class ApprovalController {
                 .addAttribute(
                         "earlier",
                         refunds
-                                .paidOrOpen(
+                                .refundsPaidOrStillPayable(
                                         refund.caller(),
                                         waiting.refund().paymentId(),
                                         waiting.refund().amountMinor(),
@@ -159,7 +159,7 @@ class ApprovalController {
     }
 
     /** Null unless the refund is held for an approval. */
-    private @Nullable HeldRefund findHeldRefund(RefundKey key) {
+    private @Nullable HeldRefund findRefundAwaitingApproval(RefundKey key) {
         // Read the proposal before the details that the page shows. If the refund changes in between, the form carries the outdated effect
         // and the approval is refused, so nobody approves facts that the page did not show.
         ReviewState reviewState = resolutions.reviewState(new Subject.OfRefund(key));
@@ -224,7 +224,7 @@ class ApprovalController {
                 decision.accept(seen);
             } catch (ProblemException refused) {
                 String which = message(approves ? "approvals.not_approved" : "approvals.not_rejected", seen.key());
-                refusals.add(Message.asClause(refused.problem()).prefixedWith(which));
+                refusals.add(Message.ofUncapitalized(refused.problem()).prefixedWith(which));
             }
         }
         int count = chosen.length - refusals.size();

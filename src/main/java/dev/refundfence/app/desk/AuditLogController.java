@@ -48,7 +48,7 @@ class AuditLogController {
         this.log = log;
         this.exports = exports;
         this.operators = properties.operators().stream()
-                .map(operator -> operator.recordedName())
+                .map(operator -> operator.personOrLoginName())
                 .distinct()
                 .sorted()
                 .toList();
@@ -70,7 +70,7 @@ class AuditLogController {
                 .addAttribute(
                         "older",
                         entries.size() > PAGE_SIZE
-                                ? query.after(entries.get(PAGE_SIZE - 1).cursor())
+                                ? query.withCursor(entries.get(PAGE_SIZE - 1).cursor())
                                         .toUrl(PATH)
                                 : null);
         return "audit";

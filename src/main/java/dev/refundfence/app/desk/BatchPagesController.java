@@ -221,7 +221,7 @@ class BatchPagesController {
             @RequestParam String reason,
             CurrentUser user,
             RedirectAttributes redirect) {
-        ProvidersPageController.runAndShowProviders(
+        ProvidersPageController.runAndRedirectToProviders(
                 message("low_balance.sending", Labels.provider(provider)),
                 () -> providers.reportTopUp(provider, reason, user.name()),
                 user,

@@ -150,7 +150,7 @@ final class BulkForms {
             case OpenReview.PROPOSED -> user.hasRole("approver");
             case WaitingRefunds.RETURNED, UNMATCHED_REPORTS, UNDELIVERED_EVENTS ->
                 user.hasRole("reviewer") || user.hasRole("approver");
-            default -> user.hasRole("reviewer") && isReviewReasonForBulk(cause);
+            default -> user.hasRole("reviewer") && canBeDecidedInBulk(cause);
         };
     }
 
@@ -186,14 +186,14 @@ final class BulkForms {
 
     // Only refunds in manual review are decided together; questions about a payment's money are decided on its page.
     // transfer_unapproved is excluded, because that cause names both a reason for review and such a question.
-    private static boolean isReviewReasonForBulk(String cause) {
+    private static boolean canBeDecidedInBulk(String cause) {
         return !cause.equals(CaseReason.TRANSFER_UNAPPROVED.word())
                 && Stream.of(ReviewReason.values())
                         .anyMatch(reason -> reason.word().equals(cause));
     }
 
     private BulkForm decisionForm(String cause, @Nullable Long batch, CurrentUser user) {
-        if (!isReviewReasonForBulk(cause)) {
+        if (!canBeDecidedInBulk(cause)) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "these cannot be decided together");
         }
         Map<Subject, ReviewState> reviewStates = new HashMap<>();

@@ -49,7 +49,7 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
 
     /** Whether the operator may see only some calling services' refunds. Pages about the whole installation are then closed to them. */
     public boolean isLimited() {
-        return CallerAccessInterceptor.isLimited();
+        return CallerAccessInterceptor.isOperatorLimitedToSomeCallers();
     }
 
     public boolean hasRole(String role) {

@@ -155,7 +155,7 @@ class DecideTogetherController {
     private Result decideOne(MatchResult refund, Form form, CurrentUser user) {
         return tryDecision(refund.group(1), refund.group(2), user, () -> {
             RefundKey key = RefundViews.parseKey(refund.group(1), refund.group(2));
-            return service.resolve(
+            return service.applyOrPropose(
                     new Subject.OfRefund(key),
                     ResolutionBody.withoutDetails(form.resolution(), refund.group(3), form.evidence(), form.reason()),
                     user.name());
@@ -194,7 +194,7 @@ class DecideTogetherController {
                 case WaitingRefunds.RETURNED -> workList.markReturnsHandled(selectedIds(form), user.name(), reason);
                 case BulkForms.UNMATCHED_REPORTS -> reviews.dismissOrphans(selectedIds(form), user.name(), reason);
                 default ->
-                    events.redrive(
+                    events.retryDeadEvents(
                             form.parseSelected(Pattern.compile(".{1,64}")).stream()
                                     .map(MatchResult::group)
                                     .toList(),

@@ -43,7 +43,7 @@ class DecisionController {
     @GetMapping("/desk/decide")
     ModelAndView form(@RequestParam String caller, @RequestParam String key, CurrentUser user) {
         RefundView view = views.read(caller, key, user);
-        return decisionPage(view, DecisionForm.initial(view), user);
+        return decisionPage(view, DecisionForm.prefilledFor(view), user);
     }
 
     /**
@@ -64,7 +64,7 @@ class DecisionController {
             throw RefundViews.notFound();
         }
         try {
-            ReviewService.Outcome outcome = service.resolve(
+            ReviewService.Outcome outcome = service.applyOrPropose(
                     new Subject.OfRefund(RefundViews.parseKey(caller, key)),
                     form.toResolutionBody(refund.currency()),
                     user.name());
@@ -73,7 +73,7 @@ class DecisionController {
             return new ModelAndView("redirect:" + user.refundLink(caller, key));
         } catch (ProblemException refused) {
             RefundView now = views.read(caller, key, user);
-            return DecisionForm.withRefusal(decisionPage(now, form.afterRefusal(now.standing()), user), refused, user)
+            return DecisionForm.withRefusal(decisionPage(now, form.withChoiceClearedIfOutdated(now.standing()), user), refused, user)
                     .addObject("changes", now.eventsAfter(seen));
         }
     }

@@ -61,7 +61,7 @@ record DecisionForm(
      * the operator has no amount and refund id to copy. For a refund in review there, the form is prefilled with both, unless the total is
      * still pending.
      */
-    static DecisionForm initial(RefundView view) {
+    static DecisionForm prefilledFor(RefundView view) {
         TotalsAroundSend totals = view.totalsAroundSend();
         if (totals == null || totals.isUnsettled() || !view.isInReview()) {
             return EMPTY;
@@ -106,7 +106,7 @@ record DecisionForm(
     }
 
     /** The form to show after a refusal: the typed text stays, but the chosen resolution is cleared if the version has changed. */
-    DecisionForm afterRefusal(ReviewState now) {
+    DecisionForm withChoiceClearedIfOutdated(ReviewState now) {
         return version.equals(now.version())
                 ? this
                 : new DecisionForm("", now.version(), evidence, reason, amount, lost, currency, providerRefundId, "");

@@ -144,7 +144,7 @@ final class DeskLogins {
         HttpServletRequest request = (HttpServletRequest) received;
         String path = request.getServletPath();
         if (path.equals(SingleSignOn.AUTHORIZATION_PATH + "/" + SingleSignOn.REGISTRATION_ID)) {
-            if (!authenticator.tryBeginSignOn(RequestSecurityChecks.remoteIp(request))) {
+            if (!authenticator.tryCountSignOnAttempt(RequestSecurityChecks.remoteIp(request))) {
                 throw DeskProblem.DESK_TOO_MANY.exception("login.too_many");
             }
             // Contacts the identity provider now, so that its outage shows as our error page. Spring's filter would
@@ -170,11 +170,11 @@ final class DeskLogins {
         request.getSession().invalidate();
         Grant grant =
                 sso.toGrant((OidcUser) Objects.requireNonNull(account.getPrincipal()), Objects.requireNonNull(client));
-        AuthenticatedOperator login = sso.toOperator(grant.claims());
+        AuthenticatedOperator login = sso.recordClaimsAndGetOperator(grant.claims());
         if (login.roles().isEmpty()) {
             throw DeskProblem.DESK_ROLE.exception("login.sso_no_role");
         }
-        authenticator.signOnSucceeded(RequestSecurityChecks.remoteIp(request));
+        authenticator.uncountSuccessfulSignOn(RequestSecurityChecks.remoteIp(request));
         startSession(request, login.name(), login.name(), grant);
         response.sendRedirect(request.getContextPath() + next);
     }
@@ -252,7 +252,7 @@ final class DeskLogins {
             StoredLogin fresh = sso.needsRefresh(grant(stored))
                     ? sessions.updateAttributeUnderLock(session.getId(), LOGIN_ATTRIBUTE, this::refreshIfDue)
                     : stored;
-            return fresh == null ? null : sso.toOperator(grant(fresh).claims());
+            return fresh == null ? null : sso.recordClaimsAndGetOperator(grant(fresh).claims());
         } catch (ProblemException refused) {
             if (refused.problem().status() != OperatorProblem.CREDENTIALS_INVALID.status()) {
                 throw refused;

@@ -131,7 +131,7 @@ class FindController {
                                 .map(found -> found.extras().reason())
                                 .toList())
                 .addAttribute("isFirst", after == null)
-                .addAttribute("older", next == null ? null : query.after(next).toUrl(PATH))
+                .addAttribute("older", next == null ? null : query.withCursor(next).toUrl(PATH))
                 .addAttribute("searchedTo", next != null && page.items().size() < PAGE_SIZE ? next.sortTime() : null);
         if (after == null) {
             model.addAttribute("payments", filter.text() == null ? List.of() : search.paymentsMatchingText(filter.text()));

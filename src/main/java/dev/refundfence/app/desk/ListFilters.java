@@ -60,7 +60,7 @@ record ListFilters(Map<String, String> values) {
         return parse("after", PageCursor::parse, "filter.after");
     }
 
-    ListFilters after(PageCursor last) {
+    ListFilters withCursor(PageCursor last) {
         return with("after", last.text());
     }
 

@@ -37,7 +37,7 @@ record Message(String text, String english) implements Serializable {
     }
 
     /** Like {@link #of(Problem)}, but not capitalized, so that it can follow a colon. */
-    static Message asClause(Problem problem) {
+    static Message ofUncapitalized(Problem problem) {
         return DeskProblem.isDeskProblem(problem)
                 ? of(problem)
                 : new Message(translatedSummary(problem.code()), problem.detail() + ".");

@@ -132,7 +132,7 @@ class NewRefundController {
                 .addAttribute("stored", stored)
                 .addAttribute(
                         "earlier",
-                        refunds.paidOrOpen(
+                        refunds.refundsPaidOrStillPayable(
                                 stored.payment().caller(),
                                 request.paymentId(),
                                 request.amountMinor(),

@@ -86,7 +86,7 @@ class PaymentController {
         DecisionForm form = DecisionForm.of(fields);
         String currency = detailsOrThrow(payment).stored().payment().captured().currency();
         try {
-            ReviewService.Outcome outcome = service.resolve(payment, form.toResolutionBody(currency), user.name());
+            ReviewService.Outcome outcome = service.applyOrPropose(payment, form.toResolutionBody(currency), user.name());
             LOG.info("Resolution {} about payment {}/{}: {}", outcome.id(), caller, id, outcome.status());
             DecisionForm.flashSaved(redirect, outcome);
             return new ModelAndView("redirect:" + user.paymentLink(caller, id));
@@ -127,11 +127,11 @@ class PaymentController {
                         "disputedMinor",
                         disputedMinor(reviewState, details.stored().payment().captured()))
                 .addObject("standing", reviewState)
-                .addObject("outflows", sortedOutflows(reviewState))
+                .addObject("outflows", outflowsToShow(reviewState))
                 .addObject("cases", cases)
                 .addObject("decisions", Timeline.decisions(details.resolutions()))
                 .addObject("proposed", proposed)
-                .addObject("form", form.afterRefusal(reviewState))
+                .addObject("form", form.withChoiceClearedIfOutdated(reviewState))
                 .addObject(
                         "refunds",
                         ours.items().stream()
@@ -141,14 +141,14 @@ class PaymentController {
                 .addObject("isFirst", after == null)
                 .addObject(
                         "older",
-                        ours.next() == null ? null : query.after(ours.next()).toUrl("/desk/payment"));
+                        ours.next() == null ? null : query.withCursor(ours.next()).toUrl("/desk/payment"));
     }
 
     /**
      * The money that has left the payment, in the page's order: outflows about which a question is open first, then those that belong to
      * none of our refunds, and within each group the newest first.
      */
-    private static List<OutflowEntry> sortedOutflows(ReviewState reviewState) {
+    private static List<OutflowEntry> outflowsToShow(ReviewState reviewState) {
         Predicate<OutflowEntry> hasCase = outflow -> reviewState.cases().stream()
                 .filter(stored -> !stored.accepted())
                 .anyMatch(stored -> Objects.equals(stored.outflow(), outflow.id())

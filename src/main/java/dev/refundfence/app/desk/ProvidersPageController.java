@@ -139,7 +139,7 @@ class ProvidersPageController {
                         .mapToLong(Backlog.JobCount::count)
                         .sum(),
                 shortfalls.stream().filter(low -> low.provider().equals(name)).toList(),
-                payments.silentDisputes(name, SILENT_DISPUTE_AGE),
+                payments.openDisputesWithoutRecentReport(name, SILENT_DISPUTE_AGE),
                 gateway == null
                         ? null
                         : payments.onlyRefunderViolation(
@@ -149,7 +149,7 @@ class ProvidersPageController {
     @PostMapping("/desk/providers/pause")
     String pause(
             @RequestParam String provider, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
-        return runAndShowProviders(
+        return runAndRedirectToProviders(
                 message("providers.now_paused", Labels.provider(provider)),
                 () -> service.pause(provider, reason, user.name()),
                 user,
@@ -164,7 +164,7 @@ class ProvidersPageController {
             @RequestParam Instant seen,
             CurrentUser user,
             RedirectAttributes redirect) {
-        return runAndShowProviders(
+        return runAndRedirectToProviders(
                 message("providers.now_resumed", Labels.provider(provider)),
                 () -> service.resume(provider, seen, reason, user.name()),
                 user,
@@ -178,7 +178,7 @@ class ProvidersPageController {
     @PostMapping("/desk/providers/not-restored")
     String confirmNotRestored(
             @RequestParam Instant since, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
-        return runAndShowProviders(
+        return runAndRedirectToProviders(
                 message("restore.answered"),
                 () -> service.confirmNotRestored(since, reason, user.name()),
                 user,
@@ -188,7 +188,7 @@ class ProvidersPageController {
     @PostMapping("/desk/providers/topped-up")
     String reportTopUp(
             @RequestParam String provider, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
-        return runAndShowProviders(
+        return runAndRedirectToProviders(
                 message("low_balance.sending", Labels.provider(provider)),
                 () -> service.reportTopUp(provider, reason, user.name()),
                 user,
@@ -209,24 +209,24 @@ class ProvidersPageController {
                     ResolutionBody.requireText("evidence", evidence), ResolutionBody.requireText("reason", reason));
             ReviewService.outcomeOrThrow(webhookGaps.propose(provider, version, grounds, user.name()));
         };
-        return runAndShowProviders(message("gap.now_proposed"), propose, user, redirect);
+        return runAndRedirectToProviders(message("gap.now_proposed"), propose, user, redirect);
     }
 
     @PostMapping("/desk/providers/gap/approve")
     String approveGap(
             @RequestParam long id, @RequestParam String effect, CurrentUser user, RedirectAttributes redirect) {
-        return runAndShowProviders(
+        return runAndRedirectToProviders(
                 message("gap.now_accepted"), () -> reviews.approve(id, effect, user.name()), user, redirect);
     }
 
     @PostMapping("/desk/providers/gap/reject")
     String rejectGap(
             @RequestParam long id, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
-        return runAndShowProviders(
+        return runAndRedirectToProviders(
                 message("gap.now_rejected"), () -> reviews.reject(id, reason, user.name()), user, redirect);
     }
 
-    static String runAndShowProviders(String successText, Runnable command, CurrentUser user, RedirectAttributes redirect) {
+    static String runAndRedirectToProviders(String successText, Runnable command, CurrentUser user, RedirectAttributes redirect) {
         Notice.runAndFlashOutcome(command, successText, message("providers.not_changed"), user, redirect);
         return "redirect:/desk/providers";
     }

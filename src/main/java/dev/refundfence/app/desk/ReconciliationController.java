@@ -167,7 +167,7 @@ class ReconciliationController {
         for (String difference : ticked) {
             String digest = difference.replaceFirst(" .*", "");
             try {
-                settlements.explain(
+                settlements.recordExplanation(
                         view.id(), difference.substring(digest.length()).strip(), digest, reason, user.name());
             } catch (ProblemException refused) {
                 if (!refused.problem().code().equals(OperatorProblem.DIFFERENCE_CHANGED.word())) {

@@ -70,7 +70,7 @@ enum RefundStatus implements LowerCaseEnum {
             return MAYBE_PAID_TWICE;
         }
         return switch (view.state()) {
-            case READY, RUNNING, MANUAL_REVIEW -> ofOpen(view);
+            case READY, RUNNING, MANUAL_REVIEW -> ofNotClosed(view);
             case SUCCEEDED -> ofPaid(view, view.isDeclared() ? REFUNDED_EARLIER : REFUNDED);
             case FAILED -> ofClosedWithoutSuccess(view, FAILED);
             case RETURNED -> ofClosedWithoutSuccess(view, RETURNED);
@@ -85,14 +85,14 @@ enum RefundStatus implements LowerCaseEnum {
         }
         boolean differs =
                 view.hasOpenCase(CaseReason.BOOKING_DIFFERS) || view.hasOpenCase(CaseReason.SUCCEEDED_AFTER_FAILED);
-        return differs && view.isPaidByProvider() ? REPORTED_PAID : recorded;
+        return differs && view.hasCompletedProviderPayout() ? REPORTED_PAID : recorded;
     }
 
     private static RefundStatus ofClosedWithoutSuccess(RefundView view, RefundStatus recorded) {
         if (TransitionCause.PAID_ANOTHER_WAY.word().equals(view.refund().failureCode())) {
             return ofPaid(view, view.hadTransition(TransitionCause.ALREADY_PAID) ? ALREADY_PAID : TRANSFERRED);
         }
-        if (view.isPaidByProvider()) {
+        if (view.hasCompletedProviderPayout()) {
             return REPORTED_PAID;
         }
         if (view.hasUnreversedOutflow(Outflow.Kind.REFUND)) {
@@ -104,8 +104,8 @@ enum RefundStatus implements LowerCaseEnum {
         return recorded == CANCELLED ? CANCELLED : unlessMaybePaidOtherwise(view, recorded);
     }
 
-    private static RefundStatus ofOpen(RefundView view) {
-        if (view.isPaidByProvider()) {
+    private static RefundStatus ofNotClosed(RefundView view) {
+        if (view.hasCompletedProviderPayout()) {
             return REPORTED_PAID;
         }
         if (view.hasUnreversedOutflow(Outflow.Kind.TRANSFER) || view.isInReviewFor(ReviewReason.TRANSFER_UNAPPROVED)) {

@@ -136,7 +136,7 @@ record RefundView(
             return "paid_otherwise.probably";
         }
         if (isUnpaid()
-                && !isPaidByProvider()
+                && !hasCompletedProviderPayout()
                 && standing.outflows().stream()
                         .anyMatch(own -> own.outflow().lowersBalance() && !isTransferAwaitingApproval(own))) {
             return "paid_otherwise.reported";
@@ -229,18 +229,18 @@ record RefundView(
     }
 
     /** This refund's payouts that the provider or two operators have confirmed as paid or pending, and that no later report contradicts. */
-    private Stream<Outflow> verifiedPayouts() {
+    private Stream<Outflow> uncontradictedConfirmedPayouts() {
         return unreversedOutflows(Outflow.Kind.REFUND)
                 .filter(own -> own.isConfirmed() && !own.status().hasContradictingHint());
     }
 
-    boolean isPaidByProvider() {
-        return verifiedPayouts().anyMatch(own -> !own.isPending());
+    boolean hasCompletedProviderPayout() {
+        return uncontradictedConfirmedPayouts().anyMatch(own -> !own.isPending());
     }
 
     /** The amount of the refund's verified payout, or else the amount that we recorded as paid, or else the requested amount. */
     Money paidAmount() {
-        return verifiedPayouts()
+        return uncontradictedConfirmedPayouts()
                 .flatMap(own -> Stream.ofNullable(own.amount()))
                 .findFirst()
                 .orElseGet(this::recordedAmount);
@@ -258,14 +258,14 @@ record RefundView(
         // So a "pending" reply counts only if the provider gave this refund an id, or answered our send itself with "pending".
         boolean isOurs =
                 refund().providerRefundId() != null || sends().anyMatch(send -> "pending".equals(send.outcome()));
-        return verifiedPayouts().anyMatch(Outflow::isPending)
-                || (isOurs && pendingReply().isPresent());
+        return uncontradictedConfirmedPayouts().anyMatch(Outflow::isPending)
+                || (isOurs && latestProofIfPending().isPresent());
     }
 
     /** Null unless the provider's newest reply says that it waits for the customer's bank details. */
     @Nullable
     BankDetailsWait bankDetailsWait() {
-        return pendingReply()
+        return latestProofIfPending()
                 .map(Observation::detail)
                 .map(BankDetailsWait::parse)
                 .orElse(null);
@@ -273,7 +273,7 @@ record RefundView(
 
     // The provider's newest reply, if it says "pending". Unverified webhooks are skipped, because they may arrive late,
     // and so are failed calls, which say nothing new.
-    private Optional<Observation> pendingReply() {
+    private Optional<Observation> latestProofIfPending() {
         return details.evidence().reversed().stream()
                 .filter(seen -> seen.isProof() && !seen.outcome().matches("unknown|not_sent"))
                 .findFirst()

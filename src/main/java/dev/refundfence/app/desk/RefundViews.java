@@ -78,7 +78,7 @@ final class RefundViews {
         RefundDetails.Refund refund = details.refund();
         List<Timeline.Event> others = Timeline.otherRefunds(
                 details,
-                refunds.paidOrOpen(key.caller(), refund.paymentId(), refund.amountMinor(), MAX_OTHER_REFUNDS),
+                refunds.refundsPaidOrStillPayable(key.caller(), refund.paymentId(), refund.amountMinor(), MAX_OTHER_REFUNDS),
                 user);
         boolean mayHaveLostSend = !RefundState.of(refund.state()).isClosed() && refunds.mayHaveLostSend(key);
         return new RefundView(

@@ -84,7 +84,7 @@ final class Timeline {
             timeline.addObservation(evidence.get(i), i >= evidence.size() - MAX_SHOWN_PAYLOADS);
         }
         others.stream().filter(other -> other.at().isAfter(refund.createdAt())).forEach(timeline.events::add);
-        reviewState.suspects().forEach(entry -> timeline.addOtherPayout(entry.outflow()));
+        reviewState.suspects().forEach(entry -> timeline.addOtherPayoutIfAfterRequest(entry.outflow()));
         timeline.events.addAll(decisions(details.resolutions()));
 
         details.transitions().forEach(timeline::addTransition);
@@ -192,7 +192,7 @@ final class Timeline {
                 .orElse(null);
     }
 
-    private void addOtherPayout(Outflow outflow) {
+    private void addOtherPayoutIfAfterRequest(Outflow outflow) {
         Instant since = outflow.countedAt();
         // Earlier refunds by another system are left out: their time is when the caller told us, not when they were
         // paid.

@@ -102,7 +102,7 @@ public final class Dispatcher {
      * continues the request's trace.
      */
     public void startWorkflowAtOnce(ValidRefundRequest refund) {
-        inBackground(Context.current().wrap(() -> RefundStarts.startEagerly(client, refund)));
+        inBackground(Context.current().wrap(() -> RefundStarts.startEagerlyOrWake(client, refund)));
     }
 
     private void inBackground(Runnable task) {
@@ -128,18 +128,18 @@ public final class Dispatcher {
 
     private void startOrWakeWorkflow(Admissions.AdmittedRefund refund) {
         if (refund.previousAdmissionExpired()) {
-            terminateIfStuck(refund);
+            terminateRunIfStuck(refund);
         }
         if (refund.attempt() > 0) {
-            RefundStarts.wake(client, refund.request());
+            RefundStarts.wakeOrStart(client, refund.request());
         } else {
-            RefundStarts.startEagerly(client, refund.request());
+            RefundStarts.startEagerlyOrWake(client, refund.request());
         }
     }
 
     // Terminates a workflow run that was started for a due refund, but has not claimed it in time. Temporal keeps
     // giving a run's tasks to the same worker, even one that hangs; a new run may get another worker.
-    private void terminateIfStuck(Admissions.AdmittedRefund refund) {
+    private void terminateRunIfStuck(Admissions.AdmittedRefund refund) {
         RefundKey key = refund.request().key();
         try {
             WorkflowExecutionDescription run =
@@ -175,7 +175,7 @@ public final class Dispatcher {
             pause = permitBalances.runWithPermits(
                     lookUp.permits(),
                     () -> outflowId == null
-                            ? outflowCalls.readPayment(
+                            ? outflowCalls.readPaymentIfDueAndGetPause(
                                     provider,
                                     Objects.requireNonNull(lookUp.caller()),
                                     Objects.requireNonNull(lookUp.paymentId()))

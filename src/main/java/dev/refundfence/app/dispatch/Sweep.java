@@ -61,7 +61,7 @@ final class Sweep {
     void sweep() {
         try {
 
-            while (holds.liftAfterFailover(PAGE_SIZE).size() >= PAGE_SIZE
+            while (holds.reevaluateAfterFailover(PAGE_SIZE).size() >= PAGE_SIZE
                     || lowBalances.releaseToppedUp(PAGE_SIZE).size() >= PAGE_SIZE) {
                 LOG.debug("a whole page of refunds is no longer held, so the next page follows at once");
             }

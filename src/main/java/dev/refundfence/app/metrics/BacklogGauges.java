@@ -73,22 +73,22 @@ class BacklogGauges {
     }
 
     private void publish(Backlog open) {
-        publish(
+        publishGauge(
                 "refund.jobs.open",
                 open.jobs().stream().collect(Collectors.toMap(BacklogGauges::providerAndStateTags, JobCount::count)));
-        publish("refund.oldest.open.age", keyedByTag("provider", open.oldestAgeSeconds()));
-        publish("refund.review.open", keyedByTag("reason", withEveryReason(open.reviews())));
-        publish("refund.held", keyedByTag("reason", open.held()));
-        publish("refund.oldest.held.age", keyedByTag("reason", open.longestHoldSeconds()));
-        publish("refund.provider.paused", keyedByTag("provider", pausedFlagsByProvider(open)));
-        publish("refund.balance.missing", missingBalances(open.alerts().lowBalances()));
-        publish("refund.orphans.open", Map.of(Tags.empty(), open.alerts().orphans()));
-        publish("refund.events.dead", Map.of(Tags.empty(), open.alerts().deadEvents()));
+        publishGauge("refund.oldest.open.age", keyedByTag("provider", open.oldestAgeSeconds()));
+        publishGauge("refund.review.open", keyedByTag("reason", withEveryReason(open.reviews())));
+        publishGauge("refund.held", keyedByTag("reason", open.held()));
+        publishGauge("refund.oldest.held.age", keyedByTag("reason", open.longestHoldSeconds()));
+        publishGauge("refund.provider.paused", keyedByTag("provider", pausedFlagsByProvider(open)));
+        publishGauge("refund.balance.missing", missingBalances(open.alerts().lowBalances()));
+        publishGauge("refund.orphans.open", Map.of(Tags.empty(), open.alerts().orphans()));
+        publishGauge("refund.events.dead", Map.of(Tags.empty(), open.alerts().deadEvents()));
     }
 
     // Gauges stay registered and only their values change. Overwriting a MultiGauge removes and adds each row,
     // so a concurrent scrape misses it, or sees it twice and fails.
-    private void publish(String name, Map<Tags, ? extends Number> current) {
+    private void publishGauge(String name, Map<Tags, ? extends Number> current) {
         values.put(name, Map.copyOf(current));
         List<Row<?>> rows = current.keySet().stream()
                 .<Row<?>>map(tags ->

@@ -42,7 +42,7 @@ public final class ProviderCallObserver {
     public ProviderGateway observe(String provider, ProviderGateway gateway) {
         var proxy = new ProxyFactory(ProviderGateway.class, (MethodInterceptor) call -> {
             String kind = KIND_TAG_BY_METHOD.get(call.getMethod().getName());
-            return kind == null ? call.proceed() : observe(provider, kind, call);
+            return kind == null ? call.proceed() : proceedAndObserve(provider, kind, call);
         });
         proxy.setTarget(gateway);
         return (ProviderGateway) proxy.getProxy(ProviderGateway.class.getClassLoader());
@@ -50,7 +50,7 @@ public final class ProviderCallObserver {
 
     // Exceptions are not recorded, because their messages may quote a payment's id.
     @SuppressWarnings("try") // The resource only restores the thread's context.
-    private @Nullable Object observe(String provider, String kind, MethodInvocation call) throws Throwable {
+    private @Nullable Object proceedAndObserve(String provider, String kind, MethodInvocation call) throws Throwable {
         Observation observation = Observation.createNotStarted("refund.provider.calls", registry)
                 .contextualName(provider + " " + kind)
                 .lowCardinalityKeyValue("provider", provider)

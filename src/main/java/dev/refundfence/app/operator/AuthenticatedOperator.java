@@ -21,7 +21,7 @@ public record AuthenticatedOperator(String name, List<String> authorities) {
 
     public static AuthenticatedOperator of(Operator account) {
         return new AuthenticatedOperator(
-                account.recordedName(),
+                account.personOrLoginName(),
                 authorities(account.roles(), account.callers().isEmpty() ? null : account.callers()));
     }
 

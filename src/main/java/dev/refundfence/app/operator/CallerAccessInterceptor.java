@@ -89,7 +89,7 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
     private static final Set<String> CROSS_CALLER_CAUSES = Set.of("orphans", "events");
 
     /** Whether this thread serves an operator who may not see all callers. */
-    public static boolean isLimited() {
+    public static boolean isOperatorLimitedToSomeCallers() {
         return visibleCallers() != null;
     }
 

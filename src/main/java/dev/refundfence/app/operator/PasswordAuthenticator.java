@@ -103,7 +103,7 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
      * @throws BadCredentialsException for an unknown name and a wrong password alike
      * @throws TooManyLoginsException if a limit is reached
      */
-    public Operator check(String typedName, String password, String address) {
+    public Operator verifyPasswordWithRateLimit(String typedName, String password, String address) {
         String name = typedName.toLowerCase(Locale.ROOT);
         Operator operator = operators.get(name);
         String given = saltedDigest(PLAIN_TEXT_PREFIX + password);
@@ -137,11 +137,11 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
         return operator;
     }
 
-    /** The details of {@code login} must be the sender's address. Throws as {@link #check} does. */
+    /** The details of {@code login} must be the sender's address. Throws as {@link #verifyPasswordWithRateLimit} does. */
     @Override
     public Authentication authenticate(Authentication login) {
         String password = String.valueOf(login.getCredentials());
-        return AuthenticatedOperator.of(check(login.getName(), password, String.valueOf(login.getDetails())))
+        return AuthenticatedOperator.of(verifyPasswordWithRateLimit(login.getName(), password, String.valueOf(login.getDetails())))
                 .toAuthentication();
     }
 
@@ -150,13 +150,13 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
         return type == UsernamePasswordAuthenticationToken.class;
     }
 
-    /** Counts a single sign-on as a failed login until {@link #signOnSucceeded} undoes that. False if the IP address is at its limit. */
-    public boolean tryBeginSignOn(String address) {
+    /** Counts a single sign-on as a failed login until {@link #uncountSuccessfulSignOn} undoes that. False if the IP address is at its limit. */
+    public boolean tryCountSignOnAttempt(String address) {
         return failureBucket(subscriberNetwork(address), MAX_FAILURES_PER_ADDRESS)
                 .tryConsume(1);
     }
 
-    public void signOnSucceeded(String address) {
+    public void uncountSuccessfulSignOn(String address) {
         failureBucket(subscriberNetwork(address), MAX_FAILURES_PER_ADDRESS).addTokens(1);
     }
 

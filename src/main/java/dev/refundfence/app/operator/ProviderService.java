@@ -55,7 +55,7 @@ public final class ProviderService {
         ProviderControl.Change change = body.toValidChange();
         ProviderControl.AuditInfo by = new ProviderControl.AuditInfo(operator, body.validReason());
         if (body.isResume()) {
-            applyDatabaseDecision(before, body, by);
+            applyOrRequireDataLossDecision(before, body, by);
         }
         ProviderControl changed = controls.change(provider, change, by);
         if (changed == null) {
@@ -80,7 +80,7 @@ public final class ProviderService {
             if (!failoverMonitor.confirmNotRestored(
                     since, new ProviderControl.AuditInfo(operator, ResolutionBody.requireText("reason", reason)))) {
                 throw failoverMonitor.isDatabaseAwaitingOperator()
-                        ? databaseDecisionNeededProblem()
+                        ? dataLossDecisionNeededProblem()
                         : new ProblemException(
                                 OperatorProblem.PAUSE_CHANGED,
                                 "not_restored_since: no question about a restore is open; it may be answered already");
@@ -96,7 +96,7 @@ public final class ProviderService {
     // Runs before a resume. As the body asks, accepts a database that may have lost commits, or confirms that it was
     // not restored. If the database awaits one of these decisions and the body has neither, refuses the resume, because no refund could
     // be sent anyway.
-    private void applyDatabaseDecision(ProviderControl before, ControlsBody body, ProviderControl.AuditInfo by) {
+    private void applyOrRequireDataLossDecision(ProviderControl before, ControlsBody body, ProviderControl.AuditInfo by) {
         Instant notRestoredSince = body.parseNotRestoredSince();
         // Check first that the operator saw the current pause, because both decisions below lift pauses irreversibly.
         if ((body.acceptsNewDatabase() || notRestoredSince != null) && before.hasUnseenPause(body.parseChangedAt())) {
@@ -107,11 +107,11 @@ public final class ProviderService {
         } else if (notRestoredSince != null) {
             confirmNotRestored(notRestoredSince, by.reason(), by.operator());
         } else if (failoverMonitor.isDatabaseAwaitingOperator()) {
-            throw databaseDecisionNeededProblem();
+            throw dataLossDecisionNeededProblem();
         }
     }
 
-    private ProblemException databaseDecisionNeededProblem() {
+    private ProblemException dataLossDecisionNeededProblem() {
         RestoreQuestion question = failoverMonitor.restoreQuestion();
         return new ProblemException(
                 OperatorProblem.DATABASE_CHANGED,

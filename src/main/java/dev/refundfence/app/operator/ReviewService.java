@@ -43,7 +43,7 @@ public final class ReviewService {
         return state;
     }
 
-    public Outcome resolve(Subject subject, ResolutionBody body, String operator) {
+    public Outcome applyOrPropose(Subject subject, ResolutionBody body, String operator) {
         return outcomeOrThrow(resolutions.propose(body.toProposal(subject, operator), mode));
     }
 

@@ -208,9 +208,9 @@ public final class SingleSignOn {
         } catch (OAuth2AuthorizationException e) {
             throw e.getError().getErrorCode().equals(OAuth2ErrorCodes.INVALID_GRANT)
                     ? credentialsInvalid(describe(e))
-                    : issuerUnavailable(describe(e));
+                    : loggedIssuerUnavailable(describe(e));
         } catch (OAuth2AuthenticationException | IllegalArgumentException e) {
-            throw issuerUnavailable(describe(e));
+            throw loggedIssuerUnavailable(describe(e));
         }
     }
 
@@ -230,12 +230,12 @@ public final class SingleSignOn {
     }
 
     /** The operator who sent an access token that {@link #decodeAccessToken} has verified. */
-    public AuthenticatedOperator toOperator(Jwt accessToken) {
-        return toOperator(validClaims(accessToken.getClaims()));
+    public AuthenticatedOperator recordClaimsAndGetOperator(Jwt accessToken) {
+        return recordClaimsAndGetOperator(validClaims(accessToken.getClaims()));
     }
 
     /** The operator with these claims. Roles and visible callers that a newer token of the same account lacks are left out. */
-    public AuthenticatedOperator toOperator(Claims claims) {
+    public AuthenticatedOperator recordClaimsAndGetOperator(Claims claims) {
         List<String> authorities = accounts.recordClaimsAndGetRoles(claims);
         if (authorities == null) {
             throw credentialsInvalid(
@@ -302,7 +302,7 @@ public final class SingleSignOn {
             // That is the token's fault, not an outage.
             throw e.getCause() instanceof RateLimitReachedException
                     ? credentialsInvalid("the token's key is unknown")
-                    : issuerUnavailable("its keys cannot be read: " + describe(e));
+                    : loggedIssuerUnavailable("its keys cannot be read: " + describe(e));
         }
     }
 
@@ -317,7 +317,7 @@ public final class SingleSignOn {
                 known = Issuer.discover(settings);
             } catch (RuntimeException | MalformedURLException e) {
                 nextDiscoveryNanos = System.nanoTime() + DISCOVERY_RETRY_DELAY.toNanos();
-                throw issuerUnavailable(describe(NestedExceptionUtils.getMostSpecificCause(e)));
+                throw loggedIssuerUnavailable(describe(NestedExceptionUtils.getMostSpecificCause(e)));
             }
             issuer = known;
         }
@@ -341,7 +341,7 @@ public final class SingleSignOn {
         return new ProblemException(OperatorProblem.CREDENTIALS_INVALID, why);
     }
 
-    private static ProblemException issuerUnavailable(String why) {
+    private static ProblemException loggedIssuerUnavailable(String why) {
         LOG.warn("the issuer of the single sign-on cannot be used: {}", why);
         return issuerUnavailable();
     }

@@ -90,7 +90,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 .oauth2ResourceServer(server -> server.authenticationEntryPoint(OperatorApiConfiguration::refuseLogin)
                         .jwt(jwt -> jwt.decoder(sso::decodeAccessToken)
                                 .jwtAuthenticationConverter(
-                                        token -> sso.toOperator(token).toAuthentication())))
+                                        token -> sso.recordClaimsAndGetOperator(token).toAuthentication())))
                 .addFilterAfter(refusingFilter(RequestSecurityChecks::checkContentType), AuthorizationFilter.class)
                 .addFilterAfter(perOperatorLimit(bulkhead), AuthorizationFilter.class)
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))

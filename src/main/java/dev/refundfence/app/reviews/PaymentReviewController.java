@@ -108,7 +108,7 @@ class PaymentReviewController {
             @PathVariable String paymentId,
             @RequestBody(required = true) ResolutionBody body,
             Principal operator) {
-        ReviewService.Outcome outcome = service.resolve(parsePaymentKey(caller, paymentId), body, operator.getName());
+        ReviewService.Outcome outcome = service.applyOrPropose(parsePaymentKey(caller, paymentId), body, operator.getName());
         return Created.at("/operator/v1/payments/" + caller + "/" + paymentId).body(outcome);
     }
 

@@ -162,7 +162,7 @@ class ReviewController {
             @RequestBody(required = true) ResolutionBody body,
             Principal operator) {
         ReviewService.Outcome outcome =
-                service.resolve(new Subject.OfRefund(parseRefundKey(caller, operationKey)), body, operator.getName());
+                service.applyOrPropose(new Subject.OfRefund(parseRefundKey(caller, operationKey)), body, operator.getName());
         return Created.at("/operator/v1/refunds/" + caller + "/" + operationKey).body(outcome);
     }
 

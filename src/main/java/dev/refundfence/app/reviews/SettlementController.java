@@ -96,7 +96,7 @@ class SettlementController {
     @PostMapping("/{id}/explanations")
     Explained explainDifference(
             @PathVariable String id, @RequestBody(required = true) ExplanationBody body, Principal operator) {
-        settlements.explain(
+        settlements.recordExplanation(
                 OperatorPage.parseNumber("id", id),
                 body.providerRefundId(),
                 body.digest(),

@@ -79,7 +79,7 @@ class WorkflowRestartController {
         try {
             // Temporal's history cannot be erased, so it gets only the operator's name and not the reason, which may be personal.
             boolean ended = terminate(key, "replaced by " + operator.getName());
-            RefundStarts.wake(client, refund);
+            RefundStarts.wakeOrStart(client, refund);
             LOG.info("The run of {} was replaced", key);
             return new RestartedWorkflow(operationKey, ended);
         } catch (WorkflowServiceException unavailable) {

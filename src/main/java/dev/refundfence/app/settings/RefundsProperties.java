@@ -291,7 +291,7 @@ public record RefundsProperties(
         private static final String ROLES_RULE = "must be among viewer, reviewer and approver, and at least one";
 
         /** The name that is recorded with everything that this account does. */
-        public String recordedName() {
+        public String personOrLoginName() {
             return person.isEmpty() ? name : person;
         }
 

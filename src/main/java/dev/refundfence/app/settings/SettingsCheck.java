@@ -30,17 +30,17 @@ public final class SettingsCheck implements BindHandler {
         RefundsProperties properties = settings.bindOrCreate("refunds", Bindable.of(RefundsProperties.class), check);
         for (String key : List.of("server.port", "management.server.port")) {
             settings.bind(key, Bindable.of(Integer.class), check)
-                    .ifBound(port -> SettingsValidator.require(
+                    .ifBound(port -> SettingsValidator.addErrorUnless(
                             check.errors, port <= MAX_PORT, key + " must be at most " + MAX_PORT));
         }
         settings.bind("spring.temporal.connection.target", Bindable.of(String.class), check)
-                .ifBound(address -> SettingsValidator.require(
+                .ifBound(address -> SettingsValidator.addErrorUnless(
                         check.errors,
                         address.matches("(dns|unix):\\S+|[^/\\s]+"),
                         "TEMPORAL_ADDRESS must be host:port, without http:// or a path"));
         Path temporary =
                 Path.of(settings.bind("java.io.tmpdir", String.class).orElse(System.getProperty("java.io.tmpdir")));
-        SettingsValidator.require(
+        SettingsValidator.addErrorUnless(
                 check.errors,
                 Files.isDirectory(temporary) && Files.isWritable(temporary),
                 "java.io.tmpdir must be a folder that can be written, and " + temporary
@@ -78,7 +78,7 @@ public final class SettingsCheck implements BindHandler {
     @Override
     public Object onSuccess(ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
         if (result instanceof String text && text.matches(".*\\R+")) {
-            errors.add(withVariableName(name) + " ends with a line break: write it with printf %s, not with echo");
+            errors.add(withEnvironmentVariableName(name) + " ends with a line break: write it with printf %s, not with echo");
         }
         return result;
     }
@@ -92,10 +92,10 @@ public final class SettingsCheck implements BindHandler {
     }
 
     static String typeError(ConfigurationPropertyName name, Bindable<?> target) {
-        return withVariableName(name) + " must be " + describeType(target.getBoxedType());
+        return withEnvironmentVariableName(name) + " must be " + describeType(target.getBoxedType());
     }
 
-    private static String withVariableName(ConfigurationPropertyName name) {
+    private static String withEnvironmentVariableName(ConfigurationPropertyName name) {
         return name + " ("
                 + name.toString().toUpperCase(Locale.ROOT).replace("]", "").replaceAll("\\W", "_") + ")";
     }

@@ -26,7 +26,7 @@ final class SettingsValidator {
 
     static List<String> validate(RefundsProperties settings) {
         List<String> errors = new ArrayList<>(InstalledProviders.loadErrors());
-        require(errors, RefundsProperties.Db.isValidUrl(settings.db().url()), RefundsProperties.Db.URL_RULE);
+        addErrorUnless(errors, RefundsProperties.Db.isValidUrl(settings.db().url()), RefundsProperties.Db.URL_RULE);
         try (ValidatorFactory validators = Validation.byDefaultProvider()
                 .configure()
                 .messageInterpolator(new ParameterMessageInterpolator())
@@ -41,18 +41,18 @@ final class SettingsValidator {
                         provider.validate().forEach(error -> errors.add("refunds.providers." + name + "." + error)));
         Set<String> names = new HashSet<>();
         settings.operators()
-                .forEach(operator -> require(
+                .forEach(operator -> addErrorUnless(
                         errors,
                         names.add(operator.name().toLowerCase(Locale.ROOT)),
                         "refunds.operators has a name twice; names are case-insensitive"));
-        require(
+        addErrorUnless(
                 errors,
                 settings.desk().sessionKey().matches("\\S{32,}")
                         || (settings.operators().isEmpty() && !settings.sso().isOn()),
                 "refunds.desk.session-key (REFUNDS_DESK_SESSION_KEY) must be a random secret of at least 32 characters,"
                         + " the same on all instances (openssl rand -hex 32)");
         errors.addAll(settings.sso().validate());
-        require(
+        addErrorUnless(
                 errors,
                 !settings.sso().isOn()
                         || settings.operators().stream()
@@ -64,7 +64,7 @@ final class SettingsValidator {
         settings.callers().forEach((caller, callerSettings) -> {
             CallerSecrets.read("refunds.callers", caller, callerSettings.secrets(), errors);
             checkAmounts(errors, "refunds.callers." + caller + ".limits.", callerSettings.limits());
-            require(
+            addErrorUnless(
                     errors,
                     callerSettings.bearerKeyHashes().stream().allMatch(keys::add),
                     "refunds.callers." + caller + ".bearer-key-hashes has a key that is already in use");
@@ -99,7 +99,7 @@ final class SettingsValidator {
 
     // Checks the currency codes too, because a limit under a misspelt code would not apply to the intended currency.
     private static void checkAmounts(List<String> errors, String key, Map<String, Long> amounts) {
-        amounts.forEach((currency, minor) -> require(
+        amounts.forEach((currency, minor) -> addErrorUnless(
                 errors,
                 Money.isCurrency(currency.toUpperCase(Locale.ROOT)) && minor >= 0 && minor <= Money.MAX_MINOR,
                 key + currency + " must be an ISO 4217 code and 0 to " + Money.MAX_MINOR + " minor units"));
@@ -113,7 +113,7 @@ final class SettingsValidator {
         }
     }
 
-    static void require(List<String> errors, boolean isValid, String error) {
+    static void addErrorUnless(List<String> errors, boolean isValid, String error) {
         if (!isValid) {
             errors.add(error);
         }

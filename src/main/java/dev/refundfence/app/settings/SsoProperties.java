@@ -97,27 +97,27 @@ public record SsoProperties(
     List<String> validate() {
         List<String> errors = new ArrayList<>();
         if (!isOn()) {
-            SettingsValidator.require(
+            SettingsValidator.addErrorUnless(
                     errors,
                     Stream.of(clientId, clientSecret, audience).allMatch(String::isEmpty) && roles.isEmpty(),
                     "refunds.sso.issuer is not set, but other keys of refunds.sso are");
             return errors;
         }
-        SettingsValidator.require(
+        SettingsValidator.addErrorUnless(
                 errors, !clientId.isBlank(), "refunds.sso.client-id must be the desk's id at the issuer");
-        SettingsValidator.require(
+        SettingsValidator.addErrorUnless(
                 errors, !clientSecret.isBlank(), "refunds.sso.client-secret must be the desk's secret at the issuer");
-        SettingsValidator.require(
+        SettingsValidator.addErrorUnless(
                 errors,
                 !personClaim.isBlank(),
                 "refunds.sso.person-claim must name a claim that is the same in all accounts of one person, such as an employee's id;"
                         + " email will do only if no person has two addresses");
-        SettingsValidator.require(
+        SettingsValidator.addErrorUnless(
                 errors,
                 !audience.equals(clientId) || audience.isEmpty(),
                 "refunds.sso.audience must differ from client-id, or the desk's ID tokens would open the operator API");
-        SettingsValidator.require(errors, scopes.contains("openid"), "refunds.sso.scopes must include openid");
-        SettingsValidator.require(
+        SettingsValidator.addErrorUnless(errors, scopes.contains("openid"), "refunds.sso.scopes must include openid");
+        SettingsValidator.addErrorUnless(
                 errors,
                 !roles.isEmpty() && ROLES.containsAll(roles.keySet()),
                 "refunds.sso.roles must name groups for some of " + ROLES + ", like refunds.sso.roles.viewer=support");

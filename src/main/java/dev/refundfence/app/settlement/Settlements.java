@@ -195,7 +195,7 @@ public final class Settlements {
      * Closes a difference between the file and our records with the operator's explanation. {@code digest} identifies the difference as the
      * statement showed it; one that has changed since is refused. Idempotent.
      */
-    public void explain(long id, String providerRefundId, String digest, String reason, String operator) {
+    public void recordExplanation(long id, String providerRefundId, String digest, String reason, String operator) {
         requireValidExplanation(reason);
         SettlementFile file = comparedFileOrThrow(id);
         if (!statements.explain(

@@ -33,13 +33,13 @@ public final class DatabaseStartup {
 
     private DatabaseStartup() {}
 
-    static HikariDataSource open(Db db) {
+    static HikariDataSource openPoolAndCheckOrMigrate(Db db) {
         DatabaseLogin login = login(db);
         HikariDataSource pool = null;
         try {
             pool = Databases.pool(login, "refunds", POOL_SIZE);
             DatabaseChecks checks = new DatabaseChecks(new Transactions(pool), login);
-            if (!checks.isRestrictedUser()) {
+            if (!checks.isUserDeniedDeletingReplies()) {
                 LOG.warn("the database user can delete evidence: the append-only tables are not protected from it;"
                         + " create a second user and run ./refunds migrate");
                 Schema.migrate(login, null, List.of());

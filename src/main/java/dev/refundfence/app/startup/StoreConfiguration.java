@@ -99,7 +99,7 @@ class StoreConfiguration {
 
     @Bean(destroyMethod = "close")
     HikariDataSource dataSource(RefundsProperties properties) {
-        return DatabaseStartup.open(properties.db());
+        return DatabaseStartup.openPoolAndCheckOrMigrate(properties.db());
     }
 
     @Bean
@@ -181,7 +181,7 @@ class StoreConfiguration {
     OperatorPermissions operatorPermissions(RefundsProperties properties, SingleSignOn sso) {
         Function<String, Set<OperatorPermissions.Role>> roles = person -> Stream.concat(
                         properties.operators().stream()
-                                .filter(account -> account.recordedName().equalsIgnoreCase(person))
+                                .filter(account -> account.personOrLoginName().equalsIgnoreCase(person))
                                 .flatMap(account -> account.roles().stream()),
                         sso.authoritiesOf(person).stream())
                 .filter(Set.of("reviewer", "approver")::contains)

@@ -98,7 +98,7 @@ final class NamespaceGuard implements AutoCloseable {
             return;
         }
         try {
-            if (!mayStillOwnNamespace()) {
+            if (!recheckNamespaceNotTaken()) {
                 // A graceful shutdown would keep taking workflow tasks of the other database. A crash loses nothing.
                 Runtime.getRuntime().halt(StartRefusedException.EXIT_SERVICE_UNUSABLE);
             }
@@ -108,7 +108,7 @@ final class NamespaceGuard implements AutoCloseable {
     }
 
     /** Runs one check, which may pause sends. Returns false only if another database is known to own the namespace. */
-    boolean mayStillOwnNamespace() {
+    boolean recheckNamespaceNotTaken() {
         try {
             checkDatabaseAndPauseSendsIfUnsafe();
         } catch (NamespaceBinding.UnavailableException | DatabaseFailedException | CommitUnknownException e) {

@@ -87,12 +87,12 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
     public boolean replace(NamespaceBinding.VersionedBinding read, NamespaceBinding owner) {
         boolean isAdoption =
                 owner.epoch() > (read.owner() == null ? 0 : read.owner().epoch());
-        return replace(id, (BindingRun) read.version(), owner)
-                && (!isAdoption || replace(adoptionWorkflowId, findRun(adoptionWorkflowId), owner))
+        return tryReplaceBindingRun(id, (BindingRun) read.version(), owner)
+                && (!isAdoption || tryReplaceBindingRun(adoptionWorkflowId, findRun(adoptionWorkflowId), owner))
                 && owner.equals(read().owner());
     }
 
-    private boolean replace(String workflowId, @Nullable BindingRun old, NamespaceBinding owner) {
+    private boolean tryReplaceBindingRun(String workflowId, @Nullable BindingRun old, NamespaceBinding owner) {
         try {
             if (old != null && old.isOpen) {
                 var unused = stubWithTimeout()

@@ -109,7 +109,7 @@ class WebhookController {
             LOG.warn("A webhook for {} was refused: {}", provider, refused.getMessage());
             throw refused;
         }
-        store(endpoint, message);
+        storeIgnoreOrReject(endpoint, message);
         String acknowledgement = endpoint.reader().acknowledgement();
         return acknowledgement == null
                 ? ResponseEntity.noContent().build()
@@ -141,10 +141,10 @@ class WebhookController {
         };
     }
 
-    private void store(Endpoint endpoint, WebhookMessage message) {
+    private void storeIgnoreOrReject(Endpoint endpoint, WebhookMessage message) {
         String provider = endpoint.origin().provider();
         switch (message) {
-            case WebhookMessage.Batch batch -> batch.messages().forEach(each -> store(endpoint, each));
+            case WebhookMessage.Batch batch -> batch.messages().forEach(each -> storeIgnoreOrReject(endpoint, each));
             case WebhookMessage.Rejected rejected -> {
                 logRefusal(provider, rejected.why());
                 throw toProblem(provider, rejected);
@@ -156,8 +156,8 @@ class WebhookController {
                 }
             }
             case WebhookMessage.Hinted hinted -> inbox.store(endpoint.origin(), hinted.hint());
-            case WebhookMessage.Uncollected uncollected -> inbox.store(endpoint.origin(), uncollected);
-            case WebhookMessage.Collected collected -> inbox.store(endpoint.origin(), collected);
+            case WebhookMessage.Uncollected uncollected -> inbox.storeUncollected(endpoint.origin(), uncollected);
+            case WebhookMessage.Collected collected -> inbox.reverseUncollected(endpoint.origin(), collected);
             case WebhookMessage.Ignored ignored
             when ignored.warning() != null ->
                 LOG.warn("A webhook for {} was ignored, and could not be verified: {}", provider, ignored.warning());

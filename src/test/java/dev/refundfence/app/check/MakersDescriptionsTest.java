@@ -66,7 +66,7 @@ class MakersDescriptionsTest {
         try (FakeProvider adyen = FakeProvider.start("adyen")) {
             exercise("adyen", adyen, List.of(file("adyen/checkout-v72.json")));
             for (String status : List.of("REFUNDED_REVERSED", "POSTPONED_REFUND", FakeAdyen.REFUSED)) {
-                adyen.setStatus(adyen.paymentId(1), status);
+                adyen.setStatusOfAllRefunds(adyen.paymentId(1), status);
             }
             Stream.of("CHARGEBACK", "CHARGEBACK_REVERSED", "SECOND_CHARGEBACK")
                     .forEach(status -> adyen.dispute(adyen.paymentId(1), status));
@@ -121,7 +121,7 @@ class MakersDescriptionsTest {
                 .map(field -> item.at("/" + field).asString(""))
                 .toArray(String[]::new);
         item.withObjectProperty("additionalData")
-                .set("hmacSignature", JSON.readTree(adyen.event(fields)).findValue("hmacSignature"));
+                .set("hmacSignature", JSON.readTree(adyen.signedEventJson(fields)).findValue("hmacSignature"));
         String body = "{\"live\":\"false\",\"notificationItems\":[{\"NotificationRequestItem\":" + item + "}]}";
         WebhookMessage message = account("adyen", adyen)
                 .readWebhook(adyen.signedWebhook(body).headers(), body)
@@ -203,7 +203,7 @@ class MakersDescriptionsTest {
         account.gateway().lookUp(send, LookupWay.LIST_BY_PAYMENT);
         account.gateway().send(account.newSendRequest(payment, TEN));
         account.gateway().send(account.newSendRequest(fake.paymentId(2), TEN));
-        fake.returnRefunds(payment);
+        fake.failAllRefunds(payment);
     }
 
     private void validate(List<JsonNode> descriptions, Request request, Reply reply) {

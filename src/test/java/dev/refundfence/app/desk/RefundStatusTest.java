@@ -154,8 +154,8 @@ class RefundStatusTest {
                 .view();
 
         assertThat(view.totalsAroundSend().messageKey()).isEqualTo("reads.unchanged");
-        assertThat(DecisionForm.initial(view).providerRefundId()).isEqualTo("local:" + SampleRefund.PROVIDER_KEY);
-        assertThat(DecisionForm.initial(view).amount()).isEqualTo("15");
+        assertThat(DecisionForm.prefilledFor(view).providerRefundId()).isEqualTo("local:" + SampleRefund.PROVIDER_KEY);
+        assertThat(DecisionForm.prefilledFor(view).amount()).isEqualTo("15");
     }
 
     @Test
@@ -166,7 +166,7 @@ class RefundStatusTest {
                 .view();
 
         assertThat(view.totalsAroundSend().messageKey()).isEqualTo("reads.pending");
-        assertThat(DecisionForm.initial(view).providerRefundId()).isEmpty();
+        assertThat(DecisionForm.prefilledFor(view).providerRefundId()).isEmpty();
     }
 
     @Test

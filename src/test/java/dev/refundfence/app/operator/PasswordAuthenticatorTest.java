@@ -60,7 +60,7 @@ class PasswordAuthenticatorTest implements TimeMeter {
 
     private String login(String name, String password, String address) {
         try {
-            return logins.check(name, password, address).name();
+            return logins.verifyPasswordWithRateLimit(name, password, address).name();
         } catch (BadCredentialsException e) {
             return "401";
         } catch (PasswordAuthenticator.TooManyLoginsException e) {

@@ -79,7 +79,7 @@ class BulkTest {
 
     private ReviewService.Outcome propose(String key, String version, String resolution) {
         var refund = new Subject.OfRefund(ReviewController.parseRefundKey("desk-shop", key));
-        return bulk.resolve(
+        return bulk.applyOrPropose(
                 refund, ResolutionBody.withoutDetails(resolution, version, "ticket 7", "it is back"), "ann");
     }
 

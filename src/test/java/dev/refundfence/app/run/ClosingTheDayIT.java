@@ -40,9 +40,9 @@ class ClosingTheDayIT {
     void line_closes_a_refund_whose_reply_was_lost_and_nothing_is_sent_again() throws IOException {
         capture("unheard");
         STRIPE.injectFaults("pi_unheard", FakeProvider.Fault.REPLY_IS_LOST);
-        STRIPE.hideRefunds("pi_unheard", 1);
-        STRIPE.beforeAnswering(
-                "pi_unheard", () -> STRIPE.beforeAnswering("pi_unheard", () -> SHOP.backdateSends("unheard", "1 DAY")));
+        STRIPE.emptyNextRefundLists("pi_unheard", 1);
+        STRIPE.onceBeforeNextReply(
+                "pi_unheard", () -> STRIPE.onceBeforeNextReply("pi_unheard", () -> SHOP.backdateSends("unheard", "1 DAY")));
         SHOP.refunds().request(new NewRefund("unheard", "pay-unheard", new Money(1500, "EUR")));
         SHOP.awaitState("unheard", "manual_review");
         Path report = report("unheard", "refund", "-15.00");
@@ -71,7 +71,7 @@ class ClosingTheDayIT {
                 .endsWith("exit 0");
         assertThat(SHOP.evidence("agreed")).noneMatch(evidence -> evidence.startsWith("settlement"));
 
-        STRIPE.setStatus("pi_agreed", "failed");
+        STRIPE.setStatusOfAllRefunds("pi_agreed", "failed");
         Path returned = report("agreed", "refund_failure", "15.00");
         refunds("settlement", "stripe", returned);
 
@@ -123,6 +123,6 @@ class ClosingTheDayIT {
     }
 
     private static String id(String name) {
-        return STRIPE.event("evt", "refund.updated", "pi_" + name).replaceFirst("(?s).*?\"(re_\\w+)\".*", "$1");
+        return STRIPE.latestRefundEventJson("evt", "refund.updated", "pi_" + name).replaceFirst("(?s).*?\"(re_\\w+)\".*", "$1");
     }
 }

@@ -213,7 +213,7 @@ class DeskIT {
                 .contains("other money from the same payment has paid it");
         assertThat(scene.moved("return-40212")).containsExactly(1500L);
 
-        scene.stripe.setStatus(DeskScene.atStripe("return-40212"), "failed");
+        scene.stripe.setStatusOfAllRefunds(DeskScene.atStripe("return-40212"), "failed");
         scene.tell("return-40212", "");
         scene.shop.await(
                 "a case",

@@ -122,14 +122,14 @@ final class DeskScene implements AutoCloseable {
 
     /** The money of a refund that succeeded comes back. */
     void comesBack(String key) {
-        stripe.setStatus(atStripe(key), "failed");
+        stripe.setStatusOfAllRefunds(atStripe(key), "failed");
         tell(key, "");
         shop.awaitState(key, "returned");
     }
 
     /** Sends Stripe's event about the payment's newest refund. {@code fields}: more JSON, ending in a comma. */
     void tell(String key, String fields) {
-        String event = stripe.event("evt_" + UUID.randomUUID(), "refund.updated", atStripe(key));
+        String event = stripe.latestRefundEventJson("evt_" + UUID.randomUUID(), "refund.updated", atStripe(key));
         StripeAccount.sendWebhook(stack.applicationUrl(), event.replace("\"metadata\":", fields + "\"metadata\":"));
     }
 

@@ -83,7 +83,7 @@ class GapAfterFailoverIT {
         refund(purchase, "comes-back");
         Runnable restore = purchase.rows().backUp();
         String beforeTheLoss = verify();
-        purchase.fake().returnRefunds(purchase.id());
+        purchase.fake().failAllRefunds(purchase.id());
         String refundFailed = purchase.lastEvent();
         purchase.deliver(refundFailed);
         failOver(restore, purchase);

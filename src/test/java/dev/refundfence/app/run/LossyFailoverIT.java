@@ -173,7 +173,7 @@ class LossyFailoverIT {
         scene.control(RESUME);
         scene.awaitState(lost.sent(), "succeeded");
         for (String name : lost.sent()) {
-            scene.stripe.hideRefunds("pi_" + name, Integer.MAX_VALUE);
+            scene.stripe.emptyNextRefundLists("pi_" + name, Integer.MAX_VALUE);
             scene.stripe.hideAmountRefunded("pi_" + name);
         }
     }
@@ -189,7 +189,7 @@ class LossyFailoverIT {
         scene.await(
                 "a look-up of each that finds nothing",
                 () -> scene.query(asked).equals("" + lost.sent().size()));
-        lost.sent().forEach(name -> scene.stripe.hideRefunds("pi_" + name, 0));
+        lost.sent().forEach(name -> scene.stripe.emptyNextRefundLists("pi_" + name, 0));
 
         scene.awaitState(lost.sent(), "succeeded");
         scene.awaitState(lost.cancelled(), "manual_review lost_commits");

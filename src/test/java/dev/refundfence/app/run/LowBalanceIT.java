@@ -110,7 +110,7 @@ class LowBalanceIT {
         toppedUp("stripe");
         SHOP.awaitState(refused.name(), "succeeded");
         SHOP.awaitState(failed.name(), "succeeded");
-        queued.fake().setStatus(queued.id(), "succeeded");
+        queued.fake().setStatusOfAllRefunds(queued.id(), "succeeded");
         SHOP.awaitState(queued.name(), "succeeded");
 
         assertThat(List.of(refused, failed, queued))

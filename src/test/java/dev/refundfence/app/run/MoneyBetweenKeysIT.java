@@ -77,7 +77,7 @@ class MoneyBetweenKeysIT {
         assertThat(SHOP.stateAndReason("slowbank")).isEqualTo("manual_review pending_too_long");
 
         assertThat(payment.propose("confirm_nothing_moved", "").brief()).isEqualTo("409 outflow_counts");
-        STRIPE.setStatus(payment.atStripe(), "succeeded");
+        STRIPE.setStatusOfAllRefunds(payment.atStripe(), "succeeded");
 
         SHOP.awaitState("slowbank", "succeeded");
         ends(payment, "'nothing moved' refused", "Stripe moved [3000], refunded 3000, outside 0, refundable 7000");
@@ -314,7 +314,7 @@ class MoneyBetweenKeysIT {
                         .body()
                         .toString()
                         .contains(waits));
-        STRIPE.setStatus(payment.atStripe(), "succeeded");
+        STRIPE.setStatusOfAllRefunds(payment.atStripe(), "succeeded");
         SHOP.awaitState("konbini", "succeeded");
         ends(payment, waits, "Stripe moved [6400], refunded 6400, outside 0, refundable 0");
     }

@@ -91,7 +91,7 @@ class NoNeedlessDecisionIT {
         // A subscription's refunds cannot be listed. No look-up of ours can answer, and only the webhook tells of
         // support's refund.
         if (purchase.fake() instanceof FakePayPal payPal) {
-            payPal.captureSale(purchase.id(), 10_000, "EUR");
+            payPal.captureSubscriptionPayment(purchase.id(), 10_000, "EUR");
             purchase.deliver(purchase.lastEvent());
         }
     }

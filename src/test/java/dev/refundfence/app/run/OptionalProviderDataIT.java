@@ -153,7 +153,7 @@ class OptionalProviderDataIT {
     /** A payment of 90.00 EUR without an order, registered under PayPal's id. */
     private static String subscription() {
         String sale = PAYPAL.paymentId(PAYMENTS.incrementAndGet());
-        PAYPAL.captureSale(sale, 9_000, "EUR");
+        PAYPAL.captureSubscriptionPayment(sale, 9_000, "EUR");
         SHOP.register(
                 sale,
                 new Payment.ProviderRef("paypal", PAYPAL.settings().get("account"), sale),

@@ -128,7 +128,7 @@ class OtherProvidersIT {
         scene.ask(order);
         shop.awaitAttempt(order, "send pending");
         String success = scene.lastEvent();
-        scene.fake().returnRefunds(scene.id);
+        scene.fake().failAllRefunds(scene.id);
         String failure = scene.lastEvent();
 
         if (order.equals("both-unread")) {
@@ -156,7 +156,7 @@ class OtherProvidersIT {
         String success = scene.lastEvent();
         scene.tell(success);
         shop.awaitState(scene.name, "succeeded");
-        scene.fake().returnRefunds(scene.id);
+        scene.fake().failAllRefunds(scene.id);
         scene.tell(scene.lastEvent());
         shop.awaitState(scene.name, "returned");
 
@@ -179,13 +179,13 @@ class OtherProvidersIT {
     void at_adyen_a_rejection_before_the_registration_and_a_partial_win_stop_sends_too() throws InterruptedException {
         var adyen = (FakeAdyen) SharedStack.OTHERS.get("adyen");
         var early = new Scene("adyen", "early", adyen.paymentId(PAYMENTS.incrementAndGet()));
-        early.tell(adyen.event("EARLY", early.id, "ShopECOM", "", "3000", "EUR", "REFUND_FAILED", "true"));
+        early.tell(adyen.signedEventJson("EARLY", early.id, "ShopECOM", "", "3000", "EUR", "REFUND_FAILED", "true"));
         shop.register(
                 early.name, new Payment.ProviderRef("adyen", "ShopECOM/test", early.id), new Money(10_000, "EUR"));
         Scene partly = Scene.at("adyen", "partly");
-        partly.tell(adyen.event("PARTLY", partly.id, "ShopECOM", "", "4000", "EUR", "CHARGEBACK", "true"));
+        partly.tell(adyen.signedEventJson("PARTLY", partly.id, "ShopECOM", "", "4000", "EUR", "CHARGEBACK", "true"));
         partly.tell(aMinuteLater(
-                adyen.event("PARTLY", partly.id, "ShopECOM", "", "1000", "EUR", "CHARGEBACK_REVERSED", "true")));
+                adyen.signedEventJson("PARTLY", partly.id, "ShopECOM", "", "1000", "EUR", "CHARGEBACK_REVERSED", "true")));
 
         List.of(early, partly).forEach(OtherProvidersIT::awaitCaseOfTheRead);
     }
@@ -194,10 +194,10 @@ class OtherProvidersIT {
     void at_adyen_a_success_that_is_dated_after_the_failure_stops_sends() throws InterruptedException {
         var adyen = (FakeAdyen) SharedStack.OTHERS.get("adyen");
         Scene scene = Scene.at("adyen", "after-all");
-        scene.tell(adyen.event("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "false"));
+        scene.tell(adyen.signedEventJson("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "false"));
         assertThat(scene.outflows()).containsExactly("refund reversed");
 
-        scene.tell(aMinuteLater(adyen.event("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "true")));
+        scene.tell(aMinuteLater(adyen.signedEventJson("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "true")));
 
         awaitCaseOfTheRead(scene);
     }
@@ -255,7 +255,7 @@ class OtherProvidersIT {
                 .value();
 
         scene.tell(((FakeAdyen) scene.fake())
-                .event("ANOTHERREFERENCE", scene.id, "ShopECOM", key, "3000", "EUR", "REFUNDED_REVERSED", "true"));
+                .signedEventJson("ANOTHERREFERENCE", scene.id, "ShopECOM", key, "3000", "EUR", "REFUNDED_REVERSED", "true"));
 
         shop.awaitState(scene.name, "returned");
         assertThat(shop.booked(scene.name)).isEqualTo("0, reserved 0");
@@ -269,7 +269,7 @@ class OtherProvidersIT {
                 .value();
 
         scene.tell(((FakeAdyen) scene.fake())
-                .event("AREFERENCEOFITSOWN", scene.id, "ShopECOM", key, "3000", "EUR", "REFUNDED_REVERSED", "true"));
+                .signedEventJson("AREFERENCEOFITSOWN", scene.id, "ShopECOM", key, "3000", "EUR", "REFUNDED_REVERSED", "true"));
 
         assertThat(readRequests(scene)).isOne();
     }
@@ -290,7 +290,7 @@ class OtherProvidersIT {
         scene.tell(scene.lastEvent());
         assertThat(scene.outside()).isEqualTo(2_000);
 
-        scene.fake().returnRefunds(scene.id);
+        scene.fake().failAllRefunds(scene.id);
         scene.tell(scene.lastEvent());
         assertThat(scene.outside()).isZero();
     }
@@ -333,7 +333,7 @@ class OtherProvidersIT {
 
         assertThat(shop.booked(scene.name)).isEqualTo("0, reserved 3000");
         assertThat(scene.outside()).isZero();
-        scene.fake().setStatus(scene.id, "COMPLETED");
+        scene.fake().setStatusOfAllRefunds(scene.id, "COMPLETED");
         shop.awaitState(scene.name, "succeeded");
     }
 
@@ -366,9 +366,9 @@ class OtherProvidersIT {
         Scene scene = Scene.at("mollie", "late-" + fault);
         FakeProvider mollie = scene.fake();
         mollie.injectFaults(scene.id, fault);
-        mollie.beforeAnswering(scene.id, () -> {
+        mollie.onceBeforeNextReply(scene.id, () -> {
             // The worst case: no list shows the refund, and Mollie has forgotten both the key and the duplicate.
-            mollie.hideRefunds(scene.id, Integer.MAX_VALUE);
+            mollie.emptyNextRefundLists(scene.id, Integer.MAX_VALUE);
             mollie.advanceClock(Duration.ofMinutes(61));
             shop.backdateSends(scene.name, "61 MINUTE");
         });

@@ -52,7 +52,7 @@ class OutsideRefundsIT {
                 .isEqualTo("confirmed from event");
         assertThat(STRIPE.paidOrPendingAmounts("pi_dashboard")).containsExactly(3_000L);
 
-        STRIPE.setStatus("pi_dashboard", "failed");
+        STRIPE.setStatusOfAllRefunds("pi_dashboard", "failed");
         tell("refund.failed", "dashboard");
         SHOP.await("the reversal's event", "same", () -> events("dashboard").contains("outside.reversed"));
         assertThat(events("dashboard")).startsWith("outside.booked");
@@ -63,7 +63,7 @@ class OutsideRefundsIT {
     @Test
     void a_refund_that_only_a_listing_shows_stops_the_resend() {
         takes("listed");
-        STRIPE.beforeAnswering("pi_listed", () -> {
+        STRIPE.onceBeforeNextReply("pi_listed", () -> {
             STRIPE.refundInDashboard("pi_listed", 2_000);
             SHOP.backdateSends("listed", "2 HOUR");
         });
@@ -103,7 +103,7 @@ class OutsideRefundsIT {
     }
 
     private static void tell(String type, String payment) {
-        String event = STRIPE.event("evt_" + type + payment, type, "pi_" + payment);
+        String event = STRIPE.latestRefundEventJson("evt_" + type + payment, type, "pi_" + payment);
         assertThat(StripeAccount.sendWebhook(STACK.applicationUrl(), event)).isEqualTo(204);
     }
 }

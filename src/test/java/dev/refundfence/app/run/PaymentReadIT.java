@@ -72,7 +72,7 @@ class PaymentReadIT {
         long orphans = SHOP.observationsOfNoRefund();
 
         for (String field : List.of("\"account\":\"acct_seller\"", "\"livemode\":true")) {
-            String event = STRIPE.event("evt_ofseller", "refund.created", "pi_ofseller");
+            String event = STRIPE.latestRefundEventJson("evt_ofseller", "refund.created", "pi_ofseller");
             assertThat(StripeAccount.sendWebhook(STACK.applicationUrl(), "{" + field + "," + event.substring(1)))
                     .isEqualTo(204);
         }
@@ -118,7 +118,7 @@ class PaymentReadIT {
         SHOP.awaitZero(
                 "unsent refunds",
                 () -> 40 - STRIPE.paidOrPendingAmounts("pi_forty").size());
-        STRIPE.setStatus("pi_forty", "succeeded");
+        STRIPE.setStatusOfAllRefunds("pi_forty", "succeeded");
         // In place of a wait for the next poll.
         SHOP.updates
                 .sql("UPDATE refund_jobs SET next_run_at = created_at WHERE payment_id = 'forty' AND state = 'ready'")

@@ -96,12 +96,12 @@ record PaymentScene(Shop shop, String caller, String name, Money captured) {
 
     /** Sends Stripe's event about the payment's last refund. */
     void tell(String type) {
-        send(STRIPE.event("evt_" + UUID.randomUUID(), type, atStripe()));
+        send(STRIPE.latestRefundEventJson("evt_" + UUID.randomUUID(), type, atStripe()));
     }
 
     /** The customer's bank returns the refunds, and Stripe says so. */
     void comesBack() {
-        STRIPE.setStatus(atStripe(), "failed");
+        STRIPE.setStatusOfAllRefunds(atStripe(), "failed");
         tell("refund.failed");
         shop.awaitState(name, "returned");
         awaitRest();

@@ -33,7 +33,7 @@ class ProvidersWordCountsIT {
         var lookedUp = new AtomicBoolean();
         stripe.observeRequestsAndReplies((request, reply) -> lookedUp.compareAndSet(false, purchase.isSubjectOf(request)));
         stripe.setInitialStatus(purchase.id(), "succeeded");
-        stripe.setStatus(purchase.id(), "succeeded");
+        stripe.setStatusOfAllRefunds(purchase.id(), "succeeded");
         purchase.deliver(purchase.lastEvent());
         purchase.await(
                 "a look-up after the event",
@@ -100,7 +100,7 @@ class ProvidersWordCountsIT {
         Purchase purchase = Purchase.at("linepay");
         FakeProvider linePay = purchase.fake();
         linePay.injectFaults(purchase.id(), FakeProvider.Fault.REQUEST_IS_LOST);
-        linePay.beforeAnswering(purchase.id(), () -> linePay.refundInDashboard(purchase.id(), 3_000));
+        linePay.onceBeforeNextReply(purchase.id(), () -> linePay.refundInDashboard(purchase.id(), 3_000));
         purchase.ask("ours", 3_000);
 
         assertThat(purchase.awaitDecision("ours"))

@@ -59,7 +59,7 @@ class RealCasesIT {
     @Test
     void thin_event_has_a_booked_refund_looked_up_and_a_snapshot_brings_its_bank_reference() {
         refund("thin", "succeeded");
-        tell(STRIPE.event("evt_arn", "refund.updated", "pi_thin")
+        tell(STRIPE.latestRefundEventJson("evt_arn", "refund.updated", "pi_thin")
                 .replace(
                         "\"status\"",
                         "\"destination_details\":{\"type\":\"card\",\"card\":{\"reference\":\"7401\"}},\"status\""));
@@ -69,7 +69,7 @@ class RealCasesIT {
         tell(thin);
         OPERATORS.awaitRest(SHOP, CALLER, "thin");
         assertThat(SHOP.state("thin")).isEqualTo("succeeded");
-        STRIPE.setStatus("pi_thin", "failed");
+        STRIPE.setStatusOfAllRefunds("pi_thin", "failed");
         tell(thin.replace("evt_thin", "evt_thin_2"));
 
         SHOP.awaitState("thin", "returned");

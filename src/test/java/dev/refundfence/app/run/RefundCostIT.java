@@ -126,8 +126,8 @@ class RefundCostIT {
         Cost cost = measure("a refund at Stripe with its three webhooks", name, () -> {
             refund(name, name);
             for (String event : List.of(
-                    STRIPE.event("evt_" + name + "_1", "refund.created", "pi_" + name),
-                    STRIPE.event("evt_" + name + "_2", "refund.updated", "pi_" + name),
+                    STRIPE.latestRefundEventJson("evt_" + name + "_1", "refund.created", "pi_" + name),
+                    STRIPE.latestRefundEventJson("evt_" + name + "_2", "refund.updated", "pi_" + name),
                     chargeRefunded)) {
                 assertThat(StripeAccount.sendWebhook(STACK.applicationUrl(), event))
                         .isEqualTo(204);
@@ -170,7 +170,7 @@ class RefundCostIT {
         SHOP.awaitAttempt(first, "send pending");
         rows.postpone(Duration.ofHours(1));
         copyFirstRefund("stripe", name, openRefunds - 1, "reserved_minor");
-        STRIPE.setStatus("pi_" + name, "pending");
+        STRIPE.setStatusOfAllRefunds("pi_" + name, "pending");
         STRIPE.setInitialStatus("pi_" + name, "succeeded");
 
         Cost cost = measure("a refund at Stripe beside " + openRefunds + " pending refunds", name, () -> {
@@ -194,7 +194,7 @@ class RefundCostIT {
 
         // Later tests wait until the stack has no open refund.
         deleteCopies();
-        STRIPE.setStatus("pi_" + name, "succeeded");
+        STRIPE.setStatusOfAllRefunds("pi_" + name, "succeeded");
         rows.age(Duration.ofHours(3));
         SHOP.awaitState(first, "succeeded");
         return cost;

@@ -86,8 +86,8 @@ class StripeIT {
     void already_refunded_on_a_resend_is_our_own_refund_and_is_found() {
         takes("resent");
         stripe.injectFaults("pi_resent", Fault.REPLY_IS_LOST);
-        stripe.hideRefunds("pi_resent", 1);
-        stripe.beforeAnswering("pi_resent", () -> forgetsKeyAndTotal("pi_resent"));
+        stripe.emptyNextRefundLists("pi_resent", 1);
+        stripe.onceBeforeNextReply("pi_resent", () -> forgetsKeyAndTotal("pi_resent"));
         asks("resent");
 
         assertThat(end("resent")).isEqualTo(PAID_ONCE);
@@ -103,8 +103,8 @@ class StripeIT {
     void more_than_is_left_on_a_resend_is_our_own_refund_too() {
         takes("most", AMOUNT + 500);
         stripe.injectFaults("pi_most", Fault.REPLY_IS_LOST);
-        stripe.hideRefunds("pi_most", 1);
-        stripe.beforeAnswering("pi_most", () -> forgetsKeyAndTotal("pi_most"));
+        stripe.emptyNextRefundLists("pi_most", 1);
+        stripe.onceBeforeNextReply("pi_most", () -> forgetsKeyAndTotal("pi_most"));
         asks("most");
 
         assertThat(end("most")).isEqualTo(PAID_ONCE);
@@ -127,8 +127,8 @@ class StripeIT {
     void the_read_before_a_resend_finds_our_own_refund_although_stripe_would_pay_it_again() {
         takes("reread", 3 * AMOUNT);
         stripe.injectFaults("pi_reread", Fault.REPLY_IS_LOST);
-        stripe.hideRefunds("pi_reread", 1);
-        stripe.beforeAnswering("pi_reread", stripe::forgetIdempotencyKeys);
+        stripe.emptyNextRefundLists("pi_reread", 1);
+        stripe.onceBeforeNextReply("pi_reread", stripe::forgetIdempotencyKeys);
         asks("reread");
 
         assertThat(end("reread")).isEqualTo(PAID_ONCE);
@@ -168,8 +168,8 @@ class StripeIT {
     void a_key_that_grew_old_before_the_decision_is_not_used_again() {
         takes("old");
         stripe.injectFaults("pi_old", Fault.REQUEST_IS_LOST);
-        stripe.beforeAnswering(
-                "pi_old", () -> stripe.beforeAnswering("pi_old", () -> shop.backdateSends("old", "1 DAY")));
+        stripe.onceBeforeNextReply(
+                "pi_old", () -> stripe.onceBeforeNextReply("pi_old", () -> shop.backdateSends("old", "1 DAY")));
         asks("old");
 
         shop.awaitState("old", "manual_review");
@@ -182,7 +182,7 @@ class StripeIT {
     void a_key_that_grew_old_after_the_decision_is_not_used_again_either() {
         takes("older");
         stripe.injectFaults("pi_older", Fault.REQUEST_IS_LOST);
-        stripe.beforeAnswering("pi_older", () -> shop.allowSendsTo("stripe", false));
+        stripe.onceBeforeNextReply("pi_older", () -> shop.allowSendsTo("stripe", false));
         asks("older");
         shop.awaitAttempt("older", "reconcile not_found");
         shop.backdateSends("older", "1 DAY");
@@ -196,7 +196,7 @@ class StripeIT {
     @Test
     void an_event_before_the_reply_and_the_same_one_again_change_nothing() {
         takes("early");
-        stripe.beforeAnswering(
+        stripe.onceBeforeNextReply(
                 "pi_early", () -> assertThat(tells("early", "evt_early")).isEqualTo(204));
         asks("early");
 
@@ -211,14 +211,14 @@ class StripeIT {
         stripe.setInitialStatus("pi_bounced", "pending");
         asks("bounced");
         shop.awaitAttempt("bounced", "send pending");
-        String pending = stripe.event("evt_pending", "refund.created", "pi_bounced");
-        stripe.setStatus("pi_bounced", "succeeded");
+        String pending = stripe.latestRefundEventJson("evt_pending", "refund.created", "pi_bounced");
+        stripe.setStatusOfAllRefunds("pi_bounced", "succeeded");
         assertThat(end("bounced")).isEqualTo(PAID_ONCE);
 
         assertThat(post(pending)).isEqualTo(204);
         assertThat(shop.state("bounced")).isEqualTo("succeeded");
 
-        stripe.setStatus("pi_bounced", "failed");
+        stripe.setStatusOfAllRefunds("pi_bounced", "failed");
         assertThat(tells("bounced", "evt_failed")).isEqualTo(204);
         shop.awaitState("bounced", "returned");
         assertThat(standing("bounced")).isEqualTo("returned failed, moved [], booked 0, reserved 0");
@@ -259,7 +259,7 @@ class StripeIT {
     }
 
     private static int tells(String key, String event) {
-        return post(stripe.event(event, "refund.updated", "pi_" + key));
+        return post(stripe.latestRefundEventJson(event, "refund.updated", "pi_" + key));
     }
 
     private static int post(String event) {

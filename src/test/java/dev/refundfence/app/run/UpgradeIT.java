@@ -165,7 +165,7 @@ class UpgradeIT {
     }
 
     private void complete(List<String> pending) {
-        pending.forEach(name -> scene.stripe.setStatus("pi_" + name, "succeeded"));
+        pending.forEach(name -> scene.stripe.setStatusOfAllRefunds("pi_" + name, "succeeded"));
         scene.awaitState(pending, "succeeded");
     }
 

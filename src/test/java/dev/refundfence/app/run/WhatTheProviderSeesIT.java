@@ -90,7 +90,7 @@ class WhatTheProviderSeesIT {
 
     @Test
     void a_destination_charge_is_refunded_out_of_the_sellers_transfer() {
-        SharedStack.STRIPE.captureForSeller("pi_seller", 10_000, "EUR", 500);
+        SharedStack.STRIPE.captureDestinationCharge("pi_seller", 10_000, "EUR", 500);
         register("stripe", "pi_seller");
 
         ask("pi_seller");

@@ -62,7 +62,7 @@ class NamespaceGuardTest {
             record.empty();
             started(staging);
 
-            assertThat(running.mayStillOwnNamespace()).isFalse();
+            assertThat(running.recheckNamespaceNotTaken()).isFalse();
         }
     }
 
@@ -71,7 +71,7 @@ class NamespaceGuardTest {
         started(production);
         production.rows.execute("UPDATE database_identity SET server = 'the old primary'");
 
-        assertThat(started(production).mayStillOwnNamespace()).isTrue();
+        assertThat(started(production).recheckNamespaceNotTaken()).isTrue();
 
         assertThat(new ProviderControls(production.transactions).get("ledger").pauseReason())
                 .isEqualTo("database_changed");

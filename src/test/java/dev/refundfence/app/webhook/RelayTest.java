@@ -95,7 +95,7 @@ class RelayTest {
         List<String> dead = undelivered.dead(null, 10).stream()
                 .map(UndeliveredEvent::eventId)
                 .toList();
-        undelivered.redrive(dead, "ann", "the receiver is back");
+        undelivered.retryDeadEvents(dead, "ann", "the receiver is back");
         while (relay.deliverPage()) {}
         assertThat(scene.standings()).containsExactly("refund.accepted delivered 1", "refund.cancelled delivered 1");
     }

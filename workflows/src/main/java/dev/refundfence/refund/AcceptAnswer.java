@@ -15,7 +15,7 @@ public sealed interface AcceptAnswer {
     record AlreadyAccepted(RefundStatus refund) implements AcceptAnswer {}
 
     /**
-     * The request is refused. {@link RefusalCode#isStored} says whether the refusal is stored as a failed refund.
+     * The request is refused. {@link RefusalCode#isStoredAsFailedRefund} says whether the refusal is stored as a failed refund.
      *
      * @param message names the field and the fix
      */

@@ -3,7 +3,7 @@ package dev.refundfence.refund;
 import dev.refundfence.core.LowerCaseEnum;
 import java.util.Locale;
 
-/** Why a request for a refund, or the registration of a payment, is refused. Only two refusals are {@linkplain #isStored stored}. */
+/** Why a request for a refund, or the registration of a payment, is refused. Only two refusals are {@linkplain #isStoredAsFailedRefund stored}. */
 public enum RefusalCode implements LowerCaseEnum {
     /** The caller's name or the operation key is malformed. */
     IDEMPOTENCY_KEY_INVALID,
@@ -44,7 +44,7 @@ public enum RefusalCode implements LowerCaseEnum {
     }
 
     /** Whether the refusal is stored as a failed refund, so that a repeat is refused even if the payment changes. */
-    public boolean isStored() {
+    public boolean isStoredAsFailedRefund() {
         return this == PAYMENT_DISPUTED || this == EXCEEDS_REFUNDABLE;
     }
 }

@@ -59,7 +59,7 @@ public final class ClientResults {
     /** Whether the workflow may go on to call the provider; false if the refund has ended, is on hold or is in review. */
     static boolean providerCallMayFollow(AcceptAnswer answer) {
         if (answer instanceof AcceptAnswer.Refused refused) {
-            return !refused.code().isStored();
+            return !refused.code().isStoredAsFailedRefund();
         }
         RefundStatus refund = acceptedRefund(answer);
         return refund == null || refund.dueIn() != null;
@@ -80,9 +80,9 @@ public final class ClientResults {
         return answer instanceof CancelAnswer.Closed closed ? closed.status() : null;
     }
 
-    static boolean isStored(AcceptAnswer answer) {
+    static boolean isRequestStoredAsRefund(AcceptAnswer answer) {
         return answer instanceof AcceptAnswer.Refused refused
-                ? refused.code().isStored()
+                ? refused.code().isStoredAsFailedRefund()
                 : !(answer instanceof AcceptAnswer.Conflict);
     }
 
@@ -124,6 +124,6 @@ public final class ClientResults {
     }
 
     private static @Nullable String stateAfterRefusal(RefusalCode code) {
-        return code.isStored() ? RefundState.FAILED.word() : null;
+        return code.isStoredAsFailedRefund() ? RefundState.FAILED.word() : null;
     }
 }

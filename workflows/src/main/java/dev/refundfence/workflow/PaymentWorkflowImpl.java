@@ -19,7 +19,7 @@ public final class PaymentWorkflowImpl implements PaymentWorkflow {
                     RefusalCode.BODY_INVALID,
                     "the request must be a JSON object with the fields and types of PaymentRequest");
         }
-        ActivityOptions.Builder options = RefundSteps.regularStepOptions("register " + request.paymentId());
+        ActivityOptions.Builder options = RefundSteps.nonLocalStepOptions("register " + request.paymentId());
         // If the request has no amount, or declares refunds that were already made, the activity asks the provider,
         // which may be slow. Other registrations keep the short time-out, because Temporal retries a dead worker's activity only when it
         // has timed out.

@@ -52,9 +52,9 @@ final class RefundSteps {
     }
 
     /** Like {@link #localStep}, but a regular activity, so that the current workflow task ends before it runs. */
-    static RefundActivities regularStep(String summary) {
+    static RefundActivities nonLocalStep(String summary) {
         return Workflow.newActivityStub(
-                RefundActivities.class, regularStepOptions(summary).build());
+                RefundActivities.class, nonLocalStepOptions(summary).build());
     }
 
     /**
@@ -70,7 +70,7 @@ final class RefundSteps {
         }
     }
 
-    static ActivityOptions.Builder regularStepOptions(String summary) {
+    static ActivityOptions.Builder nonLocalStepOptions(String summary) {
         return ActivityOptions.newBuilder()
                 .setStartToCloseTimeout(DATABASE_STEP_TIMEOUT)
                 .setRetryOptions(RETRY_FOREVER)

@@ -2,7 +2,7 @@ package dev.refundfence.workflow;
 
 import static dev.refundfence.workflow.RefundSteps.callProviderOnce;
 import static dev.refundfence.workflow.RefundSteps.localStep;
-import static dev.refundfence.workflow.RefundSteps.regularStep;
+import static dev.refundfence.workflow.RefundSteps.nonLocalStep;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
@@ -69,7 +69,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
             }
             if (refund != null && !refund.state().isClosed()) {
                 waitToBeWoken(refund);
-            } else if (messages.isUnchangedSinceClaim()) {
+            } else if (messages.awaitHandlersAndCheckNotWoken()) {
                 return view.showEnd(refund);
             }
         }
@@ -79,7 +79,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         // Temporal delivers the response to an update when the workflow task ends. A regular activity ends that task,
         // so that a waiting caller gets its response before the provider is called.
         RefundActivities steps =
-                messages.prepareClaim() ? regularStep("claim, after answering the caller") : localStep("claim");
+                messages.resetForClaimAndTellIfCallerWaits() ? nonLocalStep("claim, after answering the caller") : localStep("claim");
         return steps.claim(key, Workflow.randomUUID());
     }
 
@@ -135,7 +135,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         CompletablePromise<RefundResult> result = Workflow.newPromise();
         Workflow.newDetachedCancellationScope(() -> {
                     result.complete(acceptAndProcess());
-                    prepareToEndRun();
+                    awaitHandlersAndReplaceIfCancelled();
                 })
                 .run();
         return result.get();
@@ -171,7 +171,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
 
     private void continueAsNewIfLong() {
         if (isHistoryLong()) {
-            prepareToEndRun();
+            awaitHandlersAndReplaceIfCancelled();
             ContinueAsNewOptions options =
                     ContinueAsNewOptions.newBuilder().setMemo(view.memo()).build();
             Workflow.newContinueAsNewStub(RefundWorkflow.class, options).run(messages.keyOnlyRequest());
@@ -182,12 +182,12 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         return Workflow.getInfo().isContinueAsNewSuggested();
     }
 
-    private void prepareToEndRun() {
+    private void awaitHandlersAndReplaceIfCancelled() {
         Workflow.await(Workflow::isEveryHandlerFinished);
         if (workflowCancelRequest.isCompleted()) {
             // After a cancel request the SDK closes a run as "Canceled", whatever it returns. That would look like a
             // cancelled refund, so terminate this run and start another.
-            regularStep("cancel refused: go on in a new run").replaceCancelledRun();
+            nonLocalStep("cancel refused: go on in a new run").replaceCancelledRun();
         }
     }
 }

@@ -55,10 +55,10 @@ final class RunMessages {
         if (inputAcceptance == null) {
             return null;
         }
-        inputAcceptance.complete(store(input));
+        inputAcceptance.complete(runAcceptActivity(input));
         // Storing a request under this key sets woken. So even if the run's own request was refused, the run goes on if an update or an
         // HTTP request has stored another one meanwhile.
-        return isUnchangedSinceClaim() || RefundRequestValidator.keyIfKeyOnly(keyOnlyRequest()) == null
+        return awaitHandlersAndCheckNotWoken() || RefundRequestValidator.keyIfKeyOnly(keyOnlyRequest()) == null
                 ? ClientResults.resultWithoutProcessing(inputAcceptance.get())
                 : null;
     }
@@ -68,7 +68,7 @@ final class RunMessages {
         // Later, ask the database again: a failover may have lost the row.
         AcceptAnswer answer = inputAcceptance != null && !inputAcceptance.isCompleted() && request.equals(input)
                 ? reportAcceptedOnlyOnce(inputAcceptance.get())
-                : store(request);
+                : runAcceptActivity(request);
         callerAwaitsResponse |= ClientResults.providerCallMayFollow(answer);
         return answer;
     }
@@ -81,7 +81,7 @@ final class RunMessages {
         return answer;
     }
 
-    private AcceptAnswer store(RefundRequest request) {
+    private AcceptAnswer runAcceptActivity(RefundRequest request) {
         if (request.equals(UNREADABLE_REQUEST)) {
             return new AcceptAnswer.Refused(
                     RefusalCode.BODY_INVALID,
@@ -91,7 +91,7 @@ final class RunMessages {
         try {
             AcceptAnswer answer = acceptStep("accept " + RefundRequestValidator.describe(request))
                     .accept(request);
-            woken |= ClientResults.isStored(answer);
+            woken |= ClientResults.isRequestStoredAsRefund(answer);
             view.showAccepted(answer);
             return answer;
         } finally {
@@ -122,7 +122,7 @@ final class RunMessages {
     }
 
     /** Waits for all updates to finish. Returns true if no update or signal has reported a change since the last claim. */
-    boolean isUnchangedSinceClaim() {
+    boolean awaitHandlersAndCheckNotWoken() {
         Workflow.await(Workflow::isEveryHandlerFinished);
         return !woken;
     }
@@ -131,7 +131,7 @@ final class RunMessages {
      * Waits for all updates to finish, so that the claim sees their effects, and clears the wake-up flag. Returns whether a caller awaits
      * an update's response, which Temporal delivers only when this workflow task ends.
      */
-    boolean prepareClaim() {
+    boolean resetForClaimAndTellIfCallerWaits() {
         Workflow.await(Workflow::isEveryHandlerFinished);
         boolean waits = callerAwaitsResponse;
         callerAwaitsResponse = false;

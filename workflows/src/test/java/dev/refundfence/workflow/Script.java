@@ -185,7 +185,7 @@ final class Script {
         row = switch (answer) {
             case AcceptAnswer.Accepted a -> a.refund();
             case AcceptAnswer.Refused r
-            when r.code().isStored() -> failed(0, r.code().word());
+            when r.code().isStoredAsFailedRefund() -> failed(0, r.code().word());
             case ClaimAnswer c -> c.refund();
             case WriteAnswer w when w.refund() != null -> w.refund();
             case CancelAnswer.Cancelled c -> c.status();

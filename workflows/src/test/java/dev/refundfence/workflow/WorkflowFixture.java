@@ -139,11 +139,11 @@ final class WorkflowFixture implements AutoCloseable {
 
     /** As the dispatcher does for a refund that has had no claim. */
     void startEagerly() {
-        RefundStarts.startEagerly(client, parsed());
+        RefundStarts.startEagerlyOrWake(client, parsed());
     }
 
     void wake() {
-        RefundStarts.wake(client, parsed());
+        RefundStarts.wakeOrStart(client, parsed());
     }
 
     /** Starts a run with the request, and waits for its end. */

@@ -130,7 +130,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                 .flatMap(line -> Stream.ofNullable(line.checked().getPaymentId()));
         Stream.concat(paymentsOfOperatorRefunds, refused)
                 .distinct()
-                .forEach(paymentId -> intake.noteRefusal(caller, paymentId));
+                .forEach(paymentId -> intake.recordFirstRefusalTime(caller, paymentId));
     }
 
     private static RefundIntake.BatchTerms batchTerms(BatchesRecord row, boolean mayHaveRun) {
@@ -153,7 +153,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                 line.amount(),
                 new ValidRefundRequest.Extras(asked.reason(), asked.metadata(), true),
                 asked.payment());
-        return new RefundIntake.BatchRequest(request, CheckedLine.providerPayment(checked), checked.getNewestChecked());
+        return new RefundIntake.BatchRequest(request, CheckedLine.providerPaymentRef(checked), checked.getNewestChecked());
     }
 
     /** Stores why a line has not become a new refund. {@code registrationRefusal} is null unless its payment could not be registered. */

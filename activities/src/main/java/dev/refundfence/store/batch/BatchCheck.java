@@ -150,13 +150,13 @@ final class BatchCheck {
             verdict.setVerdict(LineVerdict.DUPLICATE.word());
             verdict.setMessage("operation_key: an earlier line has the same key and values, so this one is skipped");
         } else if (request.payment() == null) {
-            checkRefund(request, payments.entry(request.paymentId()), verdict);
+            checkRefund(request, payments.findProjected(request.paymentId()), verdict);
         } else {
             Payment linePayment = paymentOrRefuse(providers.previewRegistration(request.payment(), payments), verdict)
                     .map(StoredPayment::payment)
                     .orElse(null);
             if (linePayment != null) {
-                checkRefund(request, paymentAsLineRegistersIt(linePayment, verdict), verdict);
+                checkRefund(request, projectPaymentAndNoteCapture(linePayment, verdict), verdict);
             }
         }
     }
@@ -173,8 +173,8 @@ final class BatchCheck {
         };
     }
 
-    private ProjectedPayment paymentAsLineRegistersIt(Payment linePayment, BatchVerdictsRecord verdict) {
-        ProjectedPayment known = payments.entry(linePayment.paymentId());
+    private ProjectedPayment projectPaymentAndNoteCapture(Payment linePayment, BatchVerdictsRecord verdict) {
+        ProjectedPayment known = payments.findProjected(linePayment.paymentId());
         long captured = linePayment.captured().minor();
         if (known != null && known.row.getCapturedMinor() >= captured) {
             return known;
@@ -260,7 +260,7 @@ final class BatchCheck {
                 group,
                 new BatchReports.Total(verdict.getProvider(), lines, new Money(sum, verdict.getCurrency()), null, 0));
         verdict.setVerdict(
-                (payments.looksRepeated(payment, minor) ? LineVerdict.LOOKS_REPEATED : LineVerdict.READY).word());
+                (payments.isSameAmountPaidOrPlanned(payment, minor) ? LineVerdict.LOOKS_REPEATED : LineVerdict.READY).word());
         payment.earlierLinesMinor += minor;
         payments.put(payment);
         needsApproval = needsApproval || intake.needsApproval(payment.row, payment.earlierLinesMinor);

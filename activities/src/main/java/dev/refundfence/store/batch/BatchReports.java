@@ -216,7 +216,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 .and(BATCHES.RUNNER_UNTIL.isNull().or(BATCHES.RUNNER_UNTIL.lt(since)))
                 .fetch()
                 .stream()
-                .filter(row -> BatchRows.hasLinesLeft(row) || !hadOpenRefundSince(sql, row.getId(), since))
+                .filter(row -> BatchRows.hasLinesToAcceptOrCancel(row) || !hadOpenRefundSince(sql, row.getId(), since))
                 .map(BatchesRecord::getId)
                 .toList();
     }
@@ -297,7 +297,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return new LineResult(
                 checked.getLine(),
                 line.uploaded().getFileLine(),
-                cells(batch, line),
+                cellsOrKeyIfErased(batch, line),
                 line.key(),
                 checked.getPaymentId(),
                 checked.getAmountMinor() == null ? null : line.amount(),
@@ -310,7 +310,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     }
 
     /** The line's uploaded cells. After its personal content was erased, all but the operation key are empty. */
-    private static List<String> cells(BatchesRecord batch, CheckedLine line) {
+    private static List<String> cellsOrKeyIfErased(BatchesRecord batch, CheckedLine line) {
         if (line.uploaded().getContentSince() != null) {
             return List.of(BatchRows.parseJson(line.uploaded().getCells(), String[].class));
         }

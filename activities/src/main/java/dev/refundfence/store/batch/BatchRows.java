@@ -41,7 +41,7 @@ final class BatchRows {
         return state(row) == Batch.State.RUNNING || pauseReason(row) == Batch.PauseReason.DAILY_LIMIT;
     }
 
-    static boolean hasLinesLeft(BatchesRecord row) {
+    static boolean hasLinesToAcceptOrCancel(BatchesRecord row) {
         int handledLines = state(row) == Batch.State.CANCELLED ? row.getCancelledLines() : row.getAcceptedLines();
         return handledLines < row.getLineCount();
     }

@@ -56,7 +56,7 @@ public final class BatchRunner {
                 List.of(Batch.State.UPLOADING, Batch.State.CHECKING),
                 batch -> BatchRows.state(batch) == Batch.State.CHECKING
                         ? new BatchCheck(transactions, intake, providers, batch).checkChunk()
-                        : new BatchUploads(transactions).deleteIfAbandoned(batch.getId()));
+                        : new BatchUploads(transactions).deleteChunkIfAbandoned(batch.getId()));
     }
 
     /** Gives each started batch a due state change, or accepts or cancels a chunk. Calls no provider. True if any batch made progress. */

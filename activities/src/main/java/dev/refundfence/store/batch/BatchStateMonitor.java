@@ -93,7 +93,7 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
                 .max(Map.Entry.comparingByValue())
                 .orElse(Map.entry("", 0L));
         long awaitingResult = trialRefunds.stream()
-                .filter(refund -> awaitsFirstResult(refund, until))
+                .filter(refund -> mustTrialWaitFor(refund, until))
                 .count();
         boolean mostFailedForOneCause = commonest.getValue() > BatchRows.TRIAL_LINES / 2;
         if (!mostFailedForOneCause && commonest.getValue() + awaitingResult > BatchRows.TRIAL_LINES / 2) {
@@ -106,7 +106,7 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
 
     // Until the trial ends, the dispatcher starts no refund that became due after trialUntil. The trial must not wait
     // for such a refund, or it would never end.
-    private static boolean awaitsFirstResult(RefundJobsRecord refund, Instant trialUntil) {
+    private static boolean mustTrialWaitFor(RefundJobsRecord refund, Instant trialUntil) {
         return switch (RefundState.of(refund.getState())) {
             case RUNNING -> true;
             case READY ->
@@ -125,7 +125,7 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
     }
 
     private boolean areAllLinesFinal() {
-        return !BatchRows.hasLinesLeft(row)
+        return !BatchRows.hasLinesToAcceptOrCancel(row)
                 && !sql.fetchExists(
                         REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
                         REFUND_JOBS.BATCH_ID.eq(row.getId()),

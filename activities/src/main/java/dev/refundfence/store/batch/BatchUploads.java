@@ -153,7 +153,7 @@ public record BatchUploads(Transactions transactions) {
             row.setSha256(sha256);
             BatchRows.changeState(sql, row, Batch.State.CHECKING, row.getChangedBy(), null);
             if (row.getUploadedBy() != null) {
-                Batches.audit(sql, row, row.getUploadedBy(), OperatorActions.Kind.UPLOAD_BATCH, null);
+                Batches.auditIfByOperator(sql, row, row.getUploadedBy(), OperatorActions.Kind.UPLOAD_BATCH, null);
             }
             return new Uploaded(Batch.of(row), true);
         });
@@ -169,7 +169,7 @@ public record BatchUploads(Transactions transactions) {
     }
 
     /** Deletes a chunk of an upload that has been unfinished for an hour. Returns whether lines are left to delete. */
-    boolean deleteIfAbandoned(long id) {
+    boolean deleteChunkIfAbandoned(long id) {
         return transactions.writeHousekeeping(sql -> {
             BatchesRecord row = BatchRows.lock(sql, id);
             Instant now = DatabaseClock.read(sql);

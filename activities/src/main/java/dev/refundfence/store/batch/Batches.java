@@ -142,7 +142,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
             row.setStartedAt(DatabaseClock.read(sql));
             row.setEpoch(readDatabaseEpoch(sql));
             BatchRows.changeState(sql, row, Batch.State.RUNNING, actor.name(), null);
-            audit(sql, row, operator, OperatorActions.Kind.APPROVE_BATCH, null);
+            auditIfByOperator(sql, row, operator, OperatorActions.Kind.APPROVE_BATCH, null);
             return null;
         });
     }
@@ -157,7 +157,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
             // A caller must not replace a pause that only an operator can end, or it could then resume the batch.
             if (BatchRows.pauseReason(row) != pause && (actor.operator() != null || !onlyOperatorMayResume(row))) {
                 BatchRows.changeToPaused(sql, row, pause, actor.name(), reason);
-                audit(sql, row, actor.operator(), OperatorActions.Kind.PAUSE_BATCH, reason);
+                auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.PAUSE_BATCH, reason);
             }
             return null;
         });
@@ -175,7 +175,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                 return refuse(RefusalReason.NOT_ALLOWED, "only an operator can end this pause");
             }
             BatchRows.changeState(sql, row, Batch.State.RUNNING, actor.name(), null);
-            audit(sql, row, actor.operator(), OperatorActions.Kind.RESUME_BATCH, null);
+            auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.RESUME_BATCH, null);
             return null;
         });
     }
@@ -202,7 +202,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                 row.setTrialUntil(null);
                 row.setCancelledLines(mayHaveRun ? 0 : row.getLineCount());
                 BatchRows.changeState(sql, row, Batch.State.CANCELLED, actor.name(), reason);
-                audit(sql, row, actor.operator(), OperatorActions.Kind.CANCEL_BATCH, reason);
+                auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.CANCEL_BATCH, reason);
                 yield null;
             }
         });
@@ -259,7 +259,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     }
 
     /** Does nothing if {@code operator} is null, because callers' commands are not written to the audit log. */
-    static void audit(
+    static void auditIfByOperator(
             DSLContext sql,
             BatchesRecord row,
             @Nullable String operator,

@@ -50,10 +50,10 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
     /** The payment that a checked line registers. Call it only if {@code checked} has a captured amount. */
     static Payment paymentToRegister(String caller, BatchVerdictsRecord checked) {
         var captured = new Money(checked.getCapturedMinor(), checked.getCurrency());
-        return new Payment(new Caller(caller), checked.getPaymentId(), providerPayment(checked), captured);
+        return new Payment(new Caller(caller), checked.getPaymentId(), providerPaymentRef(checked), captured);
     }
 
-    static Payment.ProviderRef providerPayment(BatchVerdictsRecord checked) {
+    static Payment.ProviderRef providerPaymentRef(BatchVerdictsRecord checked) {
         return new Payment.ProviderRef(
                 checked.getProvider(), checked.getProviderAccount(), checked.getProviderPaymentId());
     }

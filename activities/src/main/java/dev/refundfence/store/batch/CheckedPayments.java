@@ -81,7 +81,7 @@ final class CheckedPayments implements KnownPayments {
                             .orElse(0);
         }
 
-        private boolean hasPaidOrOpenAmountOf(long amountMinor) {
+        private boolean hasPaidOrPendingAmountOf(long amountMinor) {
             if (books == null) {
                 return row.getOutsideMinor() == amountMinor;
             }
@@ -110,12 +110,12 @@ final class CheckedPayments implements KnownPayments {
 
     @Override
     public Optional<StoredPayment> find(Caller own, String paymentId) {
-        return Optional.ofNullable(entry(paymentId)).map(entry -> StoredPayment.of(entry.row));
+        return Optional.ofNullable(findProjected(paymentId)).map(entry -> StoredPayment.of(entry.row));
     }
 
     /** Null if the payment is not registered, and no earlier payable line of the batch will register it. */
     @Nullable
-    ProjectedPayment entry(String paymentId) {
+    ProjectedPayment findProjected(String paymentId) {
         if (!loadedPaymentIds.contains(paymentId)) {
             load(List.of(paymentId), List.of());
         }
@@ -126,8 +126,8 @@ final class CheckedPayments implements KnownPayments {
      * Whether exactly this amount has left the payment or is about to: by one of our refunds, by something made elsewhere, such as a refund
      * in the provider's dashboard, or by a line of another open batch.
      */
-    boolean looksRepeated(ProjectedPayment payment, long amountMinor) {
-        return payment.hasPaidOrOpenAmountOf(amountMinor)
+    boolean isSameAmountPaidOrPlanned(ProjectedPayment payment, long amountMinor) {
+        return payment.hasPaidOrPendingAmountOf(amountMinor)
                 || linesOfOtherBatches.contains(new UnacceptedLine(payment.row.getPaymentId(), amountMinor));
     }
 

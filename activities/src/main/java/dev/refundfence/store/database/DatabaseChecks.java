@@ -70,7 +70,7 @@ public final class DatabaseChecks {
     /**
      * Whether the database user may not delete providers' stored replies. A user that may is taken to own the schema, and can migrate it.
      */
-    public boolean isRestrictedUser() {
+    public boolean isUserDeniedDeletingReplies() {
         return isDenied(DSL.deleteFrom(PROVIDER_OBSERVATIONS).where(DSL.falseCondition()));
     }
 

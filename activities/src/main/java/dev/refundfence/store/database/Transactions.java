@@ -103,11 +103,11 @@ public final class Transactions extends TransactionRunner {
 
     /** Runs {@code action} in the transaction of {@code sql}, after its work and only if that is to be committed. */
     public static void beforeCommit(DSLContext sql, Runnable action) {
-        BeforeCommit.of(sql).add(action);
+        BeforeCommit.actionsOf(sql).add(action);
     }
 
     private record BeforeCommit(Queue<Runnable> actions) {
-        static Queue<Runnable> of(DSLContext sql) {
+        static Queue<Runnable> actionsOf(DSLContext sql) {
             return ((BeforeCommit)
                             sql.data().computeIfAbsent(BeforeCommit.class, key -> new BeforeCommit(new ArrayDeque<>())))
                     .actions;
@@ -156,7 +156,7 @@ public final class Transactions extends TransactionRunner {
             firstLocks.accept(sql);
             TransactionResult<T> result = work.apply(sql);
             if (result.commits()) {
-                Queue<Runnable> beforeCommit = BeforeCommit.of(sql);
+                Queue<Runnable> beforeCommit = BeforeCommit.actionsOf(sql);
                 while (!beforeCommit.isEmpty()) {
                     beforeCommit.remove().run();
                 }

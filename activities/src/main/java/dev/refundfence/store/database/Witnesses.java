@@ -97,7 +97,7 @@ public final class Witnesses {
     }
 
     private synchronized void rememberTransition(long id, Instant at) {
-        if (hasStartedChecking()) {
+        if (hasStartedLostCommitChecks()) {
             transitions.put(id, at);
         }
     }
@@ -172,7 +172,7 @@ public final class Witnesses {
     void raiseHeartbeat(DSLContext sql) {
         BeatInEpoch remembered;
         synchronized (this) {
-            if (!hasStartedChecking()) {
+            if (!hasStartedLostCommitChecks()) {
                 return;
             }
             remembered = new BeatInEpoch(epoch, confirmedBeat);
@@ -201,7 +201,7 @@ public final class Witnesses {
     }
 
     // A command such as `verify` never checks for lost commits, so it need not remember its own.
-    private boolean hasStartedChecking() {
+    private boolean hasStartedLostCommitChecks() {
         return lastIssuedBeat > 0;
     }
 
@@ -242,7 +242,7 @@ public final class Witnesses {
     }
 
     /** Whether this process may still send and cancel refunds: see {@link #renewLease}. Always true in a process that runs no checks. */
-    public synchronized boolean holdsLease() {
+    public synchronized boolean maySendAndCancel() {
         return leaseEndNanos == null || leaseEndNanos - System.nanoTime() > 0;
     }
 }

@@ -93,7 +93,7 @@ public final class EvidenceFold {
                 .or(() -> Optional.of(current).filter(Ambiguous.class::isInstance))
                 .or(this::stillPending)
                 .or(() -> findProof(Failed.class))
-                .orElseGet(this::declinedOrCurrent);
+                .orElseGet(this::fallbackOutcome);
     }
 
     private Optional<ProviderOutcome> successOrContradiction() {
@@ -132,7 +132,7 @@ public final class EvidenceFold {
         return id != null && ids.contains(id);
     }
 
-    private ProviderOutcome declinedOrCurrent() {
+    private ProviderOutcome fallbackOutcome() {
         // A decline with a review reason is temporary, and an operator may have had the refund sent again. If that new send never reached
         // the provider, ignore the old decline, so that the send is tried again.
         ProviderOutcome outcome = findProof(Declined.class)

@@ -110,7 +110,7 @@ public final class DisputeInbox {
     private static boolean storeUnderEachPaymentId(DSLContext sql, String provider, String account, Dispute event) {
         boolean applied = false;
         for (String id : new TreeSet<>(event.providerPaymentIds())) {
-            applied |= Disputes.store(sql, new Payment.ProviderRef(provider, account, id), event, false);
+            applied |= Disputes.storeAndApplyReport(sql, new Payment.ProviderRef(provider, account, id), event, false);
         }
         return applied;
     }
@@ -125,7 +125,7 @@ public final class DisputeInbox {
             boolean applied = false;
             for (String id : new TreeSet<>(shown.providerPaymentIds())) {
                 var at = new Payment.ProviderRef(provider, account, id);
-                applied |= !Disputes.readAgainIfOutdated(sql, at, shown, took) && Disputes.store(sql, at, shown, true);
+                applied |= !Disputes.readAgainIfOutdated(sql, at, shown, took) && Disputes.storeAndApplyReport(sql, at, shown, true);
             }
             LockedPayment.lock(sql, provider, account, shown.providerPaymentIds())
                     .forEach(Holds::setOrLift);
@@ -159,7 +159,7 @@ public final class DisputeInbox {
                 // The file reverses a chargeback that does not lower our balance: we may have missed the loss, or the
                 // id is wrong. Fetch the payment from the provider to find out.
                 if (isReversal && !outflow.outflow().lowersBalance()) {
-                    PaymentReads.request(payment);
+                    PaymentReads.requestAndStopSends(payment);
                 }
             }
             return saved;

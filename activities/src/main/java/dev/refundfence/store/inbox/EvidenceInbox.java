@@ -149,7 +149,7 @@ public final class EvidenceInbox {
                     toConfirm.subList(from, Math.min(from + CONFIRMATIONS_PER_TRANSACTION, toConfirm.size()));
             transactions.write(sql -> {
                 LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()));
-                part.forEach(event -> ListedRefunds.confirm(sql, origin, event));
+                part.forEach(event -> ListedRefunds.confirmUnlessDecidedOrDoubted(sql, origin, event));
                 return true;
             });
         }
@@ -200,7 +200,7 @@ public final class EvidenceInbox {
      * Stores that a payment's money was never collected. Nothing of it can be refunded until operators decide, even if the payment is
      * registered only later.
      */
-    public void store(Origin origin, WebhookMessage.Uncollected event) {
+    public void storeUncollected(Origin origin, WebhookMessage.Uncollected event) {
         transactions.write(sql -> {
             Outflows.recordUncollected(sql, origin.with(Origin.Grade.HINT), event);
             return true;
@@ -208,7 +208,7 @@ public final class EvidenceInbox {
     }
 
     /** Undoes an earlier {@link WebhookMessage.Uncollected}, because the money was collected after all. Does nothing if none was stored. */
-    public void store(Origin origin, WebhookMessage.Collected event) {
+    public void reverseUncollected(Origin origin, WebhookMessage.Collected event) {
         transactions.write(sql -> {
             Outflows.reverseUncollected(sql, origin.provider(), origin.account(), event);
             return true;
@@ -365,11 +365,11 @@ public final class EvidenceInbox {
         String id = about.providerRefundId();
         LockedRefund byKey =
                 key == null ? null : LockedRefund.lockByProviderKey(sql, origin.provider(), origin.account(), key);
-        Long jobId = byKey != null || id == null ? null : findOwnJobId(sql, origin, id);
+        Long jobId = byKey != null || id == null ? null : findJobIdByProviderRefundId(sql, origin, id);
         return jobId == null ? byKey : LockedRefund.lock(sql, jobId);
     }
 
-    private static @Nullable Long findOwnJobId(DSLContext sql, Origin origin, String providerRefundId) {
+    private static @Nullable Long findJobIdByProviderRefundId(DSLContext sql, Origin origin, String providerRefundId) {
         OutflowsRecord outflow = Outflows.findRefund(sql, origin.provider(), origin.account(), providerRefundId);
         if (outflow != null) {
             // A refund at the provider may be recorded as paying our refund although we did not send it: for example, the caller's old

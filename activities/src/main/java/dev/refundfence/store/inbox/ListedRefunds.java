@@ -50,7 +50,7 @@ final class ListedRefunds {
         Money refunded = total.refunded();
         if (refunded != null && payment.books().unexplainedMinor(refunded.minor()) == 0) {
             // Our records explain the total, so only fetch the payment again in the background. The incomplete list already blocks the
-            // payment's unsent refunds, in a way that operators can overrule. PaymentReads.request would block them again after each fetch,
+            // payment's unsent refunds, in a way that operators can overrule. A requested read would block them again after each fetch,
             // whatever operators decide.
             PaymentReads.scheduleInBackground(payment);
         } else {
@@ -83,7 +83,7 @@ final class ListedRefunds {
         return listed.stream()
                 .filter(event -> {
                     ReportedRefund reported = event.refund();
-                    // Some providers also list the requests that they refused. A failure under the key of an open send
+                    // Some providers also list the requests that they refused. A failure under the key of a send that may have arrived
                     // is kept, because it may arrive before the send's reply.
                     if (reported == null) {
                         return true;
@@ -110,7 +110,7 @@ final class ListedRefunds {
      * Records the listed refund as confirmed by the provider. Does nothing if it has a confirmed status or a reported failure already, if
      * it is polled (as after an operator's decision), or if it pays one of our refunds.
      */
-    static void confirm(DSLContext sql, Origin origin, ProviderEvent event) {
+    static void confirmUnlessDecidedOrDoubted(DSLContext sql, Origin origin, ProviderEvent event) {
         ReportedRefund reported = Objects.requireNonNull(event.refund());
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, reported.providerRefundId());
         Outflow known = outflow.outflow();

@@ -199,7 +199,7 @@ public final class OutflowLookUps {
                 || (total != null
                         && (total.minor() < books.confirmedRefundedMinor()
                                 || books.unexplainedMinor(total.minor()) > 0))) {
-            PaymentReads.request(payment);
+            PaymentReads.requestAndStopSends(payment);
         }
     }
 
@@ -228,14 +228,14 @@ public final class OutflowLookUps {
             Optional<Status> found = outflow.kind() == Outflow.Kind.UNEXPLAINED
                     ? Optional.of(Status.FAILED)
                             .filter(reversed -> shown.coverage() == PaymentRead.RefundCoverage.EXPLAINED
-                                    && isExplainedBy(refunds, disputes, outflow, payment.row.getProviderPaymentId()))
+                                    && listsCauseOfUnexplainedOutflow(refunds, disputes, outflow, payment.row.getProviderPaymentId()))
                     : disputes.stream()
                             .filter(dispute -> dispute.id().equals(outflow.reference()))
                             .map(dispute -> dispute.status().toOutflowStatus())
                             .findFirst();
             OutflowStatus status = locked.outflow().status();
             return found.map(now -> status.afterFound(now, false, contract, locked.now()))
-                    .orElseGet(() -> status.afterNotFound(outflow.source().isRefutable(), contract, locked.now()));
+                    .orElseGet(() -> status.afterNotFound(outflow.source().isSettlementFileOrOperator(), contract, locked.now()));
         });
     }
 
@@ -243,7 +243,7 @@ public final class OutflowLookUps {
      * Whether the read lists the refund or dispute behind this unexplained outflow. For example, a send is refused as "already refunded"; a
      * read that lists no refund and no dispute does not explain that.
      */
-    private static boolean isExplainedBy(
+    private static boolean listsCauseOfUnexplainedOutflow(
             List<ProviderEvent> refunds, List<Dispute> disputes, Outflow unexplained, String providerPaymentId) {
         if (unexplained.source() != Outflow.Source.BANK) {
             return unexplained.amount() != null
@@ -276,7 +276,7 @@ public final class OutflowLookUps {
         // An unconfirmed refund, such as a settlement file's line, does not exist if our other records explain the
         // whole total.
         if (isTotalStable && !outflow.isConfirmed() && total.minor() == booked) {
-            return status.afterNotFound(outflow.source().isRefutable(), contract, locked.now());
+            return status.afterNotFound(outflow.source().isSettlementFileOrOperator(), contract, locked.now());
         }
         return (isTotalStable && outflow.isConfirmed()
                         ? status.afterHint(Status.UNKNOWN, false, true, locked.now())
@@ -302,7 +302,7 @@ public final class OutflowLookUps {
                 return outflow.status().afterFound(Status.FAILED, true, contract, locked.now());
             }
             return outcome instanceof ProviderOutcome.NotFound
-                    ? outflow.status().afterNotFound(outflow.source().isRefutable(), contract, locked.now())
+                    ? outflow.status().afterNotFound(outflow.source().isSettlementFileOrOperator(), contract, locked.now())
                     : outflow.status().afterUnansweredLookUp(contract, locked.now());
         });
     }

@@ -38,7 +38,7 @@ public final class Cancellations {
                 // A repeated cancel commits although it changes nothing. Each commit raises a counter, which we remember in order to notice
                 // when a failover loses the commit. If the first cancel's COMMIT went unanswered, its counter was not remembered, so the
                 // repeat's counter must protect the cancel.
-                return answer instanceof Cancelled || CancelRule.requestCancel(refund)
+                return answer instanceof Cancelled || CancelRule.requestCancelIfSendMayBeLost(refund)
                         ? TransactionResult.commit(answer)
                         : TransactionResult.rollBack(answer);
             }

@@ -68,7 +68,7 @@ final class EarlierRefundImporter {
     private final PaymentRead.@Nullable Described read;
     private final @Nullable RefundedTotal total;
     private final Map<String, ReportedRefund> listedByRefundId = new HashMap<>();
-    private final Map<String, KnownRefund> known;
+    private final Map<String, KnownRefund> storedOrListedByRefundId;
     private final boolean hasNoRefundRequest;
 
     private EarlierRefundImporter(LockedPayment payment, DeclaredHistory history) {
@@ -77,12 +77,12 @@ final class EarlierRefundImporter {
         this.history = history;
         this.read = history.read();
         this.total = read == null ? null : read.total();
-        this.known = knownRefunds(payment, read != null);
-        this.hasNoRefundRequest = payment.allBooks().hasOnlyDeclaredRefunds();
+        this.storedOrListedByRefundId = storedRefundsById(payment, read != null);
+        this.hasNoRefundRequest = payment.allBooks().hasNoRefundRequestToUs();
         history.listed().stream()
                 .filter(entry -> entry.refund() != null)
                 .forEach(entry ->
-                        addRefundListedByProvider(Objects.requireNonNull(entry.refund()), ownOperationKey(entry)));
+                        addRefundListedByProvider(Objects.requireNonNull(entry.refund()), operationKeyIfSentByUs(entry)));
         if (total != null) {
             total.listed().forEach((id, minor) -> addRefundListedByProvider(succeededReport(id, minor, null), null));
         }
@@ -98,7 +98,7 @@ final class EarlierRefundImporter {
     static boolean areImported(LockedPayment payment, List<EarlierRefund> refunds) {
         String currency = payment.row.getCurrency();
         Map<Integer, KnownRefund> matches = HistoryMatching.match(
-                refunds, currency, knownRefunds(payment, false).values());
+                refunds, currency, storedRefundsById(payment, false).values());
         return IntStream.range(0, refunds.size()).allMatch(i -> {
             KnownRefund match = matches.get(i);
             String key = refunds.get(i).operationKey();
@@ -108,7 +108,7 @@ final class EarlierRefundImporter {
         });
     }
 
-    private static Map<String, KnownRefund> knownRefunds(LockedPayment payment, boolean wasReadAtProvider) {
+    private static Map<String, KnownRefund> storedRefundsById(LockedPayment payment, boolean wasReadAtProvider) {
         PaymentBooks books = payment.allBooks();
         Map<String, KnownRefund> known = new HashMap<>();
         for (Outflow outflow : books.outflows()) {
@@ -131,9 +131,9 @@ final class EarlierRefundImporter {
 
     private void addRefundListedByProvider(ReportedRefund refund, @Nullable String ownKey) {
         String id = refund.providerRefundId();
-        KnownRefund stored = known.get(id);
+        KnownRefund stored = storedOrListedByRefundId.get(id);
         listedByRefundId.put(id, refund);
-        known.put(
+        storedOrListedByRefundId.put(
                 id,
                 new KnownRefund(
                         id,
@@ -146,7 +146,7 @@ final class EarlierRefundImporter {
     }
 
     /** The operation key of the listed refund; null unless we sent it. Found by idempotency key, as we may not know its refund id yet. */
-    private @Nullable String ownOperationKey(ProviderEvent entry) {
+    private @Nullable String operationKeyIfSentByUs(ProviderEvent entry) {
         return entry.refundRef().providerKey() == null
                 ? null
                 : payment.sql.fetchValue(
@@ -168,10 +168,10 @@ final class EarlierRefundImporter {
         }
         long before = DifferenceRules.expectedTotal(payment.allBooks());
         Map<Integer, KnownRefund> matches =
-                HistoryMatching.match(history.declared(), payment.row.getCurrency(), known.values());
+                HistoryMatching.match(history.declared(), payment.row.getCurrency(), storedOrListedByRefundId.values());
         boolean changed = false;
         for (int i = 0; i < history.declared().size(); i++) {
-            changed |= importDeclared(
+            changed |= importOneRefund(
                     "earlier_refunds[" + i + "]", history.declared().get(i), matches.get(i));
         }
         long after = DifferenceRules.expectedTotal(payment.allBooks());
@@ -199,7 +199,7 @@ final class EarlierRefundImporter {
     }
 
     /** Returns whether our records have changed. {@code match} is the same refund in our records or the provider's list, or null. */
-    private boolean importDeclared(String field, EarlierRefund refund, @Nullable KnownRefund match) {
+    private boolean importOneRefund(String field, EarlierRefund refund, @Nullable KnownRefund match) {
         String key = refund.operationKey();
         RefundJobsRecord requested = key == null ? null : Jobs.find(payment.sql, refundKey(key));
         validate(field, refund, match, requested);

@@ -76,13 +76,13 @@ public final class PaymentIntake {
     public RegisterAnswer register(Payment payment, @Nullable DeclaredHistory history) {
         return RegisterAnswer.catchingRefusal(() -> {
             try {
-                return writeOrRefuse(sql -> new RegisterAnswer.Registered(insert(sql, payment, history)));
+                return writeRefusingHistoryConflicts(sql -> new RegisterAnswer.Registered(insert(sql, payment, history)));
             } catch (DuplicateKeyException taken) {
                 requireNoConflict(payments, payment);
                 if (payments.find(payment.providerRef()).isEmpty()) {
                     throw taken;
                 }
-                return writeOrRefuse(
+                return writeRefusingHistoryConflicts(
                         sql -> new RegisterAnswer.AlreadyRegistered(update(lock(sql, payment), payment, history)));
             }
         });
@@ -133,7 +133,7 @@ public final class PaymentIntake {
         return refusals;
     }
 
-    private RegisterAnswer writeOrRefuse(Function<DSLContext, RegisterAnswer> work) {
+    private RegisterAnswer writeRefusingHistoryConflicts(Function<DSLContext, RegisterAnswer> work) {
         try {
             return transactions.write(work);
         } catch (DuplicateKeyException taken) {

@@ -104,14 +104,14 @@ public final class RefundIntake {
      * if the caller (the calling service) asks.
      */
     public AcceptAnswer accept(ValidRefundRequest request, @Nullable String operator) {
-        return logAnswerAndNoteRefusal(request, operator, storeOrReplay(request, operator));
+        return logAnswerAndRecordRefusal(request, operator, storeOrReplay(request, operator));
     }
 
     /** Refuses a request whose payment could not be registered or read. If the same request is stored already, returns that instead. */
     public AcceptAnswer refuse(ValidRefundRequest request, @Nullable String operator, Refused refusal) {
         AcceptAnswer stored = transactions.read(sql -> replayIfStored(sql, request));
         // A key conflict is not reported: the stored refund may be the same request, with the payment under another id.
-        return logAnswerAndNoteRefusal(
+        return logAnswerAndRecordRefusal(
                 request, operator, stored == null || stored instanceof Conflict ? refusal : stored);
     }
 
@@ -119,7 +119,7 @@ public final class RefundIntake {
         return transactions.read(sql -> Jobs.find(sql, key) != null);
     }
 
-    private AcceptAnswer logAnswerAndNoteRefusal(
+    private AcceptAnswer logAnswerAndRecordRefusal(
             ValidRefundRequest request, @Nullable String operator, AcceptAnswer answer) {
         if (answer instanceof Conflict conflict) {
             // The caller has reused a key, and may ignore our answer. The log lets operators find that bug.
@@ -137,8 +137,8 @@ public final class RefundIntake {
         if (operator == null
                 && (answer instanceof Conflict
                         || answer instanceof Refused
-                        || repeatsOperatorRequest(request, answer))) {
-            noteRefusal(request.key().caller().value(), request.paymentId());
+                        || repeatsUnpaidOperatorRequest(request, answer))) {
+            recordFirstRefusalTime(request.key().caller().value(), request.paymentId());
         }
         transactions.report(new MetricEvent.RefundRequested(answer));
         return answer;
@@ -148,11 +148,11 @@ public final class RefundIntake {
      * Records when a request for this payment was first refused. From then on, money that leaves the payment may have paid that request,
      * and is checked as a possible double payment. Ignores an unknown payment.
      */
-    public void noteRefusal(String caller, String paymentId) {
-        transactions.write(sql -> noteRefusal(LockedPayment.lock(sql, caller, paymentId)));
+    public void recordFirstRefusalTime(String caller, String paymentId) {
+        transactions.write(sql -> recordFirstRefusalTime(LockedPayment.lock(sql, caller, paymentId)));
     }
 
-    private static boolean noteRefusal(@Nullable LockedPayment payment) {
+    private static boolean recordFirstRefusalTime(@Nullable LockedPayment payment) {
         if (payment == null || payment.row.getFirstRefusedAt() != null) {
             return false;
         }
@@ -189,7 +189,7 @@ public final class RefundIntake {
     }
 
     /** Whether the caller has repeated the key of an operator's unpaid request, which operators can still reject or withdraw. */
-    private boolean repeatsOperatorRequest(ValidRefundRequest request, AcceptAnswer answer) {
+    private boolean repeatsUnpaidOperatorRequest(ValidRefundRequest request, AcceptAnswer answer) {
         return answer instanceof AlreadyAccepted
                 && transactions.read(
                         sql -> isUnpaidOperatorRequest(Objects.requireNonNull(Jobs.find(sql, request.key()))));
@@ -270,7 +270,7 @@ public final class RefundIntake {
                     || answer instanceof Refused
                     || (stored != null && isUnpaidOperatorRequest(stored));
             if (batch.operator() == null && isUnpaid) {
-                noteRefusal(payment);
+                recordFirstRefusalTime(payment);
             }
             Transactions.reportAfterCommit(sql, new MetricEvent.RefundRequested(answer));
         }
@@ -307,7 +307,7 @@ public final class RefundIntake {
                 payment, amountMinor, () -> transactions.read(sql -> PaymentTables.sumNeedingNoApprovalMinor(sql, payment)));
     }
 
-    /** Unlike {@link #balanceRefusal}, this refusal is never stored and replayed, so its message can name the current balance. */
+    /** Unlike {@link #replayableRefusal}, this refusal is never stored and replayed, so its message can name the current balance. */
     private static Refused batchLineRefusal(RefusalCode code, PaymentsRecord payment, long earlierMinor) {
         var left = new Money(
                 Math.max(0, StoredPayment.of(payment).refundableMinor() - earlierMinor), payment.getCurrency());
@@ -399,7 +399,7 @@ public final class RefundIntake {
      * refund may have been paid, and now lower the balance as somebody else's refund, or its payment may be disputed since. Refusing would
      * tell the caller that it is unpaid, so it is accepted. The check before each send still stops a refund that does not fit.
      */
-    private static boolean mayBeLostRequest(
+    private static boolean mayRepeatRequestLostInFailover(
             LockedPayment payment, long amountMinor, @Nullable String operator, @Nullable BatchContext batch) {
         PaymentsRecord row = payment.row;
         return row.getReservedMinor() + row.getRefundedMinor() + amountMinor <= row.getCapturedMinor()
@@ -433,7 +433,7 @@ public final class RefundIntake {
                 request.amount().minor(),
                 () -> provisionallyDeductedMinor(sql, payment.row, payment.books()));
         boolean mayBeLost =
-                refusal != null && mayBeLostRequest(payment, request.amount().minor(), operator, batch);
+                refusal != null && mayRepeatRequestLostInFailover(payment, request.amount().minor(), operator, batch);
         if (mayBeLost) {
             refusal = null;
             payment.markForRecount();
@@ -441,8 +441,8 @@ public final class RefundIntake {
         if (refusal != null && batch != null) {
             return refuseWithoutStoring(sql, request, batchLineRefusal(refusal, payment.row, 0));
         }
-        if (refusal != null && !refusal.isStored()) {
-            return refuseWithoutStoring(sql, request, balanceRefusal(refusal));
+        if (refusal != null && !refusal.isStoredAsFailedRefund()) {
+            return refuseWithoutStoring(sql, request, replayableRefusal(refusal));
         }
         Refused tooLarge = refusal != null || (batch != null && batch.terms().isCancelled())
                 ? null
@@ -467,7 +467,7 @@ public final class RefundIntake {
             row.setFailureCode(refusal.word());
             row.setRequestedBy(operator);
             Transitions.insert(payment, row, TransitionCause.REFUSED);
-            return TransactionResult.commit(balanceRefusal(refusal));
+            return TransactionResult.commit(replayableRefusal(refusal));
         }
         boolean needsApproval = operator != null
                 || needsApproval(
@@ -569,12 +569,12 @@ public final class RefundIntake {
             return new Conflict(stored.getRequestHash(), request.hash());
         }
         return stored.getRefused()
-                ? balanceRefusal(RefusalCode.of(stored.getFailureCode()))
+                ? replayableRefusal(RefusalCode.of(stored.getFailureCode()))
                 : new AlreadyAccepted(Jobs.status(stored, DatabaseClock.read(sql)));
     }
 
     /** Names no amounts, because a repeated request must get the same message whatever the balance is by then. */
-    private static Refused balanceRefusal(RefusalCode code) {
+    private static Refused replayableRefusal(RefusalCode code) {
         String message = switch (code) {
             case PAYMENT_DISPUTED ->
                 "payment_id: the payment was disputed when this refund was asked for, and a disputed payment accepts none;"

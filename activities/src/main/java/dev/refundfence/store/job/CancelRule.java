@@ -17,7 +17,7 @@ public final class CancelRule {
     public static boolean canCancel(LockedRefund refund) {
         return refund.state() == RefundState.READY
                 && refund.row.getFirstSentAt() == null
-                && !EvidenceApplier.hasUnreadProof(refund)
+                && !EvidenceApplier.hasUnevaluatedFinalOutcome(refund)
                 && refund.facts().trust().allowsCancel();
     }
 
@@ -38,14 +38,14 @@ public final class CancelRule {
                 && refund.row.getNextRunAt() != null) {
             refund.acknowledgeWakeUp();
         }
-        return completeRequestedCancel(refund) || requestCancel(refund);
+        return completeRequestedCancel(refund) || requestCancelIfSendMayBeLost(refund);
     }
 
     /**
      * Sets {@code cancel_requested}, which blocks every send, on an open refund that has no recorded send, but cannot be cancelled yet
      * because a failover may have lost one. Returns whether it did.
      */
-    public static boolean requestCancel(LockedRefund refund) {
+    public static boolean requestCancelIfSendMayBeLost(LockedRefund refund) {
         if (refund.state().isClosed()
                 || refund.row.getFirstSentAt() != null
                 || refund.facts().trust().allowsCancel()) {

@@ -122,7 +122,7 @@ public final class Claims {
         if (status.dueIn().isPositive()) {
             return refused(refund.currentFence() == null ? Result.NOT_DUE : Result.BUSY, refund, status);
         }
-        if (history.lockOutLeft().isPositive() && !EvidenceApplier.hasUnreadProof(refund)) {
+        if (history.lockOutLeft().isPositive() && !EvidenceApplier.hasUnevaluatedFinalOutcome(refund)) {
             return refused(Result.PAUSED, refund, status.withReason("paused: " + StopReason.LOCKED_OUT.word()));
         }
         if (history.pauseReason() != null && nextAction(refund) == NextAction.SEND) {

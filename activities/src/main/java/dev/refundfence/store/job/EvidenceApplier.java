@@ -94,15 +94,15 @@ public final class EvidenceApplier {
         boolean refusedAndPaid = refund != null && isReportedAsRefusedAndPaid(refund, outflow, reported, outcome);
         outflow.applyReport(reported, origin, refund == null ? null : refund.row);
         saveOutflow(sql, refund, outflow, outcome instanceof Failed failed ? failed.code() : "failed");
-        if (refund != null && origin.source().isRefutable() && reported.status() == ReportedRefund.Status.FAILED) {
+        if (refund != null && origin.source().isSettlementFileOrOperator() && reported.status() == ReportedRefund.Status.FAILED) {
             reportOriginalOutflowAsFailed(refund, reported.providerRefundId(), origin);
         }
         if (origin.grade() == Origin.Grade.PROOF && origin.source() == Outflow.Source.EVENT) {
             if (refusedAndPaid) {
-                PaymentReads.request(Objects.requireNonNull(refund).payment);
+                PaymentReads.requestAndStopSends(Objects.requireNonNull(refund).payment);
             } else if (isPaidAfterItsFailure(outflow.row(), reported)) {
                 LockedPayment.lock(sql, origin.provider(), origin.account(), reported.providerPaymentIds())
-                        .forEach(PaymentReads::request);
+                        .forEach(PaymentReads::requestAndStopSends);
             }
         }
         return outflow;
@@ -244,7 +244,7 @@ public final class EvidenceApplier {
     }
 
     /** Whether a report that no worker has evaluated yet proves the refund's success or failure, so that no provider call is needed. */
-    public static boolean hasUnreadProof(LockedRefund refund) {
+    public static boolean hasUnevaluatedFinalOutcome(LockedRefund refund) {
         return refund.history().unread().keySet().stream()
                 .filter(Observation::isProof)
                 .map(Observation::outcome)
@@ -273,7 +273,7 @@ public final class EvidenceApplier {
 
     private static void makeLookUpDue(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
-        Instant due = hasUnreadProof(refund)
+        Instant due = hasUnevaluatedFinalOutcome(refund)
                 ? refund.now()
                 : refund.now().plus(DatabaseClock.timeLeft(refund.now(), row.getNotBefore()));
         if (row.getNextRunAt() == null || due.isBefore(row.getNextRunAt())) {
@@ -282,7 +282,7 @@ public final class EvidenceApplier {
         row.setNextAction(NextAction.RECONCILE.word());
         // A hold, such as a missing approval, blocks only sends, so lift it for the look-up. The claim after the look-up sets it again.
         if (Waits.holdReason(row) != null) {
-            Waits.setToProviderOnly(row);
+            Waits.setWaitingForProvider(row);
         }
     }
 

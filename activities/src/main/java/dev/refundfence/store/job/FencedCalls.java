@@ -100,7 +100,7 @@ public final class FencedCalls {
                 return TransactionResult.rollBack(new BeginAnswer.AlreadyBegun());
             }
             SendFacts facts =
-                    SendFactsReader.read(refund, contract(refund.row), maxClaimToCallDelay, read, readVersion);
+                    SendFactsReader.read(refund, contractIfAccountConfigured(refund.row), maxClaimToCallDelay, read, readVersion);
             Refused refusal = SendRules.findReasonToStop(facts);
             if (refusal != null && refusal.reason() == StopReason.PAYMENT_UNREAD && read.equals(PaymentRead.NOT_READ)) {
                 return TransactionResult.rollBack(new BeginAnswer.ReadFirst(
@@ -111,12 +111,12 @@ public final class FencedCalls {
             if (refusal == null && kind == NextAction.SEND) {
                 refusal = prepareSendOrRefuse(refund, read, request);
             }
-            refund.claim.setCalledAt(refusal == null ? refund.now() : null);
-            refund.claim.setStopReason(refusal == null ? null : refusal.reason().word());
-            refund.claim.setDetail(
+            refund.claimRowChanges.setCalledAt(refusal == null ? refund.now() : null);
+            refund.claimRowChanges.setStopReason(refusal == null ? null : refusal.reason().word());
+            refund.claimRowChanges.setDetail(
                     refusal == null ? null : Truncate.text(refusal.note(), OutcomeColumns.MAX_DETAIL_LENGTH));
             var unanswered = read instanceof PaymentRead.NoAnswer missing ? missing.notSent() : null;
-            refund.claim.setRetryAfterMs(Backoff.retryAfter(unanswered).toMillis());
+            refund.claimRowChanges.setRetryAfterMs(Backoff.retryAfter(unanswered).toMillis());
             refund.update();
             if (refusal == null && kind == NextAction.SEND) {
                 Witnesses.rememberSendOnCommit(
@@ -131,7 +131,7 @@ public final class FencedCalls {
     }
 
     /** Null unless this process is configured for the refund's provider and account. */
-    private @Nullable ProviderContract contract(RefundJobsRecord row) {
+    private @Nullable ProviderContract contractIfAccountConfigured(RefundJobsRecord row) {
         return row.getProviderAccount().equals(accountByProvider.apply(row.getProvider()))
                 ? contracts.apply(row.getProvider())
                 : null;
@@ -181,15 +181,15 @@ public final class FencedCalls {
         if (text == null) {
             return new Refused(StopReason.REQUEST_ALTERED);
         }
-        ProviderContract contract = Objects.requireNonNull(contract(refund.row));
+        ProviderContract contract = Objects.requireNonNull(contractIfAccountConfigured(refund.row));
         if (contract.looksUpByDifference()) {
             // Store the payment's refunded total before the send, for look-ups to compare with. Storing it also blocks
             // the payment's other refunds until this one has an outcome.
             RefundedTotal baseline =
                     Objects.requireNonNull(((PaymentRead.Described) read).total(), "the adapter must show the total");
-            refund.claim.setRefundedMinor(baseline.minor());
-            refund.claim.setPaymentRead(baseline.evidence());
-            refund.claim.setOnlyRefunder(contract.account().onlyRefunder());
+            refund.claimRowChanges.setRefundedMinor(baseline.minor());
+            refund.claimRowChanges.setPaymentRead(baseline.evidence());
+            refund.claimRowChanges.setOnlyRefunder(contract.account().onlyRefunder());
         }
         refund.row.setSentRequest(Objects.requireNonNullElse(refund.row.getSentRequest(), text));
         refund.row.setFirstSentAt(Objects.requireNonNullElse(refund.row.getFirstSentAt(), refund.now()));

@@ -154,7 +154,7 @@ public final class FencedWrites {
                     .filter(observation -> observation.isProof() || !refuted.contains(observation.providerRefundId()))
                     .toList();
         }
-        ProviderOutcome current = history.lastOutcome();
+        ProviderOutcome current = history.outcomeOfNewestClaim();
         // No send of this refund ever began, for example because a worker stalled, and the fence keeps that worker from sending later. So
         // an unclear look-up counts as "not found", unless a report names a refund under our idempotency key. If the look-up saw a refund
         // of the same amount from the provider's dashboard, the checks before the next send deal with it.
@@ -185,7 +185,7 @@ public final class FencedWrites {
      * {@code not_before}, because a provider's report had proven its outcome, the next call also waits for that time.
      */
     private static Instant earliestNextCall(LockedRefund refund, Duration wait) {
-        Duration skipped = EvidenceApplier.hasUnreadProof(refund)
+        Duration skipped = EvidenceApplier.hasUnevaluatedFinalOutcome(refund)
                 ? DatabaseClock.timeLeft(refund.now(), refund.row.original(REFUND_JOBS.NOT_BEFORE))
                 : Duration.ZERO;
         Duration retryAfter = refund.history().claims().getLast().retryAfter();
@@ -194,7 +194,7 @@ public final class FencedWrites {
 
     private String applyAndDescribe(LockedRefund refund, Decision decision, ProviderContract contract) {
         RefundJobsRecord row = refund.row;
-        recordOtherOutflows(refund, decision, contract);
+        recordExtraSuccessesAndFailure(refund, decision, contract);
 
         switch (decision) {
             case Decision.Complete(String providerRefundId) -> markSucceeded(refund, providerRefundId, contract);
@@ -228,12 +228,12 @@ public final class FencedWrites {
      * between the send and its reply also releases the refund.
      */
     private static void updateWait(LockedRefund refund) {
-        if (!(refund.history().lastOutcome() instanceof ProviderOutcome.Pending pending)) {
+        if (!(refund.history().outcomeOfNewestClaim() instanceof ProviderOutcome.Pending pending)) {
             Waits.setFromLatestStop(refund);
         } else if (pending.awaitsFunds()) {
             Waits.set(refund.row, WaitingRefunds.TOP_UP, refund.history().lastSendClaimedAt());
         } else {
-            Waits.setToProviderOnly(refund.row);
+            Waits.setWaitingForProvider(refund.row);
         }
     }
 
@@ -242,7 +242,7 @@ public final class FencedWrites {
         row.setProviderRefundId(providerRefundId);
         row.setMovedMinor(row.getAmountMinor());
         Origin origin = origin(refund, Origin.Grade.LATEST_PROOF, contract.isFailureFinal());
-        if (contract.looksUpByDifference() && !refund.history().hasAcceptedSend()) {
+        if (contract.looksUpByDifference() && !refund.history().hasProviderAcceptedSend()) {
             origin = refund.payment.origin(Outflow.Source.INFERRED, origin.grade(), true);
         }
         // A provider without idempotency keys sends no webhooks either. So the outflow is polled after its success:
@@ -286,7 +286,7 @@ public final class FencedWrites {
      * Records the outflows that {@link #markSucceeded} does not: any other success in the provider's replies, and a failure that ends
      * the refund. {@link CallResults} records no outflow for a success that arrives during its claim.
      */
-    private static void recordOtherOutflows(LockedRefund refund, Decision decision, ProviderContract contract) {
+    private static void recordExtraSuccessesAndFailure(LockedRefund refund, Decision decision, ProviderContract contract) {
         for (Observation reply : refund.history().observations()) {
             if (reply.attempt() != null
                     && reply.outcome() instanceof ProviderOutcome.Succeeded(String id)

@@ -125,7 +125,7 @@ public final class Holds {
             return false;
         }
         if (hold == null) {
-            Waits.setToProviderOnly(row);
+            Waits.setWaitingForProvider(row);
             row.setPendingReason(null);
             row.setNextRunAt(refund.now().plus(DatabaseClock.timeLeft(refund.now(), row.getNotBefore())));
         } else {
@@ -184,10 +184,10 @@ public final class Holds {
      * whose lifting the failover may have lost. Each call continues where the last one ended, and takes at most {@code limit} refunds per
      * kind of hold and provider. Returns the ids of the refunds that changed.
      */
-    public List<Long> liftAfterFailover(int limit) {
+    public List<Long> reevaluateAfterFailover(int limit) {
         Condition isHeldForWebhookGap = REFUND_JOBS.WAITS_FOR.eq(Waits.waitsForValue(HoldReason.WEBHOOK_GAP));
         Condition mayBeObsolete = DSL.or(
-                isHeldForWebhookGap.andNot(LostCommits.hasWebhookGap(REFUND_JOBS.PROVIDER)),
+                isHeldForWebhookGap.andNot(LostCommits.hasUnacceptedWebhookLoss(REFUND_JOBS.PROVIDER)),
                 LostCommits.MAY_HAVE_LOST_SEND.andNot(isHeldForWebhookGap));
         return transactions.read(sql -> heldRefundScan.next(sql, mayBeObsolete, limit)).stream()
                 .filter(id -> transactions.write(sql -> setOrLift(LockedRefund.lock(sql, id))))

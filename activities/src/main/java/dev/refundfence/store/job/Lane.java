@@ -40,7 +40,7 @@ public enum Lane implements LowerCaseEnum {
 
     static Lane forNextStep(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
-        if (Jobs.dueAt(row) == null || EvidenceApplier.hasUnreadProof(refund)) {
+        if (Jobs.dueAt(row) == null || EvidenceApplier.hasUnevaluatedFinalOutcome(refund)) {
             return NO_CALL;
         }
         if (refund.currentFence() != null) {

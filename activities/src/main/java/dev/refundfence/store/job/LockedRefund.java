@@ -53,7 +53,7 @@ public final class LockedRefund {
     public final RefundJobsRecord row;
 
     /** Collects changes to the current claim's row in {@code refund_attempts}. {@link #update} writes them too. */
-    final RefundAttemptsRecord claim = new RefundAttemptsRecord();
+    final RefundAttemptsRecord claimRowChanges = new RefundAttemptsRecord();
 
     private @Nullable RefundHistory history;
 
@@ -179,9 +179,9 @@ public final class LockedRefund {
     /** Ends the current claim, if any. {@link #update} must follow. */
     void endClaim(String endedAs) {
         if (row.getClaimId() != null) {
-            claim.setEndedAt(now());
-            claim.setEndedAs(endedAs);
-            claim.setOutcome(history().claims().getLast().call().outcome());
+            claimRowChanges.setEndedAt(now());
+            claimRowChanges.setEndedAs(endedAs);
+            claimRowChanges.setOutcome(history().claims().getLast().call().outcome());
             row.setClaimId(null);
             row.setLeaseUntil(null);
         }
@@ -244,14 +244,14 @@ public final class LockedRefund {
         requeue();
         List<@Nullable Object> values = new ArrayList<>();
         String text = "UPDATE refund_jobs"
-                + (claim.touched() ? JOIN_CLAIM : "")
+                + (claimRowChanges.touched() ? JOIN_CLAIM : "")
                 + (payment.row.touched() ? JOIN_PAYMENT : "")
-                + PlainSql.buildSetClause(values, row, claim, payment.row)
+                + PlainSql.buildSetClause(values, row, claimRowChanges, payment.row)
                 + " WHERE id = ? AND state = ? AND refund_jobs.attempt = ? AND refund_jobs.claim_id <=> ?"
-                + (claim.touched(REFUND_ATTEMPTS.CALLED_AT) ? " AND called_at IS NULL" : "");
+                + (claimRowChanges.touched(REFUND_ATTEMPTS.CALLED_AT) ? " AND called_at IS NULL" : "");
         Stream.of(REFUND_JOBS.ID, REFUND_JOBS.STATE, REFUND_JOBS.ATTEMPT, REFUND_JOBS.CLAIM_ID)
                 .forEach(column -> values.add(row.original(column)));
-        List<TableRecord<?>> written = Stream.<TableRecord<?>>of(row, claim, payment.row)
+        List<TableRecord<?>> written = Stream.<TableRecord<?>>of(row, claimRowChanges, payment.row)
                 .filter(TableRecord::touched)
                 .toList();
         if (PlainSql.execute(sql, text, values.toArray()) != written.size()) {

@@ -57,7 +57,7 @@ public record LostCommits(
                     .or(DATABASE_IDENTITY.LOST_UNTIL.gt(REFUND_JOBS.UPLOADED_AT))));
 
     /** Whether a failover may have lost webhooks of that provider, and operators have not accepted that loss yet. */
-    public static Condition hasWebhookGap(Field<String> provider) {
+    public static Condition hasUnacceptedWebhookLoss(Field<String> provider) {
         Field<Long> closed = DSL.field(DSL.select(CLOSED_WEBHOOK_GAPS.CLOSED_EPOCH)
                 .from(CLOSED_WEBHOOK_GAPS)
                 .where(CLOSED_WEBHOOK_GAPS.PROVIDER.eq(provider)));
@@ -100,7 +100,7 @@ public record LostCommits(
         if (witnesses.hasUncheckedRestart(row.getLong("server_start"))) {
             return LossCheck.RESTARTED;
         }
-        return witnesses.holdsLease() ? LossCheck.PASSED : LossCheck.OVERDUE;
+        return witnesses.maySendAndCancel() ? LossCheck.PASSED : LossCheck.OVERDUE;
     }
 
     /**

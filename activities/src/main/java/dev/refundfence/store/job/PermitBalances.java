@@ -19,13 +19,13 @@ public final class PermitBalances {
     private final Map<String, Double> balances = new ConcurrentHashMap<>();
 
     @SuppressWarnings("ThreadLocalUsage") // Per instance, because a test runs several applications in one process.
-    private final ThreadLocal<@Nullable Permits> prepaid = new ThreadLocal<>();
+    private final ThreadLocal<@Nullable Permits> reservedForThisThread = new ThreadLocal<>();
 
     /** Uses up one permit for an HTTP request that this thread is about to make: a prepaid one, or else one from the balance. */
     public void charge(String provider) {
-        Permits left = prepaid.get();
+        Permits left = reservedForThisThread.get();
         if (left != null && left.count() > 0 && left.provider().equals(provider)) {
-            prepaid.set(new Permits(provider, left.count() - 1));
+            reservedForThisThread.set(new Permits(provider, left.count() - 1));
         } else {
             add(provider, -1);
         }
@@ -33,12 +33,12 @@ public final class PermitBalances {
 
     /** Runs {@code call}, whose requests on this thread use up {@code permits} first. Unused ones go back to this instance's balance. */
     public <T> T runWithPermits(Permits permits, Supplier<T> call) {
-        prepaid.set(permits);
+        reservedForThisThread.set(permits);
         try {
             return call.get();
         } finally {
-            Permits left = prepaid.get();
-            prepaid.remove();
+            Permits left = reservedForThisThread.get();
+            reservedForThisThread.remove();
             returnPermits(left == null ? permits : left);
         }
     }

@@ -336,7 +336,7 @@ public record RefundHistory(
      * The review reason of the provider's newest proven refusal or failure, under any idempotency key; null if there is no such report, or
      * it needs no operator.
      */
-    public @Nullable ReviewReason lastRefusalReason() {
+    public @Nullable ReviewReason reviewReasonOfLastRefusal() {
         return observations.stream()
                 .filter(Observation::isProof)
                 .filter(seen -> seen.outcome() instanceof ProviderOutcome.Declined
@@ -364,16 +364,16 @@ public record RefundHistory(
 
     /** Whether the provider may have carried out one of our sends. */
     boolean maySendHavePaid() {
-        return claims.stream().map(Claim::call).anyMatch(RefundFacts.Call::isUndeclinedSend);
+        return claims.stream().map(Claim::call).anyMatch(RefundFacts.Call::isUndeclinedSendThatMayHaveArrived);
     }
 
     /** Whether a send under the refund's present key is neither declined nor proven failed. */
     boolean mayCurrentKeyHavePaid() {
-        return !facts().undeclinedSends().isEmpty() && !hasRetryableFailure();
+        return !facts().undeclinedSendsThatMayHaveArrived().isEmpty() && !hasRetryableFailure();
     }
 
     /** Whether the provider has replied to a send that it has made or accepted the refund. */
-    boolean hasAcceptedSend() {
+    boolean hasProviderAcceptedSend() {
         return observations.stream()
                 .filter(reply -> reply.kind().equals("send"))
                 .map(Observation::outcome)
@@ -390,7 +390,7 @@ public record RefundHistory(
     }
 
     /** The outcome of the newest claim's provider call. Read from the database, so that all copies of the Temporal activity agree. */
-    ProviderOutcome lastOutcome() {
+    ProviderOutcome outcomeOfNewestClaim() {
         Claim claim = claims.getLast();
         RefundFacts.Call call = claim.call();
         String why = Objects.requireNonNullElse(

@@ -43,7 +43,7 @@ final class RefundedTotalLookUps {
         RefundJobsRecord row = refund.row;
         PaymentBooks books = refund.payment.allBooks();
         RefundFacts.Call send =
-                refund.facts().undeclinedSends().stream().findFirst().orElse(null);
+                refund.facts().undeclinedSendsThatMayHaveArrived().stream().findFirst().orElse(null);
         RefundAttemptsRecord stored = send == null
                 ? null
                 : refund.sql.fetchSingle(
@@ -55,13 +55,13 @@ final class RefundedTotalLookUps {
                 total,
                 capturedMinor,
                 DifferenceRules.unknownRefunds(total, books),
-                stored != null && isOnlyRefunder(refund, stored, contract.account(), books));
+                stored != null && mayTrustOnlyRefunderSetting(refund, stored, contract.account(), books));
         String localId = ParsedRefund.localId(refund.sendRequest().providerKey());
         ProviderOutcome outcome = stored == null
                 ? outcomeWithoutRecordedSend(refund, total, books)
                 : DifferenceRules.inferOutcome(describeSend(refund, stored, contract, localId), read);
-        refund.claim.setRefundedMinor(total.minor());
-        refund.claim.setPaymentRead(total.evidence());
+        refund.claimRowChanges.setRefundedMinor(total.minor());
+        refund.claimRowChanges.setPaymentRead(total.evidence());
         refund.update();
         // If the outcome is unclear, name the provider refund id under which operators would record the refund as paid.
         String likelyRefundId = send != null && outcome.equals(DifferenceRules.UNCLEAR)
@@ -80,7 +80,7 @@ final class RefundedTotalLookUps {
      * have been in force at the send, and our own records must not contradict it. For example, a dashboard refund of 5.00 on any payment
      * shows that somebody else does refund on this account.
      */
-    private static boolean isOnlyRefunder(
+    private static boolean mayTrustOnlyRefunderSetting(
             LockedRefund refund, RefundAttemptsRecord send, AccountTerms terms, PaymentBooks books) {
         RefundJobsRecord row = refund.row;
         return terms.onlyRefunder()

@@ -51,7 +51,7 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
         if (!refund.sql.fetchExists(OUTFLOWS, candidates.condition)) {
             return SendFacts.RefundWithoutPayment.NONE;
         }
-        return candidates.mustBeAwaited(contract, askedAt)
+        return candidates.mustWaitForTheirPaymentIds(contract, askedAt)
                 ? SendFacts.RefundWithoutPayment.AWAITED
                 : SendFacts.RefundWithoutPayment.LISTED;
     }
@@ -63,7 +63,7 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
      *
      * @param askedAt a database time before we fetched the payment's refunds from the provider; unused if the provider cannot list them
      */
-    public boolean mustBeAwaited(ProviderContract contract, Instant askedAt) {
+    public boolean mustWaitForTheirPaymentIds(ProviderContract contract, Instant askedAt) {
         Condition mayBeUnlisted = contract.canReadRefundsOfPayment()
                 ? OUTFLOWS.HINTED_AT.gt(askedAt.minus(contract.lookup().visibilityDelay()))
                 : DSL.noCondition();

@@ -55,7 +55,7 @@ final class SendFactsReader {
                         claim.claimedAt(),
                         claim.claimedAt().plus(beginWithin),
                         row.getLeaseUntil(),
-                        isSend ? !history.unread().isEmpty() : EvidenceApplier.hasUnreadProof(refund)),
+                        isSend ? !history.unread().isEmpty() : EvidenceApplier.hasUnevaluatedFinalOutcome(refund)),
                 new SendFacts.Refund(
                         row.getId(),
                         facts,
@@ -63,7 +63,7 @@ final class SendFactsReader {
                         history.isCancelRequested(),
                         row.getApprovalRequired() || history.wasInReview() || row.getDoubtClearedEpoch() > 0,
                         history.wasInReview() ? overruledStopReasons(refund) : Set.of(),
-                        facts.isDeclineUnexplained() && history.lastRefusalReason() == ReviewReason.REFUSAL_UNCLEAR),
+                        facts.isDeclineUnexplained() && history.reviewReasonOfLastRefusal() == ReviewReason.REFUSAL_UNCLEAR),
                 new SendFacts.Payment(
                         isSend && facts.trust().lostRequestsSince() != null
                                 ? refund.payment.allBooks()

@@ -49,9 +49,9 @@ public final class Transitions {
         DSLContext sql = payment.sql;
         RefundTransitions.Row transition = RefundTransitions.require(null, cause);
         if (row.getWaitsFor() == null) {
-            Waits.setToProviderOnly(row);
+            Waits.setWaitingForProvider(row);
         }
-        setStateColumns(row, transition.to(), row.getCreatedAt());
+        setStateAndDependentColumns(row, transition.to(), row.getCreatedAt());
         row.setRefused(cause == TransitionCause.REFUSED);
         List<@Nullable Object> values = new ArrayList<>();
         String text = "INSERT INTO refund_jobs" + PlainSql.buildSetClause(values, row);
@@ -76,9 +76,9 @@ public final class Transitions {
             refund.endClaim(cause.word());
         }
         if (transition.from() == RefundState.MANUAL_REVIEW) {
-            Waits.setToProviderOnly(refund.row);
+            Waits.setWaitingForProvider(refund.row);
         }
-        setStateColumns(refund.row, to, refund.now());
+        setStateAndDependentColumns(refund.row, to, refund.now());
         if (to.isClosed() && (to != RefundState.SUCCEEDED || refund.row.getRefused())) {
             refund.row.setEndedUnpaid(true);
             refund.row.setRefused(false);
@@ -112,12 +112,12 @@ public final class Transitions {
             // send, and was not recorded as somebody else's refund. That send may also still be executed. So fetch the
             // payment again.
             if (transition.to() != RefundState.SUCCEEDED && history.maySendHavePaid()) {
-                PaymentReads.request(refund.payment);
+                PaymentReads.requestAndStopSends(refund.payment);
             }
         }
     }
 
-    private static void setStateColumns(RefundJobsRecord row, RefundState state, Instant now) {
+    private static void setStateAndDependentColumns(RefundJobsRecord row, RefundState state, Instant now) {
         // A returned refund keeps the time of its success, and a refund that another system has paid keeps the time
         // that the calling service gave for it.
         boolean keepsTime = state == RefundState.RETURNED || state.word().equals(row.getState());

@@ -18,7 +18,7 @@ public final class Waits {
 
     private Waits() {}
 
-    static void setToProviderOnly(RefundJobsRecord row) {
+    static void setWaitingForProvider(RefundJobsRecord row) {
         set(row, WaitingRefunds.PROVIDER, row.getCreatedAt());
     }
 
@@ -35,7 +35,7 @@ public final class Waits {
         if (!WaitingRefunds.TOP_UP.equals(refund.row.getWaitsFor())) {
             Wait wait = refund.facts().currentWait();
             if (wait == null) {
-                setToProviderOnly(refund.row);
+                setWaitingForProvider(refund.row);
             } else {
                 set(refund.row, wait.cause().word(), wait.since());
             }

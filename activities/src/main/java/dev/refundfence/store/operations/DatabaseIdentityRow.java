@@ -162,7 +162,7 @@ final class DatabaseIdentityRow {
     }
 
     /** Stops all sends until an operator accepts the loss of commits. This replaces an open question about a heartbeat gap. */
-    void markUnadopted(PossibleLoss loss, Duration lease) {
+    void recordLossAndStopSends(PossibleLoss loss, Duration lease) {
         // The lost period starts at the last surviving heartbeat of the instances whose commits are lost. Other instances' heartbeats are
         // only a fallback, because they may have been written after the loss.
         Instant from = sql.fetchValue(DSL.select(DSL.coalesce(
@@ -198,7 +198,7 @@ final class DatabaseIdentityRow {
      * Records a gap in the heartbeats, which stops all sends until an operator says whether the database was restored. The times of an
      * earlier loss are left alone, so that they still apply if the operator answers "not restored".
      */
-    void recordHeartbeatGap(Instant since) {
+    void recordHeartbeatGapAndStopSends(Instant since) {
         Instant now = DatabaseClock.read(sql).truncatedTo(ChronoUnit.SECONDS);
         row.setUnadopted(true);
         row.setHeartbeatGapUntil(now);
@@ -259,7 +259,7 @@ final class DatabaseIdentityRow {
                 temporalWorks);
     }
 
-    void markGone(String instance) {
+    void markInstanceGone(String instance) {
         sql.update(HEARTBEATS)
                 .set(HEARTBEATS.GONE, true)
                 .where(HEARTBEATS.INSTANCE.eq(instance))

@@ -154,7 +154,7 @@ public final class FailoverMonitor {
         }
         NamespaceBinding ours = found.ours();
         if (found.state() == State.UNADOPTED && owner != null) {
-            askIfOwnerIsInUse(entry, owner);
+            askIfOriginalDatabaseIsInUse(entry, owner);
             witnesses.renewLease(started, settings.lease());
         } else if (owner == null || owner.challenged() || owner.epoch() != ours.epoch()) {
             // If Temporal has lost its record of the database, we may be connected to an old primary. So sends wait for the next check,
@@ -186,7 +186,7 @@ public final class FailoverMonitor {
     // Asks, by a flag in Temporal's record, whether the database named there is still in use. While the flag stands,
     // none of that database's instances renews its lease. So they can cancel refunds for at most one more lease, and
     // the end of that time is stored.
-    private void askIfOwnerIsInUse(NamespaceBinding.VersionedBinding entry, NamespaceBinding owner) {
+    private void askIfOriginalDatabaseIsInUse(NamespaceBinding.VersionedBinding entry, NamespaceBinding owner) {
         NamespaceBinding challenge = owner.withChallenge(bankTransfersSeen);
         if (!challenge.equals(owner) && replaceBinding(entry, challenge) && !owner.challenged()) {
             transactions.writeHousekeeping(sql -> {
@@ -294,12 +294,12 @@ public final class FailoverMonitor {
             return;
         }
         if (loss != null) {
-            identity.markUnadopted(loss, settings.lease());
+            identity.recordLossAndStopSends(loss, settings.lease());
             Transactions.afterCommit(sql, () -> LOG.warn("the database may have lost commits: {}", loss.sign()));
             return;
         }
         if (gapStart != null) {
-            identity.recordHeartbeatGap(gapStart);
+            identity.recordHeartbeatGapAndStopSends(gapStart);
         }
         if (identity.recordPresentServer()) {
             Transactions.afterCommit(
@@ -349,7 +349,7 @@ public final class FailoverMonitor {
             // Other instances take "gone" to mean that the database has all of this instance's commits, so check that first.
             DatabaseIdentityRow identity = DatabaseIdentityRow.readIfUnchanged(sql);
             if (identity != null && identity.findLoss(witnesses, last, null) == null) {
-                identity.markGone(last.instance());
+                identity.markInstanceGone(last.instance());
             }
             return true;
         });
@@ -360,7 +360,7 @@ public final class FailoverMonitor {
      * the last check. It is only for reports: each send checks the database again in its own transaction.
      */
     public @Nullable Cause whyCannotSend() {
-        boolean holdsLease = witnesses.holdsLease();
+        boolean holdsLease = witnesses.maySendAndCancel();
         if (!holdsLease && !isDatabaseReachable) {
             return Cause.DATABASE_UNREACHABLE;
         }
@@ -370,7 +370,7 @@ public final class FailoverMonitor {
 
     /** Whether a recent check lets this process send and cancel. */
     public boolean holdsLease() {
-        return witnesses.holdsLease();
+        return witnesses.maySendAndCancel();
     }
 
     /** Whether sends wait for an operator, who must accept a possible loss of commits or answer the {@link #restoreQuestion}. */
@@ -442,7 +442,7 @@ public final class FailoverMonitor {
             long transfers = Math.max(bankTransfersSeen, owner.transfers());
             requireNoTransferLost(transfers, transfersChecked);
             if (found.state() == State.UNADOPTED && entry.owner() != null && !owner.challenged()) {
-                askIfOwnerIsInUse(entry, owner);
+                askIfOriginalDatabaseIsInUse(entry, owner);
                 continue;
             }
             NamespaceBinding ours = found.ours();
@@ -451,7 +451,7 @@ public final class FailoverMonitor {
                     ours.tables(), ours.server(), epoch, ours.instance(), ours.beat(), transfers, false);
             // Write Temporal's record first. Then instances on another server stop sending before the time that this
             // database records as the end of the lost period.
-            if (replaceBinding(entry, next) && transactions.run(sql -> adopt(sql, next, by))) {
+            if (replaceBinding(entry, next) && transactions.run(sql -> storeAdoptionAndResumeSends(sql, next, by))) {
                 whyDatabaseBlocksSends = null;
                 return found.state();
             }
@@ -473,7 +473,7 @@ public final class FailoverMonitor {
         }
     }
 
-    private TransactionResult<Boolean> adopt(DSLContext sql, NamespaceBinding next, AuditInfo by) {
+    private TransactionResult<Boolean> storeAdoptionAndResumeSends(DSLContext sql, NamespaceBinding next, AuditInfo by) {
         DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
         if (!identity.server.equals(next.server()) || identity.row.getEpoch() >= next.epoch()) {
             return TransactionResult.rollBack(false);

@@ -67,10 +67,10 @@ record InstanceHeartbeats(
 
     /** Whether all instances have checked this server since it started, or have had a whole lease to do so. */
     boolean isRestartWaitOver() {
-        return notCheckedSinceRestart().isEmpty() || !serverFirstReachedAt.isAfter(aLeaseAgo());
+        return instancesSilentSinceRestart().isEmpty() || !serverFirstReachedAt.isAfter(aLeaseAgo());
     }
 
-    private Map<String, Instant> notCheckedSinceRestart() {
+    private Map<String, Instant> instancesSilentSinceRestart() {
         return instancesSilentSince(Instant.ofEpochSecond(serverStart));
     }
 
@@ -95,11 +95,11 @@ record InstanceHeartbeats(
     @Nullable
     PossibleLoss possibleLossAtRestart(boolean temporalHasNoRecord) {
         if (isRestartWaitOver()
-                && !notCheckedSinceRestart().isEmpty()
+                && !instancesSilentSinceRestart().isEmpty()
                 && (settings.diskMayLag() || !flushesEachCommit)) {
             return new PossibleLoss(
                     "a restart of this server can lose commits, and an instance has not come back to look for its own",
-                    notCheckedSinceRestart().keySet());
+                    instancesSilentSinceRestart().keySet());
         }
         return temporalHasNoRecord
                         && hasRestartedSince(lastBeatWithTemporal)
@@ -143,7 +143,7 @@ record InstanceHeartbeats(
     void markSilentInstancesGone(DSLContext sql) {
         Map<String, Instant> silent = instancesSilentSince(aLeaseAgo());
         if (!isRestartWaitOver()) {
-            silent.keySet().removeAll(notCheckedSinceRestart().keySet());
+            silent.keySet().removeAll(instancesSilentSinceRestart().keySet());
         }
         silent.forEach((instance, at) -> {
             Condition stillSilent = HEARTBEATS.INSTANCE.eq(instance).and(HEARTBEATS.AT.eq(at));

@@ -55,7 +55,7 @@ public final class PersonalContent {
 
     // While this holds, no text about the payment is erased. Example: a second refund of 30.00 is in review as a
     // possible duplicate. The operator needs the reason of the first refund, although that one succeeded long ago.
-    private static final Condition PAYMENT_IS_IN_USE = DSL.or(
+    private static final Condition PAYMENT_TEXT_IS_STILL_NEEDED = DSL.or(
             // The payment has an open refund, since only open refunds reserve an amount.
             PAYMENTS.RESERVED_MINOR.gt(0L),
             PAYMENTS.DISPUTE_OPEN.isTrue(),
@@ -182,7 +182,7 @@ public final class PersonalContent {
             if (LockedPayment.lock(sql, caller, paymentId) == null) {
                 return TransactionResult.rollBack(new ErasureResult.UnknownPayment());
             }
-            if (sql.fetchExists(PAYMENTS, isThisPayment, PAYMENT_IS_IN_USE)) {
+            if (sql.fetchExists(PAYMENTS, isThisPayment, PAYMENT_TEXT_IS_STILL_NEEDED)) {
                 return TransactionResult.rollBack(new ErasureResult.InUse());
             }
             int rows = 0;
@@ -210,7 +210,7 @@ public final class PersonalContent {
         for (int i = 0; i < ERASABLE_TABLES.size(); i++) {
             ErasableTable erasable = ERASABLE_TABLES.get(i);
             RollingScan scan = expiryScans.get(i);
-            List<Record> expired = transactions.read(sql -> scan.next(sql, erasable.isUnused(), RollingScan.WINDOW));
+            List<Record> expired = transactions.read(sql -> scan.next(sql, erasable.isTextNoLongerNeeded(), RollingScan.WINDOW));
             rows += expired.isEmpty() ? 0 : transactions.writeHousekeeping(sql -> erasable.erase(sql, expired));
         }
         return rows;
@@ -250,10 +250,10 @@ public final class PersonalContent {
                     order);
         }
 
-        Condition isUnused() {
+        Condition isTextNoLongerNeeded() {
             return links.stream()
                     .filter(Link::isIndexedFromRow)
-                    .map(link -> exists(link.via(), link.on(), PAYMENT_IS_IN_USE))
+                    .map(link -> exists(link.via(), link.on(), PAYMENT_TEXT_IS_STILL_NEEDED))
                     .reduce(isInUse, Condition::or)
                     .not();
         }

@@ -217,7 +217,7 @@ public record Standstills(
     private static Optional<QueuedRefund> findUnansweredTwice(
             DSLContext sql, Account account, List<QueuedRefund> sample, NextAction kind, Instant since) {
         Function<QueuedRefund, Instant> begun =
-                waiting -> waiting.lastTwoCalls(kind).getLast().getClaimedAt();
+                waiting -> waiting.lastTwoCallsWithOutcome(kind).getLast().getClaimedAt();
         return sample.stream()
                 .filter(waiting -> waiting.row().getCreatedAt().isBefore(since) && waiting.isUnansweredTwice(kind))
                 .max(Comparator.comparing(begun))
@@ -299,13 +299,13 @@ public record Standstills(
         // If the refund has the provider's id, the provider has received it, so its unanswered sends are no sign of a standstill.
         boolean isUnansweredTwice(NextAction kind) {
             return (kind != NextAction.SEND || row.getProviderRefundId() == null)
-                    && lastTwoCalls(kind).stream()
+                    && lastTwoCallsWithOutcome(kind).stream()
                                     .filter(QueuedRefund::isUnanswered)
                                     .count()
                             == 2;
         }
 
-        List<RefundAttemptsRecord> lastTwoCalls(NextAction kind) {
+        List<RefundAttemptsRecord> lastTwoCallsWithOutcome(NextAction kind) {
             return claims.stream()
                     .filter(claim -> claim.getKind().equals(kind.word()) && claim.getOutcome() != null)
                     .limit(2)

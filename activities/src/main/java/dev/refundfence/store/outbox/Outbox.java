@@ -78,7 +78,7 @@ public final class Outbox {
         transactions.writeHousekeeping(sql -> sql.update(OUTBOX_EVENTS)
                 .set(OUTBOX_EVENTS.NEXT_TRY_AT, DatabaseClock.nowPlus(delay))
                 .set(OUTBOX_EVENTS.LAST_ERROR, error)
-                .where(isLatestTry(failed))
+                .where(isLatestTryOfPendingEvent(failed))
                 .execute());
     }
 
@@ -92,7 +92,7 @@ public final class Outbox {
                     .set(OUTBOX_EVENTS.DEAD_AT, DatabaseClock.NOW)
                     .setNull(OUTBOX_EVENTS.NEXT_TRY_AT)
                     .set(OUTBOX_EVENTS.LAST_ERROR, error)
-                    .where(isLatestTry(failed))
+                    .where(isLatestTryOfPendingEvent(failed))
                     .execute();
             return markedRows == 0 ? 0 : makeLaterEventsDue(sql, failed.eventId());
         });
@@ -125,7 +125,7 @@ public final class Outbox {
                 .execute();
     }
 
-    private static Condition isLatestTry(DeliveryTry failed) {
+    private static Condition isLatestTryOfPendingEvent(DeliveryTry failed) {
         return OUTBOX_EVENTS
                 .EVENT_ID
                 .eq(failed.eventId())

@@ -68,7 +68,7 @@ public final class UndeliveredEvents {
      *
      * @return how many were dead
      */
-    public int redrive(List<String> eventIds, String operator, String reason) {
+    public int retryDeadEvents(List<String> eventIds, String operator, String reason) {
         return transactions.write(sql -> {
             List<OutboxEventsRecord> dead = sql.selectFrom(OUTBOX_EVENTS)
                     .where(OUTBOX_EVENTS.EVENT_ID.in(eventIds), OUTBOX_EVENTS.DEAD_AT.isNotNull())

@@ -74,7 +74,7 @@ public final class Cases {
     }
 
     /** Makes the payment's stored questions for operators equal to {@code cases}. The payment must be locked. */
-    static void synchronize(DSLContext sql, PaymentsRecord payment, List<PaymentBooks.Case> cases) {
+    static void replaceStoredCases(DSLContext sql, PaymentsRecord payment, List<PaymentBooks.Case> cases) {
         Map<String, PaymentBooks.Case> missing = new LinkedHashMap<>();
         cases.forEach(open -> missing.put(digest(open), open));
         for (CasesRecord stored : findAll(sql, payment)) {

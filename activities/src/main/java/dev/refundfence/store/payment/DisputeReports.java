@@ -49,7 +49,7 @@ public final class DisputeReports {
      * @param fromRead true if the report comes from reading the payment at the provider, and so is the newest; false for a webhook
      * @param earlier the dispute's stored reports
      */
-    static boolean save(
+    static boolean saveIfNewest(
             DSLContext sql,
             Payment.ProviderRef at,
             Dispute dispute,
@@ -82,7 +82,7 @@ public final class DisputeReports {
         int renewed = sql.update(DISPUTE_REPORTS)
                 .set(report)
                 .set(DISPUTE_REPORTS.RECEIVED_AT, DatabaseClock.NOW)
-                .where(ofStatus(at, dispute.id(), dispute.status()))
+                .where(ofDisputeWithStatus(at, dispute.id(), dispute.status()))
                 .and(fromRead ? DSL.noCondition() : DISPUTE_REPORTS.REPORTED_AT.lt(reportedAt))
                 .execute();
         return isFirst || renewed == 1;
@@ -91,7 +91,7 @@ public final class DisputeReports {
     /** Stores a report that names no payment. Returns the provider's payment ids that the dispute's other reports name, if any. */
     public static List<String> saveWithoutPayment(DSLContext sql, String provider, String account, Dispute dispute) {
         var noPayment = new Payment.ProviderRef(provider, account, NO_PAYMENT);
-        save(sql, noPayment, dispute, false, findAll(sql, noPayment, dispute.id()));
+        saveIfNewest(sql, noPayment, dispute, false, findAll(sql, noPayment, dispute.id()));
         List<String> known = paymentIds(sql, provider, account, dispute.id());
         return known.isEmpty()
                 ? List.copyOf(fetchWithSharedLock(sql, reportsNamingAPayment(provider, account, dispute.id()))
@@ -122,7 +122,7 @@ public final class DisputeReports {
                 DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.ne(NO_PAYMENT));
     }
 
-    static Condition ofStatus(Payment.ProviderRef payment, String disputeId, Status status) {
+    static Condition ofDisputeWithStatus(Payment.ProviderRef payment, String disputeId, Status status) {
         return ofDispute(payment, disputeId).and(DISPUTE_REPORTS.STATUS.eq(status.word()));
     }
 

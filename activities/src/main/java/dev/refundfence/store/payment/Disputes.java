@@ -53,9 +53,9 @@ public final class Disputes {
      *
      * @param fromRead true if the report comes from reading the payment at the provider; false for a webhook
      */
-    public static boolean store(DSLContext sql, Payment.ProviderRef at, Dispute dispute, boolean fromRead) {
+    public static boolean storeAndApplyReport(DSLContext sql, Payment.ProviderRef at, Dispute dispute, boolean fromRead) {
         List<DisputeReportsRecord> earlier = DisputeReports.findAll(sql, at, dispute.id());
-        boolean isSaved = DisputeReports.save(sql, at, dispute, fromRead, earlier);
+        boolean isSaved = DisputeReports.saveIfNewest(sql, at, dispute, fromRead, earlier);
         // Look for the payment after saving, because a concurrent registration may have missed this report.
         LockedPayment payment = LockedPayment.lock(sql, at);
         // Two reports of this loss name different amounts, but only the newest is stored. So ask the provider once the
@@ -94,7 +94,7 @@ public final class Disputes {
                         == payment.sql
                                 .update(DISPUTE_REPORTS)
                                 .set(DISPUTE_REPORTS.EVENT_AT, event.reportedAt())
-                                .where(DisputeReports.ofStatus(payment.providerRef(), event.id(), Status.LOST))
+                                .where(DisputeReports.ofDisputeWithStatus(payment.providerRef(), event.id(), Status.LOST))
                                 .and(DISPUTE_REPORTS
                                         .EVENT_AT
                                         .isNull()
@@ -102,7 +102,7 @@ public final class Disputes {
                                 .execute();
         boolean changed = hasStatus(decidingReport(reports), Status.LOST) && updateOutflow(payment, reports, isNewEvent);
         if (isLossOfAnotherAmount(event, reports)) {
-            PaymentReads.request(payment);
+            PaymentReads.requestAndStopSends(payment);
         }
         return changed;
     }
@@ -150,11 +150,11 @@ public final class Disputes {
     }
 
     /** Closes an open dispute by the decision of two operators, until the provider reports it again. Leaves the balance as it is. */
-    public static void close(LockedPayment payment, String disputeId) {
+    public static void closeByOperatorDecision(LockedPayment payment, String disputeId) {
         payment.sql
                 .update(DISPUTE_REPORTS)
                 .set(DISPUTE_REPORTS.CLOSED, true)
-                .where(DisputeReports.ofStatus(payment.providerRef(), disputeId, Status.OPEN))
+                .where(DisputeReports.ofDisputeWithStatus(payment.providerRef(), disputeId, Status.OPEN))
                 .execute();
         updateDisputeOpen(payment);
     }
@@ -206,7 +206,7 @@ public final class Disputes {
                         || (shown.status() == Status.WON && sql.fetchExists(OUTFLOWS, confirmedAgainstAWin)))) {
             return false;
         }
-        PaymentReads.request(payment);
+        PaymentReads.requestAndStopSends(payment);
         return true;
     }
 
@@ -265,7 +265,7 @@ public final class Disputes {
                 || changesResult
                 || raisesBalance
                 || (!fromRead && DisputeReports.isResultAmbiguous(reports))) {
-            PaymentReads.request(payment);
+            PaymentReads.requestAndStopSends(payment);
         }
     }
 
@@ -293,7 +293,7 @@ public final class Disputes {
                 boolean changesResult = find(reports, Status.WON) != null && find(reports, Status.LOST) != null;
                 // Ask the provider about every win or loss. If it raises the balance or reports conflict, sends stop meanwhile.
                 if (raisesBalance || changesResult || DisputeReports.isResultAmbiguous(reports)) {
-                    PaymentReads.request(payment);
+                    PaymentReads.requestAndStopSends(payment);
                 } else if (!hasStatus(decidingReport(reports), Status.OPEN)) {
                     PaymentReads.scheduleInBackground(payment);
                 }

@@ -144,21 +144,21 @@ public final class LockedOutflow {
      */
     public boolean applyReport(ReportedRefund report, Origin origin, @Nullable RefundJobsRecord job) {
         OutflowStatus status = outflow().status();
-        boolean refutable = origin.source().isRefutable();
+        boolean refutable = origin.source().isSettlementFileOrOperator();
         keepEarliestCreationTime(report.createdNoLaterThan());
-        if (job != null && paysAnotherRefund(job) && status.proven() != null && !row.getAssigned()) {
+        if (job != null && isLinkedToAnotherRefund(job) && status.proven() != null && !row.getAssigned()) {
             setStatusAfterHint(status.afterHint(Status.UNKNOWN, refutable, true, now));
             return false;
         }
         // A settlement line may have the right payment and a wrong refund id. So if the outflow moves away from the
         // payment that a file or an operator named, we ask the provider for that payment's refunds.
         boolean mayBeMisplaced =
-                status.proven() == null && (refutable || outflow().source().isRefutable());
+                status.proven() == null && (refutable || outflow().source().isSettlementFileOrOperator());
         List<String> namedBefore = mayBeMisplaced ? Outflows.paymentIds(row) : List.of();
         if (origin.grade() == Origin.Grade.HINT || report.status() == Status.UNKNOWN) {
             Money stored = outflow().amount();
             if (status.proven() == null) {
-                applyHintDetails(report, origin, job);
+                takePaymentAndAmountFromHint(report, origin, job);
                 PaymentReads.requestForOtherNamedPayments(sql, row, namedBefore);
                 PaymentReads.requestForOtherNamedPayments(
                         sql, row, refutable ? report.providerPaymentIds() : List.of());
@@ -212,9 +212,9 @@ public final class LockedOutflow {
      * report also replaces what a settlement file or an operator said: if a file has 30.00 and the webhook 25.00, the amount is 25.00. A
      * file's line changes nothing that two operators have decided, and sets no amount that the provider has left unknown.
      */
-    private void applyHintDetails(ReportedRefund report, Origin origin, @Nullable RefundJobsRecord job) {
-        boolean fromProvider = !origin.source().isRefutable();
-        boolean onlyFromFileOrOperator = outflow().source().isRefutable() && !row.getOverruled();
+    private void takePaymentAndAmountFromHint(ReportedRefund report, Origin origin, @Nullable RefundJobsRecord job) {
+        boolean fromProvider = !origin.source().isSettlementFileOrOperator();
+        boolean onlyFromFileOrOperator = outflow().source().isSettlementFileOrOperator() && !row.getOverruled();
         boolean namesPayment = job != null || !report.providerPaymentIds().isEmpty();
         boolean corrects = fromProvider && onlyFromFileOrOperator && namesPayment;
         // A report that names our refund but no payment does not move an outflow that the provider put on another payment.
@@ -228,8 +228,8 @@ public final class LockedOutflow {
                 && row.getCaller() == null
                 && Outflows.paymentIds(row).containsAll(report.providerPaymentIds());
         boolean maySetPayment = fromProvider
-                ? providerMaySetPayment(report)
-                : !addsNoId && fileMaySetPayment(report, onlyFromFileOrOperator);
+                ? mayProviderReportChangePayment(report)
+                : !addsNoId && maySettlementLineChangePayment(report, onlyFromFileOrOperator);
         if (namesPayment && !staysOnItsPayment && maySetPayment) {
             boolean preferPaymentIds = fromProvider
                     && job != null
@@ -258,7 +258,7 @@ public final class LockedOutflow {
      * Whether an unchecked webhook or list may change the outflow's payment. An outflow that operators have confirmed moves only to another
      * registered payment: they may have entered the id of a refund of that other payment, whose balance must then fall and sends stop.
      */
-    private boolean providerMaySetPayment(ReportedRefund report) {
+    private boolean mayProviderReportChangePayment(ReportedRefund report) {
         return !row.getOverruled()
                 || !outflow().lowersBalance()
                 || (row.getCaller() != null
@@ -269,7 +269,7 @@ public final class LockedOutflow {
      * Whether a settlement line may change the outflow's payment. A line never takes an outflow off a registered payment whose balance it
      * lowers. The line of a failed refund does not take such an outflow off an unregistered payment either.
      */
-    private boolean fileMaySetPayment(ReportedRefund report, boolean onlyFromFileOrOperator) {
+    private boolean maySettlementLineChangePayment(ReportedRefund report, boolean onlyFromFileOrOperator) {
         boolean mayMove = onlyFromFileOrOperator
                 && (!outflow().lowersBalance() || (row.getCaller() == null && report.status() != Status.FAILED));
         return mayMove
@@ -346,7 +346,7 @@ public final class LockedOutflow {
 
     /** Records that this outflow is the money paid for {@code job}, which must be locked. */
     public void linkToRefund(RefundJobsRecord job) {
-        if (paysAnotherRefund(job)) {
+        if (isLinkedToAnotherRefund(job)) {
             unlinkFromRefund();
         }
         row.setJobId(job.getId());
@@ -354,7 +354,7 @@ public final class LockedOutflow {
         row.setPaymentId(job.getPaymentId());
     }
 
-    private boolean paysAnotherRefund(RefundJobsRecord job) {
+    private boolean isLinkedToAnotherRefund(RefundJobsRecord job) {
         return row.getJobId() != null && !row.getJobId().equals(job.getId());
     }
 
@@ -369,7 +369,7 @@ public final class LockedOutflow {
         boolean madeOutside = row.getJobId() == null && outflow().lowersBalance();
         linkToRefund(job);
         row.setAssigned(row.getAssigned() || madeOutside);
-        Outflows.clearBookedAt(sql, job);
+        Outflows.clearPayoutMarkOfRefund(sql, job);
         row.setBookedAt(at);
     }
 

@@ -312,7 +312,7 @@ public final class LockedPayment {
     }
 
     private PaymentBooks loadBooks(@Nullable Long refundId) {
-        books = canLoadRefundsAsSum() ? PaymentTables.summedBooks(sql, row, refundId) : PaymentTables.readBooks(sql, row);
+        books = canLoadRefundsAsSum() ? PaymentTables.booksWithMostRefundsAsSum(sql, row, refundId) : PaymentTables.readBooks(sql, row);
         return books;
     }
 
@@ -323,7 +323,7 @@ public final class LockedPayment {
     /** Builds the {@link #books} from this refund, to avoid a query. Use it only if the payment has no other refund and no outflow. */
     public void preloadOnlyRefund(PaymentBooks.Refund stored) {
         if (books == null && canLoadRefundsAsSum()) {
-            books = PaymentTables.summedBooks(row, List.of(stored), List.of());
+            books = PaymentTables.booksWithMostRefundsAsSum(row, List.of(stored), List.of());
         }
     }
 
@@ -370,7 +370,7 @@ public final class LockedPayment {
             PaymentBooks books = Objects.requireNonNull(all.get(payment.row.getPaymentId()));
             // Skip the query if the payment had no question for operators (it was plain), and has none now.
             if (!payment.row.getPlain() || !books.cases().isEmpty()) {
-                Cases.synchronize(sql, payment.row, books.cases());
+                Cases.replaceStoredCases(sql, payment.row, books.cases());
             }
             payment.storeRecountedBalance(books);
         }
@@ -386,7 +386,7 @@ public final class LockedPayment {
     public void flush() {
         if (needsRecount) {
             PaymentBooks all = books();
-            Cases.synchronize(sql, row, all.cases());
+            Cases.replaceStoredCases(sql, row, all.cases());
             storeRecountedBalance(all);
         }
         PaymentReads.pollWhileDisputed(this);

@@ -97,7 +97,7 @@ public final class Outflows {
         return row.getProven() != null
                 || row.getBookedAt() != null
                 || row.getAssigned()
-                || !toOutflow(row).source().isRefutable();
+                || !toOutflow(row).source().isSettlementFileOrOperator();
     }
 
     static boolean namesAnotherRegisteredPayment(
@@ -176,7 +176,7 @@ public final class Outflows {
     }
 
     /** Removes the mark that an outflow is the money by which this refund succeeded. The refund must be locked. */
-    public static void clearBookedAt(DSLContext sql, RefundJobsRecord job) {
+    public static void clearPayoutMarkOfRefund(DSLContext sql, RefundJobsRecord job) {
         sql.update(OUTFLOWS)
                 .setNull(OUTFLOWS.BOOKED_AT)
                 .where(ofPayment(job.getCaller(), job.getPaymentId()), OUTFLOWS.JOB_ID.eq(job.getId()))
@@ -209,7 +209,7 @@ public final class Outflows {
         Money total = hint.refunded();
         Money unexplained = total;
         if (total != null && total.currency().equals(payment.getCurrency())) {
-            if (onlyRepeatsKnownRefunds(locked, total.minor())) {
+            if (ignoreTotalIfAlreadyAccountedFor(locked, total.minor())) {
                 return false;
             }
             unexplained = new Money(
@@ -218,7 +218,7 @@ public final class Outflows {
         // Our records cover the provider's total, but a refund may have come back: the total is then lower than ours,
         // or a new refund has made up the difference. Only the provider's list of refunds can tell.
         if (unexplained != null && unexplained.minor() == 0) {
-            PaymentReads.request(locked);
+            PaymentReads.requestAndStopSends(locked);
             return true;
         }
         String reference = Outflow.unexplainedReference(payment.getProviderPaymentId(), hint.disputeId());
@@ -231,7 +231,7 @@ public final class Outflows {
      * Whether a refunded total only repeats refunds that the provider has confirmed. For example, 500 refunds of one payment cause 500
      * webhooks, most with an outdated total. An outdated total schedules a background read, but must not stop the payment's other sends.
      */
-    private static boolean onlyRepeatsKnownRefunds(LockedPayment locked, long totalMinor) {
+    private static boolean ignoreTotalIfAlreadyAccountedFor(LockedPayment locked, long totalMinor) {
         PaymentsRecord payment = locked.row;
         if (totalMinor == 0) {
             return false;
@@ -357,7 +357,7 @@ public final class Outflows {
             // the payment.
             if (outflow.outflow().kind() == Outflow.Kind.DISPUTE
                     && outflow.row().getCountedAt() == null) {
-                PaymentReads.request(locked);
+                PaymentReads.requestAndStopSends(locked);
             }
         }
         return !ids.isEmpty();

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * before each send is not scheduled here.
  *
  * <p>For example, a webhook gives a payment's refunded total as 10.00, and our records have 30.00, so a refund may have come back. {@link
- * #request} then makes a read due and stops the payment's sends. It also raises the payment's read version, so that a read which began
+ * #requestAndStopSends} then makes a read due. It also raises the payment's read version, so that a read which began
  * before the webhook cannot let the sends resume.
  *
  * <p>The static methods run in the current transaction. The others are thread-safe, also across processes.
@@ -49,18 +49,18 @@ public final class PaymentReads {
     }
 
     /** Makes a read due and stops the payment's sends, until a read accounts for all its money or operators let them resume. */
-    public static void request(LockedPayment payment) {
+    public static void requestAndStopSends(LockedPayment payment) {
         insertRequest(payment.sql, payment.providerRef());
         invalidateRunningReads(payment);
         scheduleInBackground(payment);
         payment.markForRecount();
     }
 
-    /** As {@link #request}, for a payment that was just found to be unregistered. The request takes effect when it is registered. */
+    /** As {@link #requestAndStopSends}, for a payment just found to be unregistered. It takes effect when it is registered. */
     public static void requestOnceRegistered(DSLContext sql, Payment.ProviderRef at) {
         insertRequest(sql, at);
         // Look for the payment again, because a concurrent registration may have missed this request.
-        Optional.ofNullable(LockedPayment.lock(sql, at)).ifPresent(PaymentReads::request);
+        Optional.ofNullable(LockedPayment.lock(sql, at)).ifPresent(PaymentReads::requestAndStopSends);
     }
 
     /**
@@ -73,7 +73,7 @@ public final class PaymentReads {
         named.stream()
                 .filter(payment -> !(payment.row.getCaller().equals(row.getCaller())
                         && payment.row.getPaymentId().equals(row.getPaymentId())))
-                .forEach(PaymentReads::request);
+                .forEach(PaymentReads::requestAndStopSends);
         if (named.isEmpty()) {
             providerPaymentIds.stream()
                     .filter(id -> !Outflows.paymentIds(row).contains(id))
@@ -92,12 +92,12 @@ public final class PaymentReads {
                         .fetchOne()
                 != null;
         if (isRequested) {
-            request(Objects.requireNonNull(LockedPayment.lock(sql, at)));
+            requestAndStopSends(Objects.requireNonNull(LockedPayment.lock(sql, at)));
         }
         return isRequested;
     }
 
-    /** Makes a background read due. Unlike {@link #request}, it stops no send. */
+    /** Makes a background read due. Unlike {@link #requestAndStopSends}, it stops no send. */
     public static void scheduleInBackground(LockedPayment payment) {
         payment.row.setReadDueAt(payment.lockedAt);
     }
@@ -115,8 +115,8 @@ public final class PaymentReads {
         }
     }
 
-    /** Undoes {@link #request}, so that the payment's refunds can be sent again. */
-    public static void endReadRequest(LockedPayment payment) {
+    /** Undoes {@link #requestAndStopSends}, so that the payment's refunds can be sent again. */
+    public static void endRequestAndResumeSends(LockedPayment payment) {
         if (payment.sql
                         .deleteFrom(READ_REQUESTS)
                         .where(PaymentTables.isPayment(READ_REQUESTS, payment.providerRef()))
@@ -142,7 +142,7 @@ public final class PaymentReads {
     /** A read that is under way. {@code version}: the payment's read version at the claim. {@code leaseUntil}: when it is due again. */
     public record Claim(Payment payment, long version, Instant leaseUntil) {}
 
-    /** Empty if no read is due, or if the provider offers no such call. In the second case a {@link #request} goes to operators. */
+    /** Empty if no read is due, or if the provider offers no such call. In the second case a requested read goes to operators. */
     public Optional<Claim> claim(String caller, String paymentId, ProviderContract contract) {
         return transactions.write(sql -> {
             LockedPayment payment = LockedPayment.lockExisting(sql, caller, paymentId);
@@ -176,7 +176,7 @@ public final class PaymentReads {
                     && shown.coverage() != PaymentRead.RefundCoverage.EXPLAINED) {
                 recordUnlistedAmount(payment, shown.hint());
             } else if (read instanceof PaymentRead.Described && payment.row.getReadVersion() == claim.version()) {
-                endReadRequest(payment);
+                endRequestAndResumeSends(payment);
             }
             Instant now = DatabaseClock.read(sql);
             Instant requestedAt = sql.fetchValue(

@@ -189,7 +189,7 @@ public final class PaymentTables {
      * the refunds whose column {@code summed} is false, and the refund with this id. The others are known only as sums, from the stored
      * balance.
      */
-    static PaymentBooks summedBooks(DSLContext sql, PaymentsRecord payment, @Nullable Long refundId) {
+    static PaymentBooks booksWithMostRefundsAsSum(DSLContext sql, PaymentsRecord payment, @Nullable Long refundId) {
         var read = sql.select(REFUND_COLUMNS)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(refundsOf(payment))
@@ -206,11 +206,11 @@ public final class PaymentTables {
                                 refunds.stream().map(PaymentBooks.Refund::id).toList())))
                 .orderBy(OUTFLOWS.ID)
                 .fetch(Outflows::toOutflow);
-        return summedBooks(payment, refunds, outflows);
+        return booksWithMostRefundsAsSum(payment, refunds, outflows);
     }
 
     // Omits operators' decisions on possible double payments (suspect_answers): a payment with only ordinary refunds needs none.
-    static PaymentBooks summedBooks(PaymentsRecord payment, List<PaymentBooks.Refund> refunds, List<Outflow> outflows) {
+    static PaymentBooks booksWithMostRefundsAsSum(PaymentsRecord payment, List<PaymentBooks.Refund> refunds, List<Outflow> outflows) {
         return toBooks(payment, refunds, outflows, List.of(), PaymentBooks.ReadState.NOT_NEEDED)
                 .withStoredBalance(payment.getReservedMinor(), payment.getRefundedMinor());
     }

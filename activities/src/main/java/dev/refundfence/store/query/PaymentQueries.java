@@ -65,7 +65,7 @@ public record PaymentQueries(Transactions transactions) {
      * The provider's payments with an open dispute and no report for {@code silence}, each with the time of its last report. At most
      * {@link #MAX_ROWS}, the longest silent first. Reads only the payments with an open dispute.
      */
-    public List<FlaggedPayment> silentDisputes(String provider, Duration silence) {
+    public List<FlaggedPayment> openDisputesWithoutRecentReport(String provider, Duration silence) {
         Field<Instant> lastReport = DSL.max(DISPUTE_REPORTS.RECEIVED_AT);
         return transactions.read(sql -> sql.select(PAYMENTS.CALLER, PAYMENTS.PAYMENT_ID, lastReport)
                 .from(PAYMENTS.forceIndex("ix_payments_disputed"))

@@ -89,13 +89,13 @@ public record RefundQueries(Transactions transactions) {
     }
 
     /** The payment's refunds that are paid or may still be paid. First those of {@code preferredMinor}, then closed, then largest. */
-    public List<RefundDetails.Refund> paidOrOpen(Caller caller, String paymentId, long preferredMinor, int limit) {
+    public List<RefundDetails.Refund> refundsPaidOrStillPayable(Caller caller, String paymentId, long preferredMinor, int limit) {
         return transactions.read(sql -> {
             PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);
             if (payment == null) {
                 return List.of();
             }
-            List<Long> ids = OtherMoney.paidOrOpen(PaymentTables.readBooks(sql, payment)).stream()
+            List<Long> ids = OtherMoney.paidOrUnfinishedRefunds(PaymentTables.readBooks(sql, payment)).stream()
                     .map(PaymentBooks.Refund::id)
                     .toList();
             return selectRefund(sql)

@@ -28,13 +28,13 @@ record BookingRules(DecisionFacts facts) {
      * and is small enough for one operator to decide.
      */
     boolean needsSecondOperator(Details details, OperatorPermissions permissions) {
-        OutflowsRecord row = namedOutflow(details);
+        OutflowsRecord row = outflowNamedByOperator(details);
         Money moved = details.movedOrRequested(facts.requestedAmount());
         return row == null
                 || !facts.refundRow().getId().equals(row.getJobId())
                 || !Outflows.toOutflow(row).isConfirmed()
                 // The provider has not confirmed the outflow, and only a settlement file or an operator reported it.
-                || (row.getProven() == null && Outflows.toOutflow(row).source().isRefutable())
+                || (row.getProven() == null && Outflows.toOutflow(row).source().isSettlementFileOrOperator())
                 // We still poll the provider about this outflow (watched), for example because its success was only inferred
                 // from a refunded total, and operators have not set its state (overruled).
                 || (row.getWatched() && !row.getOverruled())
@@ -54,7 +54,7 @@ record BookingRules(DecisionFacts facts) {
         if (unclear != null
                 && unclear.providerRefundId() != null
                 && facts.outflowsPayingRefund(Kind.REFUND).isEmpty()) {
-            return Details.booking(unclear.providerRefundId(), null);
+            return Details.forConfirmSucceeded(unclear.providerRefundId(), null);
         }
         return Stream.concat(
                         facts.outflowsPayingRefund(Kind.REFUND).stream(),
@@ -62,7 +62,7 @@ record BookingRules(DecisionFacts facts) {
                                 .filter(outflow -> outflow.kind() == Kind.REFUND && outflow.paysRefundId() == null))
                 .findFirst()
                 .map(outflow -> outflow.amount() == null
-                        ? Details.booking(outflow.reference(), null)
+                        ? Details.forConfirmSucceeded(outflow.reference(), null)
                         : new Details(
                                 outflow.reference(),
                                 outflow.amount().minor(),
@@ -84,7 +84,7 @@ record BookingRules(DecisionFacts facts) {
 
     @Nullable
     Refused refusal(Details details) {
-        OutflowsRecord row = namedOutflow(details);
+        OutflowsRecord row = outflowNamedByOperator(details);
         if (facts.refund().state().isClosed()
                 && (row == null || !facts.refundRow().getId().equals(row.getJobId()))) {
             return new Refused(
@@ -135,12 +135,12 @@ record BookingRules(DecisionFacts facts) {
     boolean isResultOfOurSend(Details details) {
         return facts.outflowsPayingRefund(Kind.REFUND).stream()
                 .anyMatch(outflow -> outflow.reference().equals(details.providerRefundId())
-                        && !outflow.source().isRefutable()
+                        && !outflow.source().isSettlementFileOrOperator()
                         && (outflow.source() == Outflow.Source.SEND
                                 || facts.requestedAmount().equals(outflow.amount())));
     }
 
-    private @Nullable OutflowsRecord namedOutflow(Details details) {
+    private @Nullable OutflowsRecord outflowNamedByOperator(Details details) {
         String id = details.providerRefundId();
         return id == null
                 ? null

@@ -153,7 +153,7 @@ record DecisionFacts(
 
     /** Null unless the payment has a case with this id. */
     @Nullable
-    CasesRecord storedCase(@Nullable Long id) {
+    CasesRecord findCase(@Nullable Long id) {
         return cases.stream()
                 .filter(stored -> stored.getId().equals(id))
                 .findAny()
@@ -192,7 +192,7 @@ record DecisionFacts(
             return Objects.requireNonNullElse(
                     won.amount(), new Money(payment.getCapturedMinor(), payment.getCurrency()));
         }
-        CasesRecord stored = storedCase(details.caseId());
+        CasesRecord stored = findCase(details.caseId());
         Long minor = stored == null ? details.movedMinor() : stored.getAmountMinor();
         return minor == null ? null : new Money(minor, payment.getCurrency());
     }
@@ -209,7 +209,7 @@ record DecisionFacts(
                 : Stream.concat(
                                 Stream.concat(
                                         suspects().outflowsThatMayHavePaid().stream(),
-                                        suspects().dismissedOutflows().stream()),
+                                        suspects().dismissedOutflowsShownAsPaid().stream()),
                                 books.outflowsAwaitingConfirmation().stream()
                                         .filter(outflow -> !job.row().getId().equals(outflow.paysRefundId())))
                         .toList();
@@ -305,7 +305,7 @@ record DecisionFacts(
     /** The text, such as {@code send 15.00 EUR}, that the approver of this proposal must quote to confirm what it does to the money. */
     String effectText(ReviewResolutionsRecord proposal) {
         return proposal.getStatus().equals(Resolutions.REQUESTED)
-                ? SendProposal.effect(refundRow(), otherMoney())
+                ? SendProposal.effectText(refundRow(), otherMoney())
                 : proposal.getEffect();
     }
 

@@ -33,7 +33,7 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
 
     /** For recording the refund as paid by a provider's refund that our send did not make. Our send might then pay a second time. */
     @Nullable
-    Refused refusalToBookOtherRefund() {
+    Refused refusalToAdoptOutsideRefund() {
         return facts().lastUnansweredSendAt().isPresent() || facts().trust().mayLackCommits()
                 ? refusalToEndUnpaid()
                 : null;
@@ -62,7 +62,7 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
     boolean isSendOutcomeUnverified() {
         return contract.lookup().findsWithoutId()
                 ? facts().lastUnansweredSendAt()
-                        .filter(sent -> !facts().hasAnsweredLookUpSince(latestArrival(sent)))
+                        .filter(sent -> !facts().hasAnsweredLookUpSince(endOfWaitForSend(sent)))
                         .isPresent()
                 : facts().failoverDoubt() != null;
     }
@@ -78,8 +78,8 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
         }
         Duration untilArrived = DatabaseClock.timeLeft(
                 history.now(),
-                facts().lastSendBegunAt().map(this::latestArrival).orElse(null));
-        return untilArrived.isPositive() && !isEverySendDeclined() && !isInReviewAfterFailure()
+                facts().lastSendBegunAt().map(this::endOfWaitForSend).orElse(null));
+        return untilArrived.isPositive() && !isEverySendDeclined() && !isInReviewAfterRetryableFailure()
                 ? new Refused(
                         Obstacle.TOO_EARLY,
                         "a send may still be carried out; decide in " + OperatorText.formatDuration(untilArrived),
@@ -93,7 +93,7 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
         return isInReview()
                         && contract.lookup().findsWithoutId()
                         && !history.isAccountNoLongerConfigured()
-                        && facts().needsLookUpAfterLastSend(this::latestArrival)
+                        && facts().needsLookUpAfterUnansweredSend(this::endOfWaitForSend)
                 ? new Refused(
                         Obstacle.LOOK_UP_FIRST,
                         "a send may have been carried out after the last look-up: use look_up_again first")
@@ -107,7 +107,7 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
     }
 
     // After a retryable failure operators need not wait: RefundPolicy starts the review only when no recorded send can still be executed.
-    private boolean isInReviewAfterFailure() {
+    private boolean isInReviewAfterRetryableFailure() {
         return isInReview() && facts().failoverDoubt() == null && history.hasRetryableFailure();
     }
 
@@ -117,7 +117,7 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
 
     // The time after which a send that began at "sent" can no longer arrive. If a failover may have lost a send, this
     // includes the time until a refund shows in the provider's look-ups, because only those can reveal that send.
-    private Instant latestArrival(Instant sent) {
+    private Instant endOfWaitForSend(Instant sent) {
         return sent.plus(
                 facts().failoverDoubt() == null ? contract.timeLimits().maxInFlight() : contract.sendVisibleWithin());
     }

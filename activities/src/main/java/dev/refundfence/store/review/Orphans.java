@@ -31,7 +31,7 @@ public final class Orphans {
     private static final ProviderObservations SAME_REFUND_REPORTS = PROVIDER_OBSERVATIONS.as("same_refund");
 
     // A webhook saying that another system's refund failed or was cancelled. No money moved, so no report of that refund is listed.
-    private static final Condition IS_FOREIGN_FAILURE_WEBHOOK = SAME_REFUND_REPORTS
+    private static final Condition IS_OUTSIDE_REFUND_FAILED_WEBHOOK = SAME_REFUND_REPORTS
             .KIND
             .eq("event")
             .and(SAME_REFUND_REPORTS.PROVIDER_KEY.isNull())
@@ -54,7 +54,7 @@ public final class Orphans {
                     SAME_REFUND_REPORTS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),
                     SAME_REFUND_REPORTS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
                     SAME_REFUND_REPORTS.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID),
-                    IS_FOREIGN_FAILURE_WEBHOOK.orNot(isUndismissed(SAME_REFUND_REPORTS))));
+                    IS_OUTSIDE_REFUND_FAILED_WEBHOOK.orNot(isUndismissed(SAME_REFUND_REPORTS))));
 
     private Orphans() {}
 

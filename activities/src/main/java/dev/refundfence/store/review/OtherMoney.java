@@ -10,7 +10,7 @@ import java.util.List;
  * may already pay the customer for the same thing. Amounts are minor units of the payment's currency.
  *
  * @param outsideMinor what was given back elsewhere, such as in the provider's dashboard
- * @param refundsMinor the sum of the requested amounts of the other refunds that are {@link #paidOrOpen}
+ * @param refundsMinor the sum of the requested amounts of the other refunds that are {@link #paidOrUnfinishedRefunds}
  * @param newestRefundId the highest row id of those refunds, which changes with each new one; 0 if there is none
  * @param hasSameAmount whether one of those refunds has the same amount as this refund
  */
@@ -19,7 +19,7 @@ public record OtherMoney(long outsideMinor, long refundsMinor, long newestRefund
     public static final OtherMoney NONE = new OtherMoney(0, 0, 0, false);
 
     static OtherMoney of(PaymentBooks books, PaymentBooks.Refund own, long outsideMinor) {
-        List<PaymentBooks.Refund> others = paidOrOpen(books).stream()
+        List<PaymentBooks.Refund> others = paidOrUnfinishedRefunds(books).stream()
                 .filter(other -> other.id() != own.id())
                 .toList();
         return new OtherMoney(
@@ -30,7 +30,7 @@ public record OtherMoney(long outsideMinor, long refundsMinor, long newestRefund
     }
 
     /** The succeeded and open refunds, and those that we ended as unpaid but that the provider seems to have paid after all. */
-    public static List<PaymentBooks.Refund> paidOrOpen(PaymentBooks books) {
+    public static List<PaymentBooks.Refund> paidOrUnfinishedRefunds(PaymentBooks books) {
         return books.refunds().stream()
                 .filter(refund -> refund.state() == RefundState.SUCCEEDED
                         || !refund.state().isClosed()

@@ -33,7 +33,7 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
 
     /** The payment read that this decision needs; null if none. A decision to send needs none, because the send reads the payment. */
     @Nullable
-    PaymentQuery query(Resolution resolution, boolean isApproval) {
+    PaymentQuery requiredQuery(Resolution resolution, boolean isApproval) {
         long amountMinor = facts.job() == null ? 0 : facts.requestedAmount().minor();
         return needsRead(resolution, isApproval) && contract.canReadRefundsOfPayment()
                 ? PaymentTables.toPayment(facts.payment()).query(amountMinor, null, null)
@@ -78,32 +78,32 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
                 && !facts.history().isAccountNoLongerConfigured();
     }
 
-    /** The provider's answer to {@link #query}, whose refunds are stored already, and the database's time before that call. */
+    /** The provider's answer to {@link #requiredQuery}, whose refunds are stored already, and the database's time before that call. */
     record CompletedRead(PaymentRead answer, Instant askedAt) {}
 
     /** Why the payment read, or a refund that may be under way, forbids the decision; else null. {@code read} is null if not needed. */
     @Nullable
     Refused refusal(Resolution resolution, @Nullable CompletedRead read) {
-        Refused refused = read == null ? null : refusal(resolution, read.answer());
+        Refused refused = read == null ? null : refusalByProviderReply(resolution, read.answer());
         if (refused != null || resolution != Resolution.PAID_ANOTHER_WAY || !needsProvidersCurrentRefunds(resolution)) {
             return refused;
         }
         Instant askedAt = read == null ? facts.history().now() : read.askedAt();
         // A provider's refund whose payment is still unknown may be this payment's. We hold the payment's lock, so none
         // can be attached to it unnoticed.
-        if (RefundsWithoutPayment.ofAnyAmount(facts.sql(), facts.refundRow()).mustBeAwaited(contract, askedAt)) {
+        if (RefundsWithoutPayment.ofAnyAmount(facts.sql(), facts.refundRow()).mustWaitForTheirPaymentIds(contract, askedAt)) {
             return new Refused(
                     Obstacle.MAY_BE_PAID,
                     "a refund was reported whose payment is not known yet: try again when it has been looked up");
         }
-        return facts.books().mayUnansweredSendArrive(facts.refund(), contract, askedAt)
+        return facts.books().mayOtherUnpaidRefundStillBePaid(facts.refund(), contract, askedAt)
                 ? new Refused(
                         Obstacle.MAY_BE_PAID,
                         "a send of another refund of this payment got no answer, and may still be carried out: try again later")
                 : null;
     }
 
-    private @Nullable Refused refusal(Resolution resolution, RefundedTotal total) {
+    private @Nullable Refused refusalByRefundedTotal(Resolution resolution, RefundedTotal total) {
         if (resolution == Resolution.CONFIRM_NOTHING_MOVED) {
             return hasRefundedTotalChangedSinceLastCall(total)
                     ? new Refused(
@@ -119,11 +119,11 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
                 : null;
     }
 
-    private @Nullable Refused refusal(Resolution resolution, PaymentRead read) {
+    private @Nullable Refused refusalByProviderReply(Resolution resolution, PaymentRead read) {
         // These two decisions move no money, so they stay possible even if the provider does not answer.
         if (resolution == Resolution.CONFIRM_NOTHING_MOVED || resolution == Resolution.ALREADY_PAID) {
             return read instanceof PaymentRead.Described shown && shown.total() != null
-                    ? refusal(resolution, shown.total())
+                    ? refusalByRefundedTotal(resolution, shown.total())
                     : null;
         }
         if (read instanceof PaymentRead.Described shown && shown.captured().minor() == 0) {

@@ -73,7 +73,7 @@ public record Proposal(
         public static final Details NONE = new Details(null, null, null, null, null, null);
 
         /** The details of {@code confirm_succeeded} in the refund's own currency. A null {@code movedMinor} means the requested amount. */
-        public static Details booking(String providerRefundId, @Nullable Long movedMinor) {
+        public static Details forConfirmSucceeded(String providerRefundId, @Nullable Long movedMinor) {
             return new Details(providerRefundId, movedMinor, null, null, null, null);
         }
 

@@ -80,9 +80,9 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     private void acceptCase(long caseId) {
         sql().update(CASES).set(CASES.ACCEPTED, true).where(CASES.ID.eq(caseId)).execute();
         DecisionFacts facts = rules.facts();
-        CasesRecord accepted = Objects.requireNonNull(facts.storedCase(caseId));
+        CasesRecord accepted = Objects.requireNonNull(facts.findCase(caseId));
         if (CaseReason.PAYMENT_UNREAD.word().equals(accepted.getReason())) {
-            PaymentReads.endReadRequest(payment());
+            PaymentReads.endRequestAndResumeSends(payment());
         }
         if (facts.isAboutUnderpaidRefund(accepted)) {
             // The refund paid too little, and other outflows cover the rest. Keep asking the provider about those, in
@@ -101,7 +101,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
             loss.setStatus(loss.outflow().status().withoutPendingProof());
             saveOutflowInDecidedState(loss, Outflow.State.CONFIRMED);
         }
-        Disputes.close(payment, disputeId);
+        Disputes.closeByOperatorDecision(payment, disputeId);
         Outflows.markCallerReportedLossesDoubtful(payment);
         Holds.setOrLift(payment);
     }
@@ -115,7 +115,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         if (outflow.outflow().kind() == Outflow.Kind.TRANSFER
                 && state == Outflow.State.CONFIRMED
                 && rules.contract().looksUpByDifference()) {
-            PaymentReads.request(payment());
+            PaymentReads.requestAndStopSends(payment());
         }
     }
 
@@ -124,7 +124,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         TransitionCause cause =
                 LowerCaseEnum.parse(TransitionCause.class, proposed.resolution().word());
         switch (proposed.resolution()) {
-            case CONFIRM_SUCCEEDED -> bookAsSucceeded(refund);
+            case CONFIRM_SUCCEEDED -> recordAsPaidByProvider(refund);
             case CONFIRM_NOTHING_MOVED -> {
                 Outflow pending = rules.stuckPendingOutflow();
                 if (pending != null) {
@@ -134,19 +134,19 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 if (row.getCancelRequested() && refund.state() == RefundState.MANUAL_REVIEW) {
                     cause = TransitionCause.CANCELLED;
                 } else {
-                    recordFailureCode(refund, cause);
+                    recordAsNotPaidByProvider(refund, cause);
                 }
             }
             case PAID_ANOTHER_WAY -> {
                 saveOutflowInDecidedState(lockOrAddTransfer(), Outflow.State.CONFIRMED);
-                recordFailureCode(refund, cause);
+                recordAsNotPaidByProvider(refund, cause);
             }
             case ALREADY_PAID -> {
                 LockedOutflow other = LockedOutflow.lock(sql(), proposed.row().getOutflowId());
-                other.setStatus(other.outflow().status().afterOperatorBooking(other.now()));
+                other.setStatus(other.outflow().status().afterOperatorsAssignToRefund(other.now()));
                 other.save();
                 storeDuplicateVerdict(proposed.row().getOutflowId(), duplicateRefundId(other.outflow()), true);
-                recordFailureCode(refund, TransitionCause.PAID_ANOTHER_WAY);
+                recordAsNotPaidByProvider(refund, TransitionCause.PAID_ANOTHER_WAY);
             }
             default -> {
                 if (cause == TransitionCause.BOTH_OWED) {
@@ -161,7 +161,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 // failover would require new ones.
                 if (cause == TransitionCause.SEND_AGAIN
                         && ReviewReason.LOST_COMMITS.word().equals(row.getReviewReason())
-                        && RefundPolicy.hasExhaustedLookUps(refund.facts(), rules.contract())) {
+                        && RefundPolicy.areLookUpsForLostSendExhausted(refund.facts(), rules.contract())) {
                     refund.history().lostCommits().markNoSendLost(row);
                 }
                 row.setNextAction(
@@ -174,7 +174,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         Transitions.apply(refund, cause, actor, "resolution " + proposed.row().getId());
     }
 
-    private void bookAsSucceeded(LockedRefund refund) {
+    private void recordAsPaidByProvider(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
         String id = Objects.requireNonNull(proposed.details().providerRefundId());
         Money moved = proposed.details().movedOrRequested(Jobs.amount(row));
@@ -184,7 +184,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         if (outflow.outflow().status().proven() == null) {
             outflow.setAmount(moved);
         }
-        OutflowStatus booked = outflow.outflow().status().afterOperatorBooking(outflow.now());
+        OutflowStatus booked = outflow.outflow().status().afterOperatorsAssignToRefund(outflow.now());
         // Where refunds cannot be looked up (Adyen), this decision replaces the provider's status "pending". Otherwise
         // a refund whose success webhook was lost would stay pending for ever.
         outflow.setStatusAfterHint(rules.contract().lookup().ways().isEmpty() ? booked.withoutPendingProof() : booked);
@@ -195,12 +195,12 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         row.setFailureCode(null);
     }
 
-    private void recordFailureCode(LockedRefund refund, TransitionCause code) {
+    private void recordAsNotPaidByProvider(LockedRefund refund, TransitionCause code) {
         RefundJobsRecord row = refund.row;
         row.setFailureCode(code.word());
         // Undo the booking of a succeeded refund: operators have decided that the provider's refund on record did not pay it.
         if (refund.state() == RefundState.SUCCEEDED && code == TransitionCause.CONFIRM_NOTHING_MOVED) {
-            Outflows.clearBookedAt(sql(), row);
+            Outflows.clearPayoutMarkOfRefund(sql(), row);
             row.setProviderRefundId(null);
             row.setMovedMinor(null);
             row.setMovedCurrency(null);

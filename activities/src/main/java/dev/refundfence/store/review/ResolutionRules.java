@@ -122,7 +122,7 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
                                 Obstacle.NOT_APPLICABLE,
                                 "outflow must be the id of an outflow of this payment that is not decided that way already");
             case ACCEPT_DIFFERENCE ->
-                isOpenAcceptableCase(facts.storedCase(details.caseId()))
+                isOpenAcceptableCase(facts.findCase(details.caseId()))
                         ? null
                         : new Refused(
                                 Obstacle.NOT_APPLICABLE,
@@ -141,15 +141,15 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
     private @Nullable Refused refusalByCurrentFacts(Resolution resolution, Details details) {
         return switch (resolution) {
             case CONFIRM_SUCCEEDED ->
-                bookingRules().isResultOfOurSend(details) ? null : sendRules().refusalToBookOtherRefund();
+                bookingRules().isResultOfOurSend(details) ? null : sendRules().refusalToAdoptOutsideRefund();
             case CONFIRM_NOTHING_MOVED, ALREADY_PAID ->
                 firstRefusal(
                         () -> resolution == Resolution.CONFIRM_NOTHING_MOVED && stuckPendingOutflow() != null
                                 ? refusalIfPaidOrEvidenceUnread(List.of())
                                 : refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund())),
                         () -> resolution == Resolution.ALREADY_PAID
-                                ? refusalIfMayHaveComeBack(facts.outflow(details.outflow()))
-                                : refusalIfReplacedByLaterRefund(),
+                                ? refusalIfMayHaveBounced(facts.outflow(details.outflow()))
+                                : refusalIfLaterRefundMayReplaceIt(),
                         () -> sendRules().refusalToEndUnpaid());
             case SEND_AGAIN ->
                 firstRefusal(
@@ -175,7 +175,7 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
                                         this::refusalIfPossiblyNotOwed));
             case BOTH_OWED -> refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund()));
             case DISMISS_OUTFLOW -> refusalToDismissOutflow(facts.outflow(details.outflow()));
-            case ACCEPT_DIFFERENCE -> refusalToAcceptCase(facts.storedCase(details.caseId()));
+            case ACCEPT_DIFFERENCE -> refusalToAcceptCase(facts.findCase(details.caseId()));
             case SEND, LOOK_UP_AGAIN, CONFIRM_OUTFLOW, CLOSE_DISPUTE, RECORD_TRANSFER -> null;
         };
     }
@@ -282,7 +282,7 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
         // reason, which then no longer shows that refusal.
         return Stream.concat(
                         Stream.ofNullable(facts.refundRow().getReviewReason()),
-                        Stream.ofNullable(facts.history().lastRefusalReason()).map(ReviewReason::word))
+                        Stream.ofNullable(facts.history().reviewReasonOfLastRefusal()).map(ReviewReason::word))
                 .filter(POSSIBLY_NOT_OWED_REASONS::contains)
                 .findFirst()
                 .map(reason -> new Refused(
@@ -297,14 +297,14 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
      * Refuses {@code confirm_nothing_moved} for a refund closed as paid another way, while another refund may pay for the same thing.
      * Told that this refund is unpaid, the caller would request the money again.
      */
-    private @Nullable Refused refusalIfReplacedByLaterRefund() {
+    private @Nullable Refused refusalIfLaterRefundMayReplaceIt() {
         return facts.refund().paidAnotherWay()
                 ? refusalIfPossibleDuplicates(List.of(), facts.suspects().possibleDuplicates())
                 : null;
     }
 
     /** Refuses {@code already_paid} if the named outflow may have bounced or, while none is named, if every candidate outflow may have. */
-    private @Nullable Refused refusalIfMayHaveComeBack(@Nullable Outflow named) {
+    private @Nullable Refused refusalIfMayHaveBounced(@Nullable Outflow named) {
         List<Outflow> suspects = named == null ? facts.suspects().outflowsThatMayHavePaid() : List.of(named);
         return suspects.stream().allMatch(Outflow::mayHaveComeBack)
                 ? new Refused(
@@ -425,7 +425,7 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
 
     private boolean hasPossibleDuplicates() {
         return !facts.suspects().outflowsThatMayHavePaid().isEmpty()
-                || !facts.suspects().dismissedOutflows().isEmpty()
+                || !facts.suspects().dismissedOutflowsShownAsPaid().isEmpty()
                 || !facts.suspects().possibleDuplicates().isEmpty();
     }
 

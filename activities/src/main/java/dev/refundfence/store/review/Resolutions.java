@@ -172,7 +172,7 @@ public final class Resolutions {
         if (!permissions.hasRole(approver, OperatorPermissions.Role.APPROVER)) {
             return new Refused(Obstacle.ROLE_MISSING, "approving needs the role approver");
         }
-        return decideOnProposal(
+        return withLockedProposal(
                 id, (sql, gap) -> WebhookGaps.approve(sql, gap, effect, approver, permissions), (locked, stored) -> {
                     ReviewResolutionsRecord row = stored.row();
                     DecisionFacts facts = locked.facts();
@@ -235,7 +235,7 @@ public final class Resolutions {
         if (!permissions.mayReject(operator)) {
             return new Refused(Obstacle.ROLE_MISSING, "rejecting needs the role reviewer or approver");
         }
-        return decideOnProposal(id, (sql, gap) -> WebhookGaps.reject(sql, gap, reason, operator), (locked, stored) -> {
+        return withLockedProposal(id, (sql, gap) -> WebhookGaps.reject(sql, gap, reason, operator), (locked, stored) -> {
             ReviewResolutionsRecord row = stored.row();
             if (row.getStatus().equals(APPLIED)) {
                 return rollBackWith(new Refused(Obstacle.REVIEW_CHANGED, "look again: proposal " + id + " is applied"));
@@ -266,7 +266,7 @@ public final class Resolutions {
         return TransactionResult.commit(FACTS_CHANGED);
     }
 
-    private ResolutionAnswer decideOnProposal(
+    private ResolutionAnswer withLockedProposal(
             long id,
             BiFunction<DSLContext, ProposedResolution, ResolutionAnswer> webhookGapAction,
             BiFunction<LockedSubject, ProposedResolution, TransactionResult<DecisionStep>> action) {
@@ -319,7 +319,7 @@ public final class Resolutions {
         if (refused != null) {
             return refused;
         }
-        PaymentQuery query = reads.query(resolution, isApproval);
+        PaymentQuery query = reads.requiredQuery(resolution, isApproval);
         // A bulk decision fetches no payments: hundreds of calls at once could make the provider lock us out.
         if (query != null && mode == DecisionMode.BULK) {
             return new Refused(Obstacle.NOT_IN_BULK, "its payment must be read first: decide it by itself");

@@ -171,21 +171,21 @@ public final class Reviews {
                 .from(chosen.straightJoin(REVIEW_RESOLUTIONS.forceIndex("PRIMARY"))
                         .on(REVIEW_RESOLUTIONS.ID.eq(chosen.field(REVIEW_RESOLUTIONS.ID)))
                         .straightJoin(PAYMENTS)
-                        .on(joinsPayment(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
+                        .on(matchesPaymentKey(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
                         .leftJoin(REFUND_JOBS)
                         .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID)))
                 .where(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING), inReview.not(), visible)
                 .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT))
                 .and(Orphans.notExists(
                         CASES,
-                        joinsPayment(CASES.CALLER, CASES.PAYMENT_ID),
+                        matchesPaymentKey(CASES.CALLER, CASES.PAYMENT_ID),
                         CASES.ACCEPTED.isFalse(),
                         CASES.JOB_ID.isNotDistinctFrom(REVIEW_RESOLUTIONS.JOB_ID)));
         for (CaseReason reason : CaseReason.values()) {
             all = all.unionAll(selectOpenReview(CASES.REASON, CASES.AMOUNT_MINOR, CASES.OPENED_AT, waitingProposalId())
                     .from(CASES.forceIndex(casesIndex)
                             .straightJoin(PAYMENTS)
-                            .on(joinsPayment(CASES.CALLER, CASES.PAYMENT_ID))
+                            .on(matchesPaymentKey(CASES.CALLER, CASES.PAYMENT_ID))
                             .leftJoin(REFUND_JOBS)
                             .on(REFUND_JOBS.ID.eq(CASES.JOB_ID)))
                     .where(
@@ -207,7 +207,7 @@ public final class Reviews {
         return all.unionAll(selectOpenReview(reason, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.WAITING_SINCE, proposal)
                         .from(WaitingRefunds.joinRefunds(refunds)
                                 .straightJoin(PAYMENTS)
-                                .on(joinsPayment(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)))
+                                .on(matchesPaymentKey(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)))
                         .where(inReview.or(REFUND_JOBS.WAITS_FOR.in(otherWaits)), visible))
                 .asTable("reviews");
     }
@@ -243,7 +243,7 @@ public final class Reviews {
                         REFUND_JOBS.OPERATION_KEY)
                 .from(REVIEW_RESOLUTIONS)
                 .join(PAYMENTS)
-                .on(joinsPayment(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
+                .on(matchesPaymentKey(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
                 .leftJoin(REFUND_JOBS)
                 .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
                 .where(REVIEW_RESOLUTIONS.ID.in(ids), VisibleCallers.condition(PAYMENTS.CALLER))
@@ -273,7 +273,7 @@ public final class Reviews {
         return transactions.write(sql -> Orphans.dismiss(sql, ids, operator, reason));
     }
 
-    private static Condition joinsPayment(Field<String> caller, Field<String> paymentId) {
+    private static Condition matchesPaymentKey(Field<String> caller, Field<String> paymentId) {
         return PAYMENTS.CALLER.eq(caller).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
     }
 
@@ -300,7 +300,7 @@ public final class Reviews {
     private static Field<Long> waitingProposalId() {
         return DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
                 .from(REVIEW_RESOLUTIONS)
-                .where(joinsPayment(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
+                .where(matchesPaymentKey(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
                 .and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING))
                 .and(REVIEW_RESOLUTIONS.JOB_ID.isNotDistinctFrom(REFUND_JOBS.ID))
                 .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT)));

@@ -22,7 +22,7 @@ final class SendProposal {
      * The text that the approver must quote, such as {@code send 15.00 EUR}. It also names the payment's other refunds, which may pay for
      * the same thing: after a dashboard refund of 5.00, it is {@code send 15.00 EUR beside 5.00 EUR given back elsewhere}.
      */
-    static String effect(RefundJobsRecord refund, OtherMoney other) {
+    static String effectText(RefundJobsRecord refund, OtherMoney other) {
         String effect = "send " + Jobs.amount(refund);
         if (other.outsideMinor() > 0) {
             effect += " beside " + new Money(other.outsideMinor(), refund.getCurrency()) + " given back elsewhere";

@@ -85,7 +85,7 @@ public final class WebhookGaps {
                 .orderBy(PAYMENTS.PROVIDER)
                 .fetch(PAYMENTS.PROVIDER)
                 .stream()
-                .filter(provider -> sql.fetchValue(LostCommits.hasWebhookGap(DSL.val(provider))))
+                .filter(provider -> sql.fetchValue(LostCommits.hasUnacceptedWebhookLoss(DSL.val(provider))))
                 .map(provider -> readGap(sql, provider, loss))
                 .toList();
     }
@@ -120,10 +120,10 @@ public final class WebhookGaps {
             return new Refused(Obstacle.ROLE_MISSING, "deciding needs the role reviewer");
         }
         return transactions.write(sql -> {
-            if (find(sql, provider) != null) {
+            if (findOpenGap(sql, provider) != null) {
                 lockGap(sql, provider);
             }
-            Gap gap = find(sql, provider);
+            Gap gap = findOpenGap(sql, provider);
             if (gap == null || gap.version() != version) {
                 return GAP_CHANGED;
             }
@@ -147,7 +147,7 @@ public final class WebhookGaps {
         });
     }
 
-    private static @Nullable Gap find(DSLContext sql, String provider) {
+    private static @Nullable Gap findOpenGap(DSLContext sql, String provider) {
         return listOpen(sql).stream()
                 .filter(gap -> gap.provider().equals(provider))
                 .findAny()
@@ -171,7 +171,7 @@ public final class WebhookGaps {
         if (row.getStatus().equals(Resolutions.APPLIED)) {
             return new ResolutionAnswer.Applied(row.getId(), true);
         }
-        Gap gap = find(sql, row.getProvider());
+        Gap gap = findOpenGap(sql, row.getProvider());
         if (gap == null
                 || gap.proposal() == null
                 || gap.proposal().id() != row.getId()

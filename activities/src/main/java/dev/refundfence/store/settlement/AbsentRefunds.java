@@ -28,7 +28,7 @@ import org.jooq.impl.DSL;
 record AbsentRefunds(Transactions transactions, Content account) {
 
     // How many booked refunds one query checks, so that it ends long before the socket's time-out.
-    private static final int BOOKINGS_PER_QUERY = 10_000;
+    private static final int PAID_REFUNDS_PER_QUERY = 10_000;
 
     /**
      * @param isReturn true if the files lack the refund's return; false if they lack the refund itself
@@ -45,7 +45,7 @@ record AbsentRefunds(Transactions transactions, Content account) {
                     .from(OUTFLOWS)
                     .where(OUTFLOWS.BOOKED_AT.between(from, until))
                     .orderBy(OUTFLOWS.BOOKED_AT)
-                    .offset(BOOKINGS_PER_QUERY)
+                    .offset(PAID_REFUNDS_PER_QUERY)
                     .limit(1)
                     .fetchOptional(OUTFLOWS.BOOKED_AT)
                     .orElse(until));
@@ -82,7 +82,7 @@ record AbsentRefunds(Transactions transactions, Content account) {
                 : Stream.of(Status.SUCCEEDED, Status.FAILED, Status.RETURNED);
         return sql.select(
                         OUTFLOWS.REFERENCE,
-                        RecordMatcher.selectInBooks(OUTFLOWS.AMOUNT_MINOR, OUTFLOWS.CURRENCY),
+                        RecordMatcher.refundSummaryField(OUTFLOWS.AMOUNT_MINOR, OUTFLOWS.CURRENCY),
                         bookedAt)
                 .from(bookings)
                 .where(which, bookedAt.isNotNull(), OUTFLOWS.KIND.eq(Outflow.Kind.REFUND.word()))

@@ -51,28 +51,28 @@ record ComparedDispute(
         if (outflow.isConfirmed() && matchesNetChargeback(inBooks.amount())) {
             return null;
         }
-        if (!isChargedBack()) {
+        if (!doFilesShowNetChargeback()) {
             return outflow.lowersBalance() || isChargedBackAgain() ? DifferenceKind.CHARGEBACK : null;
         }
         if (outflow.isConfirmed()) {
             boolean isTakenTwice =
-                    countDistinctBookings(Status.CHARGEBACK) - countDistinctBookings(Status.CHARGEBACK_REVERSED) > 1;
+                    countDistinctBookingIds(Status.CHARGEBACK) - countDistinctBookingIds(Status.CHARGEBACK_REVERSED) > 1;
             return isTakenTwice || linesInFile.stream().anyMatch(line -> line.differsFrom(inBooks.amount()))
                     ? DifferenceKind.OTHER_AMOUNT
                     : null;
         }
-        return isSettledAsReversed() ? null : DifferenceKind.CHARGEBACK;
+        return isConfirmedThatMerchantKeepsMoney() ? null : DifferenceKind.CHARGEBACK;
     }
 
     /**
      * The lines to record as evidence, which we then check with the provider. Chargebacks come first, so that a chargeback lowers
      * the payment's balance even if the same file reverses it. Lines of unregistered payments are included: they may be registered later.
      */
-    List<SettlementLine> linesToStore() {
+    List<SettlementLine> linesToStoreAsEvidence() {
         if (repeatsConfirmedChargeback()) {
             return List.of();
         }
-        boolean isDismissed = isSettledAsReversed()
+        boolean isDismissed = isConfirmedThatMerchantKeepsMoney()
                 && outflow != null
                 && outflow.status().overruled()
                 && !(hasConflictingChargebacks() && hasChargebackUniqueToFile());
@@ -80,13 +80,13 @@ record ComparedDispute(
             // Keep only the reversal. Operators may have dismissed this chargeback as a duplicate of a lost dispute
             // that the caller reported. Storing the reversal makes operators check whether that money came back too.
             return linesInFile.stream()
-                    .filter(line -> !isChargedBack() && line.status() != Status.CHARGEBACK)
+                    .filter(line -> !doFilesShowNetChargeback() && line.status() != Status.CHARGEBACK)
                     .toList();
         }
         // Drop a reversal if all files together still show a chargeback and the provider never confirmed this dispute.
         boolean isKnownToProvider = outflow != null && outflow.status().proven() != null;
         return linesInFile.stream()
-                .filter(line -> isKnownToProvider || line.status() == Status.CHARGEBACK || !isChargedBack())
+                .filter(line -> isKnownToProvider || line.status() == Status.CHARGEBACK || !doFilesShowNetChargeback())
                 .sorted(Comparator.comparing(SettlementLine::status))
                 .toList();
     }
@@ -96,7 +96,7 @@ record ComparedDispute(
         return outflow != null
                 && outflow.isConfirmed()
                 && outflow.status().proven() == ReportedRefund.Status.SUCCEEDED
-                && countDistinctBookings(Status.CHARGEBACK) == 1
+                && countDistinctBookingIds(Status.CHARGEBACK) == 1
                 && linesInAllFiles.stream()
                         .allMatch(line -> line.status() == Status.CHARGEBACK
                                 && line.amount().equals(outflow.amount())
@@ -107,13 +107,13 @@ record ComparedDispute(
      * Whether all files together show that the customer has the money. The newest line decides, because a file may be missing; without
      * usable dates, the numbers of chargebacks and reversals do.
      */
-    private boolean isChargedBack() {
+    private boolean doFilesShowNetChargeback() {
         Instant chargedBackAt = newestDate(Status.CHARGEBACK);
         Instant back = newestDate(Status.CHARGEBACK_REVERSED);
         if (chargedBackAt != null && back != null && !chargedBackAt.equals(back)) {
             return chargedBackAt.isAfter(back);
         }
-        return countDistinctBookings(Status.CHARGEBACK) > countDistinctBookings(Status.CHARGEBACK_REVERSED);
+        return countDistinctBookingIds(Status.CHARGEBACK) > countDistinctBookingIds(Status.CHARGEBACK_REVERSED);
     }
 
     /** Whether the files differ about the payment or the amount of a chargeback, and the provider has not said which is right. */
@@ -124,7 +124,7 @@ record ComparedDispute(
                 .count();
         return (payments > 1
                         || chargebackVariants(linesInAllFiles).distinct().count()
-                                > countDistinctBookings(Status.CHARGEBACK))
+                                > countDistinctBookingIds(Status.CHARGEBACK))
                 && (outflow == null || outflow.status().proven() == null);
     }
 
@@ -144,14 +144,14 @@ record ComparedDispute(
 
     /** Whether the files show a second chargeback, and the customer still has its money or a part of it. */
     private boolean isChargedBackAgain() {
-        return countDistinctBookings(Status.CHARGEBACK) > 1
-                && (isChargedBack() || sumMinor(Status.CHARGEBACK) > sumMinor(Status.CHARGEBACK_REVERSED));
+        return countDistinctBookingIds(Status.CHARGEBACK) > 1
+                && (doFilesShowNetChargeback() || sumMinor(Status.CHARGEBACK) > sumMinor(Status.CHARGEBACK_REVERSED));
     }
 
     /** Whether our amount equals the files' chargebacks minus reversals, such as 30.00 for 50.00 charged back and 20.00 reversed. */
     private boolean matchesNetChargeback(Money booked) {
         long back = sumMinor(Status.CHARGEBACK_REVERSED);
-        long unreversed = countDistinctBookings(Status.CHARGEBACK) - countDistinctBookings(Status.CHARGEBACK_REVERSED);
+        long unreversed = countDistinctBookingIds(Status.CHARGEBACK) - countDistinctBookingIds(Status.CHARGEBACK_REVERSED);
         return (unreversed == 0 || (unreversed == 1 && back > 0))
                 && sumMinor(Status.CHARGEBACK) - back == booked.minor()
                 && linesInAllFiles.stream()
@@ -174,7 +174,7 @@ record ComparedDispute(
                 .sum();
     }
 
-    private long countDistinctBookings(Status status) {
+    private long countDistinctBookingIds(Status status) {
         return allLinesWith(status).map(SettlementLine::bookingId).distinct().count();
     }
 
@@ -183,7 +183,7 @@ record ComparedDispute(
     }
 
     /** Whether the provider or two operators have said that the merchant keeps the money, and no second chargeback in a file denies it. */
-    private boolean isSettledAsReversed() {
+    private boolean isConfirmedThatMerchantKeepsMoney() {
         return outflow != null
                 && !outflow.lowersBalance()
                 && !isChargedBackAgain()

@@ -24,16 +24,16 @@ record ComparedRefund(
     /** Null if the files agree with our records. */
     @Nullable
     DifferenceKind difference() {
-        if (hasSeveralBookings(Status.SUCCEEDED) || hasSeveralBookings(Status.RETURNED)) {
+        if (hasSeveralBookingIds(Status.SUCCEEDED) || hasSeveralBookingIds(Status.RETURNED)) {
             return DifferenceKind.TWICE;
         }
         if (recorded == null) {
             // A line says that the refund came back, but neither a file nor our records show it paid. Report it as unknown to us.
             boolean isOnlyReturn = hasLineWithStatus(linesInAllFiles, Status.RETURNED)
                     && !hasLineWithStatus(linesInAllFiles, Status.SUCCEEDED);
-            return isOnlyReturn ? DifferenceKind.NOT_IN_BOOKS : differenceWithoutBooking();
+            return isOnlyReturn ? DifferenceKind.NOT_IN_BOOKS : differenceIfNotRecordedPaid();
         }
-        if (recorded.bookedAt() != null && !isBookedUnderFilesRefundId()) {
+        if (recorded.bookedAt() != null && !isRecordedPaidUnderSameId()) {
             // We booked this refund under another provider id. The line's id may be an earlier attempt that came back.
             if (unreversedOutflow == null
                     && hasLineWithStatus(linesInAllFiles, Status.SUCCEEDED)
@@ -46,7 +46,7 @@ record ComparedRefund(
             case "succeeded" ->
                 showsFailureOrReturn(linesInAllFiles) ? DifferenceKind.CAME_BACK : amountDifferenceOr(null);
             case "returned" -> amountDifferenceOr(showsFailureOrReturn(linesInFile) ? DifferenceKind.CAME_BACK : null);
-            case "failed", "cancelled" -> differenceWithoutBooking();
+            case "failed", "cancelled" -> differenceIfNotRecordedPaid();
             default -> DifferenceKind.NOT_BOOKED_YET;
         };
     }
@@ -57,7 +57,7 @@ record ComparedRefund(
         return difference == DifferenceKind.CAME_BACK ? unreversedOutflow != null : difference != null;
     }
 
-    boolean isBookedUnderFilesRefundId() {
+    boolean isRecordedPaidUnderSameId() {
         return recorded != null
                 && recorded.bookedAt() != null
                 && linesInFile.getFirst().providerRefundId().equals(recorded.providerRefundId());
@@ -67,7 +67,7 @@ record ComparedRefund(
      * The lines to record as evidence about the refund, "succeeded" first. A paid line that our records lack is included even if another
      * line reverses it: an operator can edit a file before uploading it, so only the provider itself may show that the money came back.
      */
-    List<SettlementLine> linesToStore() {
+    List<SettlementLine> linesToStoreAsEvidence() {
         DifferenceKind difference = difference();
         if (difference == null) {
             // Store even an agreeing line if the provider has not confirmed this refund id: operators may have booked
@@ -83,7 +83,7 @@ record ComparedRefund(
                     .filter(line -> (isUnproven || lacksReturn) && line.status() == Status.SUCCEEDED)
                     .toList();
         }
-        if (difference == DifferenceKind.CAME_BACK && isBookedUnderFilesRefundId()) {
+        if (difference == DifferenceKind.CAME_BACK && isRecordedPaidUnderSameId()) {
             return linesInFile.stream()
                     .filter(line -> needsAttention() && line.status() != Status.SUCCEEDED)
                     .toList();
@@ -95,11 +95,11 @@ record ComparedRefund(
 
     /** The line to show operators for this refund: the first whose amount differs from the expected one, or else the very first. */
     SettlementLine lineToShow() {
-        return linesInFile.stream().filter(this::hasOtherAmount).findFirst().orElse(linesInFile.getFirst());
+        return linesInFile.stream().filter(this::hasMismatchedAmount).findFirst().orElse(linesInFile.getFirst());
     }
 
     /** Whether the files have this status under several of the provider's booking ids. Overlapping files harmlessly repeat the same id. */
-    private boolean hasSeveralBookings(Status status) {
+    private boolean hasSeveralBookingIds(Status status) {
         return hasLineWithStatus(linesInFile, status)
                 && linesInAllFiles.stream()
                                 .filter(line -> line.status() == status
@@ -111,7 +111,7 @@ record ComparedRefund(
     }
 
     /** The difference for a refund that we have not booked. If one line says "succeeded", another that says "failed" does not cancel it. */
-    private @Nullable DifferenceKind differenceWithoutBooking() {
+    private @Nullable DifferenceKind differenceIfNotRecordedPaid() {
         if (areAllLinesFailed()) {
             return null;
         }
@@ -125,11 +125,11 @@ record ComparedRefund(
     }
 
     private @Nullable DifferenceKind amountDifferenceOr(@Nullable DifferenceKind otherwise) {
-        return linesInFile.stream().anyMatch(this::hasOtherAmount) ? DifferenceKind.OTHER_AMOUNT : otherwise;
+        return linesInFile.stream().anyMatch(this::hasMismatchedAmount) ? DifferenceKind.OTHER_AMOUNT : otherwise;
     }
 
     /** Whether the line's amount differs from our records, or, if they lack the refund, from another line in the same currency. */
-    private boolean hasOtherAmount(SettlementLine line) {
+    private boolean hasMismatchedAmount(SettlementLine line) {
         if (recorded != null) {
             return line.differsFrom(recorded.inBooks().amount());
         }

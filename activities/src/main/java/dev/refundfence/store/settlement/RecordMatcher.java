@@ -46,7 +46,7 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
             @Nullable Instant bookedAt) {}
 
     /** Selects a row of {@code refund_jobs} for display, with the given paid amount or, where that is null, the requested amount. */
-    static SelectField<InBooks> selectInBooks(Field<Long> bookedMinor, Field<String> bookedCurrency) {
+    static SelectField<InBooks> refundSummaryField(Field<Long> bookedMinor, Field<String> bookedCurrency) {
         return DSL.row(
                         REFUND_JOBS.CALLER,
                         REFUND_JOBS.OPERATION_KEY,
@@ -142,7 +142,7 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
     private Map<String, Refund> findRefundsBy(Field<String> column, Table<?> jobs, Collection<String> values) {
         return sql.select(
                         column.as("found_by"),
-                        selectInBooks(REFUND_JOBS.MOVED_MINOR, REFUND_JOBS.MOVED_CURRENCY),
+                        refundSummaryField(REFUND_JOBS.MOVED_MINOR, REFUND_JOBS.MOVED_CURRENCY),
                         REFUND_JOBS.PROVIDER_REFUND_ID,
                         DSL.when(REFUND_JOBS.MOVED_MINOR.isNotNull(), REFUND_JOBS.CLOSED_AT))
                 .from(jobs)

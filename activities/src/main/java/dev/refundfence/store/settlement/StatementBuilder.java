@@ -44,30 +44,30 @@ final class StatementBuilder {
     private long bookedAfterLastRow;
     private @Nullable Instant earliestRecordedPaidAt;
 
-    void add(Column column, Money amount) {
+    void addToColumn(Column column, Money amount) {
         sumsByCurrency
                 .computeIfAbsent(amount.currency(), first -> new EnumMap<>(Column.class))
                 .merge(column, new Sum(1, amount.minor()), Sum::plus);
     }
 
-    void add(ComparedRefund refund) {
+    void addToTotals(ComparedRefund refund) {
         for (SettlementLine line : refund.linesInFile()) {
             if (line.status() != Status.FAILED) {
-                add(
+                addToColumn(
                         line.status() == Status.SUCCEEDED ? Column.REFUNDED_IN_FILE : Column.CAME_BACK_IN_FILE,
                         line.amount());
             }
         }
         RecordMatcher.Refund books = refund.recorded();
-        if (books == null || books.bookedAt() == null || !refund.isBookedUnderFilesRefundId()) {
+        if (books == null || books.bookedAt() == null || !refund.isRecordedPaidUnderSameId()) {
             return;
         }
         if (ComparedRefund.hasLineWithStatus(refund.linesInFile(), Status.SUCCEEDED)) {
-            add(Column.REFUNDED_IN_BOOKS, books.inBooks().amount());
+            addToColumn(Column.REFUNDED_IN_BOOKS, books.inBooks().amount());
         }
         if (ComparedRefund.hasLineWithStatus(refund.linesInFile(), Status.RETURNED)
                 && books.inBooks().state().equals("returned")) {
-            add(Column.CAME_BACK_IN_BOOKS, books.inBooks().amount());
+            addToColumn(Column.CAME_BACK_IN_BOOKS, books.inBooks().amount());
         }
         if (!refund.linesInFile().getFirst().isComparableTo(books.inBooks().amount())) {
             amountsNotCompared++;
@@ -77,7 +77,7 @@ final class StatementBuilder {
         }
     }
 
-    void add(Difference difference) {
+    void addDifference(Difference difference) {
         DifferenceTally kind = talliesByKind.computeIfAbsent(
                 LowerCaseEnum.parse(DifferenceKind.class, difference.name()), first -> new DifferenceTally());
         kind.count++;
@@ -88,7 +88,7 @@ final class StatementBuilder {
         }
     }
 
-    void countBookedAfterLastRow(int refunds) {
+    void countPaidAfterFilePeriod(int refunds) {
         bookedAfterLastRow += refunds;
     }
 

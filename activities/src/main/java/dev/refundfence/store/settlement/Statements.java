@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class Statements {
 
     // How far before a file's period we look for refunds that no file has. Providers may settle only monthly.
-    private static final Duration CARRY_OVER_PERIOD = Duration.ofDays(35);
+    private static final Duration ABSENT_REFUNDS_LOOK_BACK = Duration.ofDays(35);
 
     private static final int DIGEST_LENGTH = 32;
 
@@ -63,7 +63,7 @@ public final class Statements {
                 if (allLinesAreBefore(refund.linesInFile(), since)) {
                     builder.countSkippedAsTooOld();
                 } else {
-                    builder.add(refund);
+                    builder.addToTotals(refund);
                     toDifference(refund).forEach(found::add);
                 }
             }
@@ -71,10 +71,10 @@ public final class Statements {
                     .filter(dispute -> !allLinesAreBefore(dispute.linesInFile(), since))
                     .flatMap(Statements::toDifference)
                     .forEach(found::add);
-            withExplanations(file.content(), found).forEach(builder::add);
+            withExplanations(file.content(), found).forEach(builder::addDifference);
         });
         Instant periodStart = since == null ? periodFrom(file, builder.earliestRecordedPaidAt()) : since;
-        Instant from = since == null ? carryOverStart(file, periodStart) : since;
+        Instant from = since == null ? startOfSearchForAbsentRefunds(file, periodStart) : since;
         Consumer<List<Absent>> add = found -> {
             found.forEach(refund -> addToTotals(builder, refund, periodStart));
             withExplanations(
@@ -82,7 +82,7 @@ public final class Statements {
                             found.stream()
                                     .map(refund -> toDifference(refund, now.minus(delay)))
                                     .toList())
-                    .forEach(builder::add);
+                    .forEach(builder::addDifference);
         };
         AbsentRefunds absent = absentRefunds(file);
         Instant until = periodUntil(file, now);
@@ -92,7 +92,7 @@ public final class Statements {
             absent.forEachChunk(
                     until.plus(1, ChronoUnit.MICROS),
                     until.plus(delay),
-                    later -> builder.countBookedAfterLastRow(later.size()));
+                    later -> builder.countPaidAfterFilePeriod(later.size()));
         }
         return builder.build(file, now, from, until);
     }
@@ -106,13 +106,13 @@ public final class Statements {
 
     private static void addToTotals(StatementBuilder builder, Absent refund, Instant periodFrom) {
         if (!refund.bookedAt().isBefore(periodFrom)) {
-            builder.add(
+            builder.addToColumn(
                     refund.isReturn()
                             ? StatementBuilder.Column.CAME_BACK_IN_BOOKS
                             : StatementBuilder.Column.REFUNDED_IN_BOOKS,
                     refund.inBooks().amount());
         } else if (!refund.isReturn()) {
-            builder.add(StatementBuilder.Column.CARRIED_OVER, refund.inBooks().amount());
+            builder.addToColumn(StatementBuilder.Column.CARRIED_OVER, refund.inBooks().amount());
         }
     }
 
@@ -202,7 +202,7 @@ public final class Statements {
     }
 
     /** From when to look for our refunds that no file lists. Never before the account's first file, as no file covers that time. */
-    private Instant carryOverStart(SettlementFile file, Instant periodStart) {
+    private Instant startOfSearchForAbsentRefunds(SettlementFile file, Instant periodStart) {
         Instant firstFile = transactions.read(
                 sql -> sql.select(DSL.min(DSL.coalesce(SETTLEMENT_FILES.PERIOD_FROM, SETTLEMENT_FILES.UPLOADED_AT)))
                         .from(SETTLEMENT_FILES)
@@ -210,7 +210,7 @@ public final class Statements {
                         .fetchSingle()
                         .value1());
         return Collections.max(
-                List.of(periodStart.minus(CARRY_OVER_PERIOD), Collections.min(List.of(periodStart, firstFile))));
+                List.of(periodStart.minus(ABSENT_REFUNDS_LOOK_BACK), Collections.min(List.of(periodStart, firstFile))));
     }
 
     private static Stream<Difference> toDifference(ComparedRefund refund) {

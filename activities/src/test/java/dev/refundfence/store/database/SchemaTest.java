@@ -154,14 +154,14 @@ class SchemaTest {
 
     @Test
     void owner_of_a_schema_is_distinguished_from_the_restricted_user_also_before_there_are_tables() {
-        assertThat(new DatabaseChecks(store.transactions, store.login()).isRestrictedUser())
+        assertThat(new DatabaseChecks(store.transactions, store.login()).isUserDeniedDeletingReplies())
                 .isTrue();
         assertThat(new DatabaseChecks(store.transactions, store.login()).hasExtraGrants())
                 .isFalse();
         for (SchemaAccess access : List.of(store.access, store.server.freshSchema())) {
             DatabaseLogin owner = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
             try (var pool = Databases.pool(owner, "owner", 1)) {
-                assertThat(new DatabaseChecks(new Transactions(pool), owner).isRestrictedUser())
+                assertThat(new DatabaseChecks(new Transactions(pool), owner).isUserDeniedDeletingReplies())
                         .isFalse();
             }
         }

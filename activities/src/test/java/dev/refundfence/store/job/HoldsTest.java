@@ -67,7 +67,7 @@ class HoldsTest {
         store.claim(job);
 
         assertThat(store.rows.job(job).getDueAt()).isNull();
-        assertThat(holds.liftAfterFailover(10)).isEmpty();
+        assertThat(holds.reevaluateAfterFailover(10)).isEmpty();
         assertThat(new BacklogCounts(store.transactions).read().oldestAgeSeconds())
                 .containsEntry("ledger", 0L);
     }
@@ -147,7 +147,7 @@ class HoldsTest {
         Fence other = store.claimed(store.accepted(payment));
         store.toReview(other);
         store.decide(store.proposal(
-                other.jobId(), Resolution.CONFIRM_SUCCEEDED, Proposal.Details.booking("pr-more", 9_000L)));
+                other.jobId(), Resolution.CONFIRM_SUCCEEDED, Proposal.Details.forConfirmSucceeded("pr-more", 9_000L)));
 
         Fence fence = store.claimed(job);
         assertThat(store.begin(fence, NextAction.SEND)).extracting("reason").isEqualTo(StopReason.EXCEEDS_REFUNDABLE);

@@ -403,7 +403,7 @@ class LostCommitsTest {
         assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.HELD);
         failOver();
 
-        assertThat(new Holds(store.transactions).liftAfterFailover(10)).containsExactly(job);
+        assertThat(new Holds(store.transactions).reevaluateAfterFailover(10)).containsExactly(job);
 
         assertThat(tryToSend(job)).satisfies(LOOK_UP_FIRST);
     }

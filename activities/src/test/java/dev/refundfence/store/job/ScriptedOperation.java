@@ -107,7 +107,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
     }
 
     private String reading(LockedRefund locked, boolean books) {
-        ProviderOutcome last = locked.history().lastOutcome();
+        ProviderOutcome last = locked.history().outcomeOfNewestClaim();
         String word =
                 isAnew(last) ? CallOutcome.SUCCEEDED_ANEW.name() : last.word().toUpperCase(Locale.ROOT);
         return " on " + word + (books ? ", to be booked" : "");
@@ -137,7 +137,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
     private String resolve(Operation.Resolve resolving) {
         Resolution resolution = resolving.resolution();
         Proposal.Details details = resolution == Resolution.CONFIRM_SUCCEEDED
-                ? Proposal.Details.booking(refundId(resolving.anew()), null)
+                ? Proposal.Details.forConfirmSucceeded(refundId(resolving.anew()), null)
                 : Proposal.Details.NONE;
         // Unique text: identical text would be the same proposal, which the model does not represent.
         Proposal.Justification grounds =

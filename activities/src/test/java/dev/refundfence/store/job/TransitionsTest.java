@@ -161,7 +161,7 @@ class TransitionsTest {
         if (from == RefundState.SUCCEEDED) {
             store.returned(job);
         }
-        return decided(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(id, null));
+        return decided(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(id, null));
     }
 
     /** A refund in review, or a closed one whose caller heard of a payment that does not count for it. */

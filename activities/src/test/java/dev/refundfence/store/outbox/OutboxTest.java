@@ -143,9 +143,9 @@ class OutboxTest {
         assertThat(desk.dead(null, 10))
                 .singleElement()
                 .satisfies(dead -> assertThat(dead.lastError()).isEqualTo("HTTP 500"));
-        assertThat(desk.redrive(List.of(accepted.id(), succeeded.id()), "ann", "it is back"))
+        assertThat(desk.retryDeadEvents(List.of(accepted.id(), succeeded.id()), "ann", "it is back"))
                 .isEqualTo(1);
-        assertThat(desk.redrive(List.of(accepted.id()), "ann", "it is back")).isZero();
+        assertThat(desk.retryDeadEvents(List.of(accepted.id()), "ann", "it is back")).isZero();
         everythingIsDue();
         OutgoingEvent again = taken();
         assertThat(again.id()).isEqualTo(accepted.id());

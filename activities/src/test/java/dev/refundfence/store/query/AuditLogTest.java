@@ -69,7 +69,7 @@ class AuditLogTest {
 
     private static void resolve(long job) {
         ReviewFixture desk = new ReviewFixture(store);
-        Proposal booking = store.proposal(job, CONFIRM_SUCCEEDED, Details.booking("pr-x", 1_400L));
+        Proposal booking = store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-x", 1_400L));
         long id = desk.waiting(booking);
         // A repetition and a refusal leave no entry.
         desk.propose(booking);
@@ -122,9 +122,9 @@ class AuditLogTest {
         for (String operator : List.of("ann", "cy")) {
             store.rows.execute("UPDATE outbox_events SET event_id = 'e1', next_try_at = NULL, dead_at = UTC_TIMESTAMP()"
                     + " WHERE type = 'refund.succeeded' AND job_id = " + jobId);
-            events.redrive(List.of("e1"), operator, "it is back");
+            events.retryDeadEvents(List.of("e1"), operator, "it is back");
         }
-        events.redrive(List.of("e1"), "bob", "it is not dead");
+        events.retryDeadEvents(List.of("e1"), "bob", "it is not dead");
         store.rows.execute("DELETE FROM outbox_events");
     }
 

@@ -135,10 +135,10 @@ class RefundSearchTest {
     void neither_newer_nor_failed_refunds_of_a_payment_hide_one_of_the_same_amount() {
         RefundQueries queries = new RefundQueries(store.transactions);
 
-        assertThat(queries.paidOrOpen(new Caller("shop"), "pay-3", 200_003L, 1))
+        assertThat(queries.refundsPaidOrStillPayable(new Caller("shop"), "pay-3", 200_003L, 1))
                 .extracting(RefundDetails.Refund::operationKey)
                 .containsExactly("r-3");
-        assertThat(queries.paidOrOpen(new Caller("shop"), "pay-10", 1_500, 1)).isEmpty();
+        assertThat(queries.refundsPaidOrStillPayable(new Caller("shop"), "pay-10", 1_500, 1)).isEmpty();
     }
 
     static Stream<Arguments> filters() {

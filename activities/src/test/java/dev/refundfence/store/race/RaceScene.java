@@ -91,7 +91,7 @@ record RaceScene(
                 new Subject.OfRefund(key()),
                 version,
                 Resolution.CONFIRM_SUCCEEDED,
-                Proposal.Details.booking("pr-" + job(), null),
+                Proposal.Details.forConfirmSucceeded("pr-" + job(), null),
                 new Proposal.Justification("the dashboard", "seen there"),
                 "cleo");
         return store.resolutions.propose(opposite, Resolutions.DecisionMode.SINGLE);

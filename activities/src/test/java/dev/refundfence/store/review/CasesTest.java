@@ -79,7 +79,7 @@ class CasesTest {
     @Test
     void booking_under_an_unproven_id_is_a_case_once_the_provider_names_another() {
         long job = desk.inReview();
-        desk.apply(store.proposal(job, CONFIRM_SUCCEEDED, Details.booking("mistyped", null)));
+        desk.apply(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("mistyped", null)));
         assertThat(desk.reasons()).isEmpty();
 
         store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), false);

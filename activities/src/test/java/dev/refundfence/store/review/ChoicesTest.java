@@ -129,7 +129,7 @@ class ChoicesTest {
                 .toList();
         Details details = switch (resolution) {
             case CONFIRM_SUCCEEDED ->
-                Details.booking(
+                Details.forConfirmSucceeded(
                         shown.stream()
                                 .filter(entry -> entry.outflow().state() == Outflow.State.CONFIRMED)
                                 .map(entry -> entry.outflow().reference())

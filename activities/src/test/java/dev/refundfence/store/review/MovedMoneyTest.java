@@ -34,7 +34,7 @@ class MovedMoneyTest {
     private final ReviewFixture desk = new ReviewFixture(store);
 
     private void confirm(long job, Long moved) {
-        desk.apply(store.proposal(job, CONFIRM_SUCCEEDED, Details.booking("pr-" + job, moved)));
+        desk.apply(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-" + job, moved)));
     }
 
     /** Reserved, refunded, excess. */

@@ -67,7 +67,7 @@ class ResolutionsTest {
     void success_over_another_amount_publishes_what_moved() {
         long job = desk.inReview();
 
-        desk.apply(store.proposal(job, CONFIRM_SUCCEEDED, Details.booking("pr-" + job, 1_000L)));
+        desk.apply(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-" + job, 1_000L)));
 
         assertThat(store.rows.lastEvent(job))
                 .containsIgnoringWhitespaces("\"amount_minor\": 1500", "\"moved_minor\": 1000");
@@ -83,10 +83,10 @@ class ResolutionsTest {
         long job = desk.paidInReview(1_400);
 
         assertThat(Stream.of(null, 1_500L, 1_399L))
-                .map(moved -> store.proposal(job, CONFIRM_SUCCEEDED, Details.booking("pr-" + job, moved)))
+                .map(moved -> store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-" + job, moved)))
                 .map(proposal -> obstacle(desk.propose(proposal)))
                 .containsOnly(Obstacle.MOVED_MINOR_INVALID);
-        assertThat(desk.propose(store.proposal(job, CONFIRM_SUCCEEDED, Details.booking("pr-" + job, 1_400L))))
+        assertThat(desk.propose(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-" + job, 1_400L))))
                 .isInstanceOf(Applied.class);
     }
 
@@ -99,7 +99,7 @@ class ResolutionsTest {
         assertThat(List.of(
                         "pr-" + desk.succeeded(),
                         desk.standing(other).outflows().getFirst().outflow().reference()))
-                .map(id -> obstacle(desk.propose(store.proposal(job, CONFIRM_SUCCEEDED, Details.booking(id, null)))))
+                .map(id -> obstacle(desk.propose(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(id, null)))))
                 .containsOnly(Obstacle.PROVIDER_REFUND_ID_TAKEN);
         assertThat(store.rows.job(job).getState()).isEqualTo("manual_review");
         assertThat(store.rows.count(REVIEW_RESOLUTIONS, job)).isZero();
@@ -109,7 +109,7 @@ class ResolutionsTest {
     void id_that_another_refund_has_got_since_the_proposal_is_refused_at_the_approval() {
         long job = desk.inReview();
         long other = desk.inReview();
-        long waiting = desk.waiting(store.proposal(job, CONFIRM_SUCCEEDED, Details.booking("pr-" + other, null)));
+        long waiting = desk.waiting(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-" + other, null)));
         desk.apply(desk.proposal(other, CONFIRM_SUCCEEDED));
 
         assertThat(obstacle(store.approve(waiting, "bob"))).isEqualTo(Obstacle.PROVIDER_REFUND_ID_TAKEN);
@@ -257,7 +257,7 @@ class ResolutionsTest {
     void proposal_with_the_wrong_details_names_the_field(Resolution resolution, String id, String message) {
         long job = store.accepted();
 
-        assertThatThrownBy(() -> store.proposal(job, resolution, Details.booking(id, null)))
+        assertThatThrownBy(() -> store.proposal(job, resolution, Details.forConfirmSucceeded(id, null)))
                 .hasMessage(message);
     }
 }

@@ -49,7 +49,7 @@ class WebhookGapTest {
         long first = heldRefund();
         long second = heldRefund();
 
-        assertThat(holds.liftAfterFailover(10)).isEmpty();
+        assertThat(holds.reevaluateAfterFailover(10)).isEmpty();
         assertThat(new ConsistencyCheck(transactions).providersWithWebhookGaps())
                 .containsExactly(LEDGER);
         assertThat(new Standstills(transactions, StoreFixture::account, () -> null)
@@ -59,10 +59,10 @@ class WebhookGapTest {
                 .containsExactly(Standstills.Cause.WEBHOOK_GAP);
         WebhookGaps.WaitingProposal proposal = propose();
         assertThat(obstacle(approve(proposal, "ann"))).isEqualTo(Obstacle.OWN_RESOLUTION);
-        assertThat(holds.liftAfterFailover(10)).isEmpty();
+        assertThat(holds.reevaluateAfterFailover(10)).isEmpty();
 
         assertThat(approve(proposal, "bob")).isInstanceOf(ResolutionAnswer.Applied.class);
-        assertThat(holds.liftAfterFailover(10)).containsExactly(first, second);
+        assertThat(holds.reevaluateAfterFailover(10)).containsExactly(first, second);
         assertThat(List.of(send(first), send(second))).containsOnly("begun");
     }
 

@@ -89,7 +89,7 @@ record JsonFields(Map<String, Object> values) {
         }
     }
 
-    static void requireAmount(String field, Money amount) {
+    static void requireAmountInRange(String field, Money amount) {
         if (amount.minor() < 1 || amount.minor() > Money.MAX_MINOR) {
             throw new IllegalArgumentException(
                     field + " must be 1 to " + Money.MAX_MINOR + " minor units; it is " + amount.minor());

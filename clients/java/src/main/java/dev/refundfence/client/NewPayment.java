@@ -32,7 +32,7 @@ public record NewPayment(
         Objects.requireNonNull(provider, "provider");
         Objects.requireNonNull(providerPaymentId, "providerPaymentId");
         if (captured != null) {
-            JsonFields.requireAmount("captured", captured);
+            JsonFields.requireAmountInRange("captured", captured);
         }
         earlierRefunds = List.copyOf(earlierRefunds);
     }

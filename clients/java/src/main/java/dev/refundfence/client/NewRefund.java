@@ -33,7 +33,7 @@ public record NewRefund(
     public NewRefund {
         JsonFields.requireValidId("key", key);
         JsonFields.requireValidId("paymentId", paymentId);
-        JsonFields.requireAmount("amount", amount);
+        JsonFields.requireAmountInRange("amount", amount);
         if (reason != null && reason.length() > MAX_REASON_LENGTH) {
             throw new IllegalArgumentException(
                     "reason must have at most " + MAX_REASON_LENGTH + " characters; it has " + reason.length());

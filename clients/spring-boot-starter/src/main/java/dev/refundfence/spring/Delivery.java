@@ -101,7 +101,7 @@ final class Delivery {
         if (answer instanceof Registration.Refused refused) {
             markRefusedAndRetryLater(claim, refused.code() + ": " + refused.message());
         } else {
-            outbox.inOwnTransaction(() -> outbox.markDelivered(claim, null, null));
+            outbox.inRelayTransaction(() -> outbox.markDelivered(claim, null, null));
         }
     }
 
@@ -146,7 +146,7 @@ final class Delivery {
             markRefusedAndRetryLater(claim, deferred.code() + ": " + deferred.message());
         } else if (answer instanceof Acceptance.Deferred deferred) {
             if (deferred.code().equals("payment_unknown")) {
-                outbox.registerAgain(request.paymentId());
+                outbox.markRegistrationsUndelivered(request.paymentId());
             }
             recordProblemAndRetryLater(claim, deferred.code() + ": " + deferred.message());
         } else {
@@ -180,11 +180,11 @@ final class Delivery {
         String outcome = outcomeText(refund);
         Duration next = delayUntilNextRead(claim, outcome != null);
         if (outcome == null || outcome.equals(claim.lastNotifiedOutcome())) {
-            outbox.inOwnTransaction(() -> outbox.markDelivered(claim, claim.lastNotifiedOutcome(), next));
+            outbox.inRelayTransaction(() -> outbox.markDelivered(claim, claim.lastNotifiedOutcome(), next));
             return;
         }
         listenerTransactions.executeWithoutResult(transaction -> {
-            outbox.requireTransaction();
+            outbox.requireTransactionOnRelayTable();
             if (outbox.markDelivered(claim, outcome, next)) {
                 listeners.accept(refund);
             }
@@ -217,7 +217,7 @@ final class Delivery {
         if (claim.lastNotifiedOutcome() == null) {
             recordProblemAndRetryLater(claim, problem);
         } else {
-            outbox.inOwnTransaction(
+            outbox.inRelayTransaction(
                     () -> outbox.markDelivered(claim, claim.lastNotifiedOutcome(), Duration.ofMinutes(1)));
         }
     }

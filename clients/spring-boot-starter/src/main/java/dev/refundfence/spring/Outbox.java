@@ -43,7 +43,7 @@ final class Outbox {
 
     private final DataSource database;
     private final JdbcTemplate jdbc;
-    private final TransactionTemplate ownTransactions;
+    private final TransactionTemplate relayTransactions;
     private final Clock clock;
     private final OpenTransactions transactions;
     private final Dialect dialect;
@@ -85,9 +85,9 @@ final class Outbox {
         this.transactions = transactions;
         this.clock = clock;
         jdbc = new JdbcTemplate(database);
-        ownTransactions = new TransactionTemplate(new DataSourceTransactionManager(database));
+        relayTransactions = new TransactionTemplate(new DataSourceTransactionManager(database));
         // Under REPEATABLE READ, MySQL's default, a claim would take gap locks that block the application's inserts.
-        ownTransactions.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
+        relayTransactions.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
         String product =
                 jdbc.execute((ConnectionCallback<String>) c -> c.getMetaData().getDatabaseProductName());
         dialect = Dialect.of(String.valueOf(product));
@@ -97,7 +97,7 @@ final class Outbox {
     void ensureAndLocateTable(boolean mayCreate) {
         var script = new ClassPathResource(dialect.createTableScript, Outbox.class);
         try {
-            inOwnTransaction(() -> jdbc.queryForList("SELECT name FROM refund_outbox WHERE FALSE"));
+            inRelayTransaction(() -> jdbc.queryForList("SELECT name FROM refund_outbox WHERE FALSE"));
         } catch (BadSqlGrammarException missing) {
             if (!mayCreate) {
                 throw new IllegalStateException(
@@ -105,7 +105,7 @@ final class Outbox {
                                 + " from the starter's jar, or set refund-fence.outbox.create-table=true",
                         missing);
             }
-            ownTransactions.executeWithoutResult(status -> new ResourceDatabasePopulator(script).execute(database));
+            relayTransactions.executeWithoutResult(status -> new ResourceDatabasePopulator(script).execute(database));
         }
         // A multi-tenant DataSource picks the database by a thread-local, which the application's migrations may have
         // left set on this thread. A new thread has none set, and so reaches the same table as the relay's threads.
@@ -115,7 +115,7 @@ final class Outbox {
 
     /** Records which table the relay works on. With a multi-tenant DataSource, call it on a thread that has selected no tenant. */
     void locateRelayTable() {
-        relayTableLocation = inOwnTransaction(this::currentTableLocation);
+        relayTableLocation = inRelayTransaction(this::currentTableLocation);
     }
 
     private TableLocation currentTableLocation() {
@@ -124,7 +124,7 @@ final class Outbox {
     }
 
     /** Throws unless a row that this thread writes is committed with the current transaction, into the table that the relay reads. */
-    void requireTransaction() {
+    void requireTransactionOnRelayTable() {
         if (!transactions.isOpenOnThisThread()) {
             throw new IllegalTransactionStateException(
                     "Refunds needs an open read-write transaction on the primary DataSource. Call it in the @Transactional method"
@@ -144,8 +144,8 @@ final class Outbox {
      * Inserts a row in the application's transaction, and returns the body that is now stored. An existing row of that kind and name is
      * replaced only if Refund Fence has refused it, or if it is undelivered and Refund Fence has refused its payment's registration.
      */
-    String add(String kind, String name, String paymentId, String body) {
-        requireTransaction();
+    String addOrReplaceRefused(String kind, String name, String paymentId, String body) {
+        requireTransactionOnRelayTable();
         String read = "SELECT body FROM refund_outbox WHERE kind = ? AND name = ?";
         // Adding an identical row again must take no lock, or it could deadlock: a RefundListener's transaction may
         // hold this row while it waits for a row that the current transaction holds.
@@ -204,7 +204,7 @@ final class Outbox {
     @Nullable
     Claim claim(long dueBy, Duration lease) {
         long now = clock.millis();
-        List<Claim> due = inOwnTransaction(() -> {
+        List<Claim> due = inRelayTransaction(() -> {
             List<Claim> rows = jdbc.query(
                     SELECT_NEXT_DUE_ROW,
                     (row, number) -> new Claim(
@@ -254,11 +254,11 @@ final class Outbox {
 
     /**
      * Records why the attempt failed and when to try again, unless the row was claimed again or changed since this claim. {@code refused}
-     * means that the request itself is wrong, so that {@link #add} may replace it.
+     * means that the request itself is wrong, so that {@link #addOrReplaceRefused} may replace it.
      */
     void scheduleRetry(Claim claim, String problem, boolean refused, Duration dueIn) {
         long now = clock.millis();
-        inOwnTransaction(() -> jdbc.update(
+        inRelayTransaction(() -> jdbc.update(
                 "UPDATE refund_outbox SET refused = refused OR ?, problem = ?, waiting_since = COALESCE(waiting_since, ?), due_at = ?"
                         + WHERE_CLAIM_IS_CURRENT,
                 refused,
@@ -271,9 +271,9 @@ final class Outbox {
     }
 
     /** Marks the payment's registrations as undelivered, so that the relay sends them again. */
-    void registerAgain(String paymentId) {
+    void markRegistrationsUndelivered(String paymentId) {
         long now = clock.millis();
-        inOwnTransaction(() -> jdbc.update(
+        inRelayTransaction(() -> jdbc.update(
                 "UPDATE refund_outbox SET delivered = FALSE, waiting_since = ?, due_at = ? WHERE kind = 'payment' AND payment_id = ? AND delivered",
                 now,
                 now,
@@ -282,7 +282,7 @@ final class Outbox {
 
     /** Makes the refund's row due now. A thread that is working on it loses its claim, as it may have read an outdated status. */
     void makeDue(String key) {
-        inOwnTransaction(() -> jdbc.update(
+        inRelayTransaction(() -> jdbc.update(
                 "UPDATE refund_outbox SET attempt = attempt + 1, due_at = ? WHERE kind = 'refund' AND name = ?",
                 clock.millis(),
                 key));
@@ -290,7 +290,7 @@ final class Outbox {
 
     /** Sets {@code due_at} of every unfinished row to 0, so that {@code claim(0, ...)} takes each once. Current claims become void. */
     void makeAllDue() {
-        inOwnTransaction(() ->
+        inRelayTransaction(() ->
                 jdbc.update("UPDATE refund_outbox SET attempt = attempt + 1, due_at = 0 WHERE due_at IS NOT NULL"));
     }
 
@@ -301,8 +301,8 @@ final class Outbox {
      * <p>The rows of other refunds stay. Example: a refund of 30.00 has failed, and a {@link RefundListener} has paid it under a new key.
      * Without the row, a replay of the old request would call that listener again, and 60.00 would be paid.
      */
-    void prune(Duration retention) {
-        inOwnTransaction(() -> jdbc.update(
+    void prunePaymentsAndPaidRefunds(Duration retention) {
+        inRelayTransaction(() -> jdbc.update(
                 "DELETE FROM refund_outbox WHERE finished_at < ? AND due_at IS NULL AND (kind = 'payment' OR last_notified_outcome LIKE 'SUCCEEDED%')",
                 clock.millis() - retention.toMillis()));
     }
@@ -321,7 +321,7 @@ final class Outbox {
                         problems)));
     }
 
-    <T> T inOwnTransaction(Supplier<T> work) {
-        return Objects.requireNonNull(ownTransactions.execute(status -> work.get()));
+    <T> T inRelayTransaction(Supplier<T> work) {
+        return Objects.requireNonNull(relayTransactions.execute(status -> work.get()));
     }
 }

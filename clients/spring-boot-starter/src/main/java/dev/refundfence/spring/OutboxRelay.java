@@ -94,7 +94,7 @@ public final class OutboxRelay implements SmartLifecycle {
                     // The table's location is read anew each time, because a failover or a rotation of credentials can
                     // change the database's server or login.
                     outbox.locateRelayTable();
-                    outbox.prune(settings.retention());
+                    outbox.prunePaymentsAndPaidRefunds(settings.retention());
                     return true;
                 });
                 credentialsAccepted = credentialsAccepted || runLoggingFailures(delivery::checkCredentials);

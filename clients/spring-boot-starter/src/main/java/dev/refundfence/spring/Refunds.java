@@ -41,7 +41,7 @@ public final class Refunds {
      * @throws KeyReusedException if this id was registered for another payment at the provider, or in another currency
      */
     public void register(NewPayment payment) {
-        outbox.requireTransaction();
+        outbox.requireTransactionOnRelayTable();
         List<Outbox.PaymentRow> before = outbox.paymentRows(payment.paymentId());
         boolean allRefused = before.stream().allMatch(Outbox.PaymentRow::refused);
         for (Outbox.PaymentRow row : before) {
@@ -103,7 +103,7 @@ public final class Refunds {
     }
 
     private String addRowAndWakeRelay(String kind, String name, String paymentId, String body) {
-        String stored = outbox.add(kind, name, paymentId, body);
+        String stored = outbox.addOrReplaceRefused(kind, name, paymentId, body);
         // Wakes the relay after the commit. Without this it would find the row at its next poll, within a second.
         if (TransactionSynchronizationManager.isSynchronizationActive()) {
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {

@@ -500,7 +500,7 @@ abstract class OutboxSuite {
         jdbc.update("UPDATE refund_outbox SET due_at = 0 WHERE name = 'just-decided'");
         shop.getBean(Delivery.class).processRow(outbox.claim(0, Duration.ZERO));
 
-        outbox.prune(Duration.ofDays(365));
+        outbox.prunePaymentsAndPaidRefunds(Duration.ofDays(365));
 
         assertThat(rows()).containsExactlyInAnyOrder("failed", "open", "just-decided", "read-again");
     }

@@ -92,7 +92,7 @@ final class BaselineSteps implements NaiveWorkflow.Steps {
                 .put("account_id", "wallet")
                 .put("amount_minor", refund.amountMinor())
                 .put("currency", "EUR");
-        return http.post(providerUrl + FakeLedger.SEND_PATH, refund.key(), body.toString());
+        return http.postExpectingCreated(providerUrl + FakeLedger.SEND_PATH, refund.key(), body.toString());
     }
 
     String fetchReceiptFromLedger(Refund refund) throws IOException, InterruptedException {

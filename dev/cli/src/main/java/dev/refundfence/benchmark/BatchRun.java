@@ -70,7 +70,7 @@ final class BatchRun {
     /** Prints the table. Returns whether every line was accepted, and no refund was paid twice or needed an operator's decision. */
     boolean run() throws Exception {
         progress.say("warming up");
-        uploadAndCheck(writeRefundsCsv(Math.min(options.lines, WARM_UP_LINES)));
+        uploadAndCountValidLines(writeRefundsCsv(Math.min(options.lines, WARM_UP_LINES)));
         startAndAwaitAcceptance();
         requestRefundsForSeconds(2 * options.seconds, 8);
 
@@ -80,7 +80,7 @@ final class BatchRun {
         }
         int best = CONNECTION_COUNTS.get(singles.indexOf(fastest(singles)));
         Path file = writeRefundsCsv(options.lines);
-        Row preview = measureWithProbes("batch, from upload to preview", () -> uploadAndCheck(file));
+        Row preview = measureWithProbes("batch, from upload to preview", () -> uploadAndCountValidLines(file));
         Row accepted = measureWithProbes("batch, from start to last line accepted", this::startAndAwaitAcceptance);
         // The single requests are measured again, because the JVM is warmer and the tables are larger now.
         singles.add(measureSingleRequests(best, ", afterwards"));
@@ -178,7 +178,7 @@ final class BatchRun {
     }
 
     /** Uploads the file, waits until the application has checked every line, and returns how many lines passed that check. */
-    private long uploadAndCheck(Path file) throws Exception {
+    private long uploadAndCountValidLines(Path file) throws Exception {
         batchId = requireBatch(batches.upload(file, Wait.TIMEOUT)).id();
         progress.say("uploaded");
         awaitAllLines("checked_lines");

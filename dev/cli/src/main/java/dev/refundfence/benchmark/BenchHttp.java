@@ -41,7 +41,7 @@ final class BenchHttp {
     }
 
     /** Sends one signed POST without retries. Throws unless the status is 201. */
-    String post(String url, String key, String json) throws IOException, InterruptedException {
+    String postExpectingCreated(String url, String key, String json) throws IOException, InterruptedException {
         HttpResponse<String> answer = sendSigned("POST", url, key, json);
         if (answer.statusCode() != 201) {
             throw new IOException(url + " answered " + answer.statusCode() + " " + answer.body() + " for " + key);

@@ -216,7 +216,7 @@ final class Benchmark {
         servers.progress.say("restarting, and waiting for time-outs and leases");
         generators.forEach(load -> load.contender.worker.launch());
         for (LoadGenerator load : generators) {
-            report.add(load.design, load.awaitRecovery(CALLS_IN_FLIGHT_AT_KILL));
+            report.add(load.design, load.awaitRecoveryAndCountDuplicates(CALLS_IN_FLIGHT_AT_KILL));
             servers.progress.say(load.design + ": every refund has succeeded");
         }
     }

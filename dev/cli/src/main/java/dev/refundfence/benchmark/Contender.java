@@ -96,7 +96,7 @@ final class Contender {
     /** Requests a refund of 15.00 EUR, and returns when it is accepted. {@code key} is also the id of its payment. */
     void requestRefund(String key) throws IOException, InterruptedException {
         String body = "{\"payment_id\":\"" + key + "\",\"amount_minor\":1500,\"currency\":\"EUR\"}";
-        http.post(worker.url() + "/v1/refunds", key, body);
+        http.postExpectingCreated(worker.url() + "/v1/refunds", key, body);
     }
 
     double workerCpuMillis() {

@@ -74,8 +74,8 @@ final class CountingStripe implements AutoCloseable {
 
     /** Simulates the bank bouncing this payment's paid refund, and repeats Stripe's webhook until the application acknowledges it. */
     void returnRefund(String payment, String applicationUrl) throws Exception {
-        stripe.returnRefunds(payment);
-        String event = stripe.event("evt_" + payment, "refund.failed", payment);
+        stripe.failAllRefunds(payment);
+        String event = stripe.latestRefundEventJson("evt_" + payment, "refund.failed", payment);
         URI receiver = URI.create(applicationUrl + "/webhooks/stripe");
         Wait.until(
                 "a webhook is acknowledged",

@@ -97,7 +97,7 @@ final class LoadGenerator {
     }
 
     /** Waits for the restarted contender to finish the refunds that were in flight at its kill, and counts those that it paid twice. */
-    Map<Metric, Double> awaitRecovery(int calls) throws Exception {
+    Map<Metric, Double> awaitRecoveryAndCountDuplicates(int calls) throws Exception {
         contender.worker.awaitReady();
         awaitFinished();
         double duplicates = provider.duplicatePayouts(operationKeys(requestCount - calls, calls));

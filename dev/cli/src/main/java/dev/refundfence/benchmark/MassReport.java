@@ -88,15 +88,15 @@ final class MassReport {
         this.conditionsText = conditionsText;
     }
 
-    void put(Design design, Row row, double value) {
+    void putCell(Design design, Row row, double value) {
         cellsOf(design).put(row, row.format(value));
     }
 
-    void add(Design design, MeasuredPeriod period) {
+    void addMeasuredPeriod(Design design, MeasuredPeriod period) {
         periods.put(design, period);
-        put(design, Row.MEASURED_SECONDS, period.seconds());
-        put(design, Row.SHARE_OF_RATE_LIMIT, 100.0 * callsWithinTheLimit(period) / limitPerSecond / period.seconds());
-        put(
+        putCell(design, Row.MEASURED_SECONDS, period.seconds());
+        putCell(design, Row.SHARE_OF_RATE_LIMIT, 100.0 * countCallsCappedAtRateLimit(period) / limitPerSecond / period.seconds());
+        putCell(
                 design,
                 Row.BUSIEST_INTERVAL,
                 (double) mostCallsInAnInterval(period.calls()) / limitPerSecond / INTERVAL_SECONDS);
@@ -116,7 +116,7 @@ final class MassReport {
      * Counts the provider calls, capping each ten seconds at what the rate limit allows, so that a spike cannot make up for an idle time.
      * Example: at a limit of 25 requests a second, 500 calls in one interval and none in the next count as 250.
      */
-    private long callsWithinTheLimit(MeasuredPeriod period) {
+    private long countCallsCappedAtRateLimit(MeasuredPeriod period) {
         int[] counts = new int[Math.ceilDiv(period.seconds(), INTERVAL_SECONDS)];
         period.calls().forEach(time -> counts[time.intValue() / INTERVAL_SECONDS]++);
         long within = 0;

@@ -98,8 +98,8 @@ final class MassRun {
      */
     boolean run(int size, int overHttp, int seconds) throws Exception {
         runFirstBurst(overHttp < size);
-        report.put(design, Row.HEAP_BEFORE, liveHeapMebibytes());
-        List<Refund> burst = prepareBurst(size);
+        report.putCell(design, Row.HEAP_BEFORE, liveHeapMebibytes());
+        List<Refund> burst = prepareLargeBurst(size);
         List<Refund> copied = burst.subList(0, size - overHttp);
         if (!copied.isEmpty()) {
             progress.say(design + ": copying " + copied.size() + " refunds into the database");
@@ -107,17 +107,17 @@ final class MassRun {
             copied.forEach(refund -> acceptedKeys.add(refund.key()));
         }
         measureBurst(burst, burst.subList(copied.size(), size), seconds);
-        report.put(design, Row.HEAP_AFTER, liveHeapMebibytes());
+        report.putCell(design, Row.HEAP_AFTER, liveHeapMebibytes());
         Set<String> succeeded = Set.copyOf(database.succeededKeys(design));
         List<String> done =
                 burst.stream().map(Refund::key).filter(succeeded::contains).toList();
         if (!done.isEmpty()) {
             Map<Metric, Double> histories = contender.temporal.orElseThrow().sampleHistories(done, WORKFLOW_HISTORIES_TO_SAMPLE);
-            report.put(design, Row.BILLABLE_ACTIONS, histories.getOrDefault(Metric.BILLABLE_ACTIONS, Double.NaN));
+            report.putCell(design, Row.BILLABLE_ACTIONS, histories.getOrDefault(Metric.BILLABLE_ACTIONS, Double.NaN));
         }
         instances.forEach(Instance::kill);
         stripe.close();
-        return reportPayouts();
+        return reportPayoutsAndCheckPassed();
     }
 
     private void runFirstBurst(boolean keepTemplate) throws Exception {
@@ -132,10 +132,10 @@ final class MassRun {
             database.saveRefundAsTemplate(firstBurst.getLast().key());
         }
         Wait.until("the first burst has succeeded", 100, () -> database.succeededCount(design) == firstBurst.size());
-        report.put(design, Row.SQL_STATEMENTS, (database.statusCounter("Questions") - before) / (firstBurst.size() - 1));
+        report.putCell(design, Row.SQL_STATEMENTS, (database.statusCounter("Questions") - before) / (firstBurst.size() - 1));
     }
 
-    private List<Refund> prepareBurst(int size) {
+    private List<Refund> prepareLargeBurst(int size) {
         progress.say(design + ": storing " + size + " payments");
         List<Refund> burst = new ArrayList<>(IntStream.range(0, size)
                 .mapToObj(number -> newRefund("burst", number, 1500))
@@ -178,9 +178,9 @@ final class MassRun {
                     }
                 }
                 List<Double> calls = stripe.callTimes(began, began + TimeUnit.SECONDS.toNanos(second));
-                report.put(design, Row.REFUNDS, burst.size());
-                report.put(design, Row.ACCEPTED_PER_SECOND, toRequest.size() / intake.get());
-                report.add(design, new MassReport.MeasuredPeriod(second, calls, collectProbes(probes)));
+                report.putCell(design, Row.REFUNDS, burst.size());
+                report.putCell(design, Row.ACCEPTED_PER_SECOND, toRequest.size() / intake.get());
+                report.addMeasuredPeriod(design, new MassReport.MeasuredPeriod(second, calls, collectProbes(probes)));
             } finally {
                 isMeasuring = false;
             }
@@ -279,13 +279,13 @@ final class MassRun {
      * Reports how many refunds the provider paid once, twice or not yet. Returns whether none was paid twice, was lost or needed an
      * operator. A refund is lost if it was accepted, is not paid, and is no longer open in the database.
      */
-    private boolean reportPayouts() {
+    private boolean reportPayoutsAndCheckPassed() {
         Set<String> unpaid = new HashSet<>(acceptedKeys);
         unpaid.removeIf(stripe::hasPaid);
-        report.put(design, Row.RETRIED_REQUESTS, retriedRequests.get());
-        report.put(design, Row.PAID, acceptedKeys.size() - unpaid.size());
-        report.put(design, Row.UNPAID, unpaid.size());
-        report.put(design, Row.PAID_TWICE, stripe.duplicatePayouts());
+        report.putCell(design, Row.RETRIED_REQUESTS, retriedRequests.get());
+        report.putCell(design, Row.PAID, acceptedKeys.size() - unpaid.size());
+        report.putCell(design, Row.UNPAID, unpaid.size());
+        report.putCell(design, Row.PAID_TWICE, stripe.duplicatePayouts());
         // Only Refund Fence is checked further: the naive workflow has no manual review, and may accept a refund before
         // storing its row.
         if (design != Design.PRODUCT) {
@@ -293,8 +293,8 @@ final class MassRun {
         }
         database.unfinishedRefundKeys().forEach(unpaid::remove);
         long reviewsAndCases = database.countManualReviewsAndCases();
-        report.put(design, Row.LOST, unpaid.size());
-        report.put(design, Row.NEEDED_A_PERSON, (double) reviewsAndCases);
+        report.putCell(design, Row.LOST, unpaid.size());
+        report.putCell(design, Row.NEEDED_A_PERSON, (double) reviewsAndCases);
         return stripe.duplicatePayouts() == 0 && unpaid.isEmpty() && reviewsAndCases == 0;
     }
 

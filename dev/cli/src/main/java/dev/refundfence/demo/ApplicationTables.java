@@ -23,7 +23,7 @@ final class ApplicationTables implements AutoCloseable {
     }
 
     /** The refunds that the application has recorded as paid, totalled by payment id, without those that the bank has sent back. */
-    Map<String, RefundTotal> bookedByPayment() {
+    Map<String, RefundTotal> recordedAsPaidByPayment() {
         String query = "SELECT payment_id, COUNT(*), SUM(amount_minor) FROM outflows WHERE booked_at IS NOT NULL"
                 + " AND state <> 'reversed' GROUP BY payment_id";
         return byFirstColumn(query, (row, number) -> new RefundTotal(row.getLong(2), row.getLong(3)));
@@ -34,7 +34,7 @@ final class ApplicationTables implements AutoCloseable {
     }
 
     /** Counts the refunds that a worker has attempted, and that then failed or were sent back by the bank. */
-    long countFailedOrReturned() {
+    long countAttemptedThenFailedOrReturned() {
         return count("refund_jobs WHERE state IN ('failed', 'returned') AND attempt > 0");
     }
 
@@ -68,12 +68,12 @@ final class ApplicationTables implements AutoCloseable {
     }
 
     /** Counts the provider calls that were begun, by kind: {@code send} requests a refund, and {@code reconcile} looks its outcome up. */
-    Map<String, Long> providerCalls() {
+    Map<String, Long> countProviderCallsByKind() {
         return queryCounts("SELECT kind, COUNT(*) FROM refund_attempts WHERE called_at IS NOT NULL GROUP BY kind");
     }
 
     /** That refund's calls and their results, as in {@code attempt 2: look-up, succeeded}. */
-    List<String> providerCalls(String operationKey) {
+    List<String> describeProviderCalls(String operationKey) {
         return queryTexts(
                 "SELECT CONCAT('attempt ', a.attempt, ': ', IF(a.kind = 'send', 'send', 'look-up'), ', ', a.outcome)"
                         + " FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"

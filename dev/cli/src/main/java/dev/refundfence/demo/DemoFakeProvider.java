@@ -200,9 +200,9 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
             case "cut_reply" -> fake.injectFaults(payment, REPLY_IS_LOST);
             case "answer_502" -> fake.injectFaults(payment, BAD_GATEWAY);
             case "wrong_amount" -> fake.injectFaults(payment, WRONG_AMOUNT);
-            case "delay_after" -> fake.beforeAnswering(payment, () -> LockSupport.parkNanos(time.toNanos()));
-            case "hide" -> fake.hideRefunds(payment, 1);
-            case "return" -> fake.beforeAnswering(payment, () -> runAfter(time, () -> fake.returnRefunds(payment)));
+            case "delay_after" -> fake.onceBeforeNextReply(payment, () -> LockSupport.parkNanos(time.toNanos()));
+            case "hide" -> fake.emptyNextRefundLists(payment, 1);
+            case "return" -> fake.onceBeforeNextReply(payment, () -> runAfter(time, () -> fake.failAllRefunds(payment)));
             default -> throw new IllegalArgumentException("the fake cannot inject the fault " + fault.spec());
         }
     }

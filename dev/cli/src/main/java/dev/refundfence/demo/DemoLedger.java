@@ -83,7 +83,7 @@ final class DemoLedger implements FaultyProvider {
     private record FaultPlan(List<Map<String, Object>> faults) {}
 
     /** Makes the debit final, so that the ledger declines its refunds from now on. */
-    void settleDebit(String debit) {
+    void makeDebitUnrefundable(String debit) {
         post("/ledger/v1/settlements", "settles-" + debit, Map.of("ref_tx", debit));
     }
 

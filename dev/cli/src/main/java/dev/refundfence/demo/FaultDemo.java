@@ -84,9 +84,9 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
                     submitted.totalsByPayment(),
                     provider.paidByPayment(payments),
                     provider.returnedByPayment(payments),
-                    tables.bookedByPayment(),
+                    tables.recordedAsPaidByPayment(),
                     tables.countRefundsByState());
-            printFaults(scenarios, injectionCounts.iterator(), tables);
+            printFaultsAndCallCounts(scenarios, injectionCounts.iterator(), tables);
             submitted.printRefusals(out);
             report.print(out);
             return report.passed();
@@ -163,7 +163,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
                 bar.stepTo(accepted.size() - Report.countUnfinished(states));
                 // Failed refunds count as returned too: if the provider's reply is lost and the bank sends the money
                 // back before the application asks again, the refund ends as failed.
-                if (Report.countUnfinished(states) == 0 && tables.countFailedOrReturned() >= returned) {
+                if (Report.countUnfinished(states) == 0 && tables.countAttemptedThenFailedOrReturned() >= returned) {
                     return;
                 }
                 if (provider.hasIdempotencyKeys()) {
@@ -192,7 +192,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
         }
     }
 
-    private void printFaults(List<FaultScenario> scenarios, Iterator<Long> injectionCounts, ApplicationTables tables) {
+    private void printFaultsAndCallCounts(List<FaultScenario> scenarios, Iterator<Long> injectionCounts, ApplicationTables tables) {
         out.printf("%nWhat went wrong, how often, and what became of it%n");
         for (FaultScenario scenario : scenarios) {
             long times = scenario.faults().stream()
@@ -207,7 +207,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
                     "kill of the application",
                     tables.countCallsWithoutResult() + " calls that it had begun were never heard of, and looked up");
         }
-        Map<String, Long> calls = tables.providerCalls();
+        Map<String, Long> calls = tables.countProviderCallsByKind();
         out.printf(
                 Locale.ROOT,
                 "The provider was called for %d sends and %d look-ups.%n",

@@ -99,7 +99,7 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
         }
         out.printf(
                 "  Worker B takes over, and asks the ledger before it sends anything (%s).%n",
-                String.join("; ", tables.providerCalls(PAYMENT_ID)));
+                String.join("; ", tables.describeProviderCalls(PAYMENT_ID)));
 
         FencedCalls.StoreOutcome stored =
                 calls.store(new CallResult(key, fence, NextAction.SEND, sent.outcome(), sent.reply()));

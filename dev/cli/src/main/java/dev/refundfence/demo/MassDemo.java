@@ -96,7 +96,7 @@ final class MassDemo {
             stack.application().start();
         }
         awaitPercentPaid(40);
-        boolean didPauseStopSends = pauseAndResume();
+        boolean didPauseStopSends = checkPauseStopsSendsThenResume();
         awaitPercentPaid(60);
         emptyBalanceAndTopUp();
 
@@ -155,7 +155,7 @@ final class MassDemo {
     }
 
     /** Pauses the batch, sends several single refunds, and resumes it. Returns whether no refund of the batch began during the pause. */
-    private boolean pauseAndResume() {
+    private boolean checkPauseStopsSendsThenResume() {
         postAsApprover("/batches/" + batchId + "/pause", Map.of("reason", "the organiser is on the phone"));
         // A request begun just before the pause may still reach Stripe. Waiting for one single refund gives the
         // application time to record such requests, so that they are counted as begun before the pause.

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 
 /**
  * The demo's result. It compares three independent records: the refund requests that were accepted, what the provider paid, and what the
- * application recorded as paid (booked). Refunds whose money came back to the provider are only in {@code requested} and {@code returned}.
+ * application recorded as paid. Refunds whose money came back to the provider are only in {@code requested} and {@code returned}.
  * Every map except {@code countsByState} has the payment's id as its key.
  */
 record Report(
@@ -16,7 +16,7 @@ record Report(
         Map<String, RefundTotal> requested,
         Map<String, RefundTotal> paid,
         Map<String, RefundTotal> returned,
-        Map<String, RefundTotal> booked,
+        Map<String, RefundTotal> recordedAsPaid,
         Map<String, Long> countsByState) {
 
     private static final String ROW_FORMAT = "  %-3s %20s %22s %16s %20s%n";
@@ -71,7 +71,7 @@ record Report(
                     formatTotal(requested, currency),
                     formatTotal(paid, currency),
                     formatTotal(returned, currency),
-                    formatTotal(booked, currency));
+                    formatTotal(recordedAsPaid, currency));
         }
         out.printf(
                 Locale.ROOT,
@@ -96,7 +96,7 @@ record Report(
                 totalFor(requested, payment).format(currency),
                 totalFor(paid, payment).format(currency),
                 totalFor(returned, payment).format(currency),
-                totalFor(booked, payment).format(currency));
+                totalFor(recordedAsPaid, payment).format(currency));
     }
 
     private String formatTotal(Map<String, RefundTotal> sums, String currency) {
@@ -110,7 +110,7 @@ record Report(
     private boolean recordsAgree(String payment) {
         return Objects.equals(
                         totalFor(requested, payment), totalFor(paid, payment).plus(totalFor(returned, payment)))
-                && Objects.equals(totalFor(paid, payment), totalFor(booked, payment));
+                && Objects.equals(totalFor(paid, payment), totalFor(recordedAsPaid, payment));
     }
 
     private static RefundTotal totalFor(Map<String, RefundTotal> sums, String payment) {

@@ -86,7 +86,7 @@ final class TestPaymentCommand implements Callable<Integer> {
         }
         ledger.setFaults(id, ledgerFaultsForFate());
         if (fate == RefundFate.DECLINED) {
-            ledger.settleDebit(id);
+            ledger.makeDebitUnrefundable(id);
         }
         System.out.printf(
                 "payment %s of %s is registered for caller %s, with provider ledger as %s%n",

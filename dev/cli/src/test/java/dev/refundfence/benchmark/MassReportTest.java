@@ -21,7 +21,7 @@ class MassReportTest {
         // Thirty calls from second 7 to second 13, at a limit of 20 in ten seconds.
         List<Double> calls = IntStream.range(0, 30).mapToObj(i -> 7 + i / 5.0).toList();
 
-        report.add(Design.PRODUCT, new MeasuredPeriod(20, calls, List.of()));
+        report.addMeasuredPeriod(Design.PRODUCT, new MeasuredPeriod(20, calls, List.of()));
 
         assertThat(report.text()).contains("75.0 %", "1.50 times the limit");
     }
@@ -31,7 +31,7 @@ class MassReportTest {
         // Twice the limit for ten seconds, and then nothing for ten.
         List<Double> calls = IntStream.range(0, 40).mapToObj(i -> i / 4.0).toList();
 
-        report.add(Design.PRODUCT, new MeasuredPeriod(20, calls, List.of()));
+        report.addMeasuredPeriod(Design.PRODUCT, new MeasuredPeriod(20, calls, List.of()));
 
         assertThat(report.text()).contains("50.0 %", "2.00 times the limit");
     }
@@ -43,7 +43,7 @@ class MassReportTest {
                 new Probe(ProbeKind.SAME_CALLER, 19, 11, false),
                 new Probe(ProbeKind.OTHER_CALLER, 3, 0.7, true));
 
-        report.add(Design.PRODUCT, new MeasuredPeriod(20, List.of(), probes));
+        report.addMeasuredPeriod(Design.PRODUCT, new MeasuredPeriod(20, List.of(), probes));
 
         assertThat(report.text())
                 .containsPattern("same caller +\\| +over 12.0 s")
@@ -62,7 +62,7 @@ class MassReportTest {
                 <!-- mass results -->
                 stale
                 <!-- end of mass results -->""");
-        report.add(Design.PRODUCT, new MeasuredPeriod(1, List.of(0.1, 0.6), List.of()));
+        report.addMeasuredPeriod(Design.PRODUCT, new MeasuredPeriod(1, List.of(0.1, 0.6), List.of()));
 
         report.writeToDocs(docs);
 

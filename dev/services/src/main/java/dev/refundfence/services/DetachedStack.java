@@ -28,7 +28,7 @@ public final class DetachedStack {
     public static StackState start(Progress progress, Path folder, String... command) {
         Path log = Folders.createPrivate(folder).resolve("stack.log");
         Folders.delete(log);
-        Process owner = launchOwner(folder, List.of(command), log);
+        Process owner = launchStackProcess(folder, List.of(command), log);
         Runnable stop = owner::destroy;
         AtExit.add(stop);
         int linesRead = 0;
@@ -66,7 +66,7 @@ public final class DetachedStack {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    private static Process launchOwner(Path folder, List<String> arguments, Path log) {
+    private static Process launchStackProcess(Path folder, List<String> arguments, Path log) {
         List<String> command = new ArrayList<>();
         Processes.findOnPath("setsid").ifPresent(setsid -> command.add(setsid.toString()));
         command.addAll(

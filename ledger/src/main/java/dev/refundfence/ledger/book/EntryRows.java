@@ -41,7 +41,7 @@ final class EntryRows {
      *
      * @return false if the lock wait timed out
      */
-    boolean insert(EntryRequest request) {
+    boolean tryInsert(EntryRequest request) {
         Movement movement = movementOf(request);
         try {
             sql.insertInto(WALLET_TX)
@@ -94,17 +94,17 @@ final class EntryRows {
         StateTable.ENTRIES.requireAllowed(null, cause, answer.status());
         // A tombstone is inserted with its final status; only its response is missing.
         Status expectedStatus = cause == Cause.TOMBSTONE ? Status.CANCELLED : Status.PENDING;
-        storeResult(key, expectedStatus, answer);
+        storeResultAndQueueWebhook(key, expectedStatus, answer);
     }
 
     /** Stores an existing entry's new status and result. Throws if its status is no longer the one in {@code before}. */
     void updateStatus(StoredEntry before, Cause cause, EntryResult answer) {
         StateTable.ENTRIES.requireAllowed(before.status(), cause, answer.status());
-        storeResult(before.key(), before.status(), answer);
+        storeResultAndQueueWebhook(before.key(), before.status(), answer);
     }
 
     /** Stores the entry's status and response, and queues a webhook if a refund has ended. Throws unless it had {@code expectedStatus}. */
-    private void storeResult(EntryKey key, Status expectedStatus, EntryResult answer) {
+    private void storeResultAndQueueWebhook(EntryKey key, Status expectedStatus, EntryResult answer) {
         int rows = sql.update(WALLET_TX)
                 .set(WALLET_TX.ACCOUNT_ID, answer.accountId())
                 .set(WALLET_TX.AMOUNT_MINOR, answer.amountMinor())
@@ -116,7 +116,7 @@ final class EntryRows {
                 .and(WALLET_TX.STATUS.eq(expectedStatus.name()))
                 .execute();
         requireOneRow(rows, "entry", key);
-        WebhookEvents.enqueue(sql, key, answer);
+        WebhookEvents.enqueueIfRefundEnded(sql, key, answer);
     }
 
     /**

@@ -28,7 +28,7 @@ final class Posting {
 
     /** Executes the request after inserting its entry, which keeps other requests with the same idempotency key from executing. */
     static BookingResult post(DSLContext sql, EntryRequest request, RefundTiming timing) {
-        if (!new EntryRows(sql).insert(request)) {
+        if (!new EntryRows(sql).tryInsert(request)) {
             return new BookingResult.InProgress();
         }
         return switch (request) {

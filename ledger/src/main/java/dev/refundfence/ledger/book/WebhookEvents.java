@@ -57,7 +57,7 @@ public final class WebhookEvents {
             Status status) {}
 
     /** Queues a webhook event in the transaction of {@code sql}, if {@code answer} is about a refund that is not pending. */
-    static void enqueue(DSLContext sql, EntryKey key, EntryResult answer) {
+    static void enqueueIfRefundEnded(DSLContext sql, EntryKey key, EntryResult answer) {
         eventType(answer)
                 .ifPresent(type -> sql.insertInto(WEBHOOK_EVENTS)
                         .set(WEBHOOK_EVENTS.ID, UUID.randomUUID().toString())

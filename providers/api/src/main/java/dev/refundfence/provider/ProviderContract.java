@@ -284,7 +284,7 @@ public record ProviderContract(
         }
 
         /** The delay before we poll again for something that no webhook reports, such as a capture, after {@code lookUps} polls. */
-        public Duration pollDelay(int lookUps) {
+        public Duration pollDelayIgnoringWebhooks(int lookUps) {
             return polling.get(Math.min(lookUps, polling.size() - 1));
         }
 

@@ -90,7 +90,7 @@ public final class RefundListSearch {
             Function<String, Page> parse,
             Function<HttpResult, ProviderResult> onError) {
         List<ListedRefund> seen = new ArrayList<>();
-        ProviderResult result = search(send, maxRequests, fetch, parse, onError, seen);
+        ProviderResult result = readPagesUntilOursFound(send, maxRequests, fetch, parse, onError, seen);
         List<ProviderEvent> others = seen.stream()
                 .filter(refund -> !send.providerKey().value().equals(refund.reference()))
                 .map(ListedRefund::report)
@@ -99,7 +99,7 @@ public final class RefundListSearch {
         return new ProviderResult(result.outcome(), result.reply(), others);
     }
 
-    private static ProviderResult search(
+    private static ProviderResult readPagesUntilOursFound(
             SendRequest send,
             int maxRequests,
             Function<Optional<String>, HttpResult> fetch,
@@ -176,7 +176,7 @@ public final class RefundListSearch {
     static ProviderOutcome outcomeOfCompleteList(SendRequest send, List<ListedRefund> refunds) {
         return outcomeIfListed(send, refunds).orElseGet(() -> {
             List<ListedRefund> candidates =
-                    refunds.stream().filter(couldBeOurs(send)).toList();
+                    refunds.stream().filter(unreferencedAndCouldBeOurs(send)).toList();
             return candidates.isEmpty() ? new NotFound("in the payment's list") : ambiguous(candidates);
         });
     }
@@ -195,7 +195,7 @@ public final class RefundListSearch {
     }
 
     // A refund of our amount without a reference may be ours. A failed one moved no money, so it does not matter.
-    private static Predicate<ListedRefund> couldBeOurs(SendRequest send) {
+    private static Predicate<ListedRefund> unreferencedAndCouldBeOurs(SendRequest send) {
         return refund -> refund.reference() == null
                 && refund.amount().equals(send.amount())
                 && !(refund.outcome() instanceof Failed)

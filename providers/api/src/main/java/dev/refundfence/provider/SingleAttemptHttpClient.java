@@ -92,7 +92,7 @@ public final class SingleAttemptHttpClient {
     /** Cancels the exchange. Returns {@link NeverSent} if {@code onceBody} could still prevent the sending, and else {@link NoReply}. */
     private static HttpResult abort(
             CompletableFuture<?> reply, SendOnceBody onceBody, String codeIfUnsent, String codeIfSent) {
-        boolean nothingSent = onceBody.giveUp();
+        boolean nothingSent = onceBody.tryToPreventSending();
         reply.cancel(true);
         return nothingSent ? new NeverSent(codeIfUnsent) : new NoReply(codeIfSent);
     }
@@ -118,13 +118,13 @@ public final class SingleAttemptHttpClient {
     private static final class SendOnceBody implements BodyPublisher {
 
         private enum State {
-            OPEN,
+            NOT_YET_SENT,
             SENT,
             GIVEN_UP
         }
 
         private final BodyPublisher body;
-        private final AtomicReference<State> state = new AtomicReference<>(State.OPEN);
+        private final AtomicReference<State> state = new AtomicReference<>(State.NOT_YET_SENT);
         private final CompletableFuture<Void> sending = new CompletableFuture<>();
 
         SendOnceBody(byte[] content) {
@@ -137,13 +137,13 @@ public final class SingleAttemptHttpClient {
         }
 
         /** Prevents the request from being sent. Returns false if it is too late, because sending has begun. */
-        boolean giveUp() {
-            return state.compareAndSet(State.OPEN, State.GIVEN_UP);
+        boolean tryToPreventSending() {
+            return state.compareAndSet(State.NOT_YET_SENT, State.GIVEN_UP);
         }
 
         @Override
         public long contentLength() {
-            if (!state.compareAndSet(State.OPEN, State.SENT)) {
+            if (!state.compareAndSet(State.NOT_YET_SENT, State.SENT)) {
                 throw new IllegalStateException("this request is " + state.get() + ": it must not be sent (again)");
             }
             sending.complete(null);

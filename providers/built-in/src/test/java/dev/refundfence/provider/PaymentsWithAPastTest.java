@@ -93,7 +93,7 @@ class PaymentsWithAPastTest {
                 .map(ProviderEvent::refund)
                 .map(refund -> List.of(refund.providerRefundId(), refund.amount(), refund.createdNoLaterThan()))
                 .containsExactly(List.of(id, PART, LONG_AGO));
-        fake.returnRefunds(payment);
+        fake.failAllRefunds(payment);
         assertThat(gateway.find(id).reports().getFirst().refund().status()).isEqualTo(Status.FAILED);
     }
 
@@ -112,7 +112,7 @@ class PaymentsWithAPastTest {
     void the_webhook_of_its_failure_names_another_systems_refund_by_its_id(String name) throws IOException {
         start(name);
         String id = fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, true);
-        fake.returnRefunds(payment);
+        fake.failAllRefunds(payment);
 
         assertThat(fake.events()).hasSize(2);
         Webhook webhook = fake.signedWebhook(fake.events().getLast());
@@ -138,7 +138,7 @@ class PaymentsWithAPastTest {
     @Test
     void a_failed_attempt_and_a_refund_are_no_stripe_payments() throws IOException {
         start("stripe");
-        String attempt = ((FakeStripe) fake).addFailedAttempt(payment);
+        String attempt = ((FakeStripe) fake).addFailedCharge(payment);
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> gateway.findPayment(attempt))
@@ -168,7 +168,7 @@ class PaymentsWithAPastTest {
     @Test
     void a_stripe_charge_without_a_payment_intent_shows_its_transfer_to_a_seller() throws IOException {
         start("stripe");
-        ((FakeStripe) fake).captureForSeller("ch_old", WHOLE.minor(), WHOLE.currency(), 0);
+        ((FakeStripe) fake).captureDestinationCharge("ch_old", WHOLE.minor(), WHOLE.currency(), 0);
 
         assertThat(((PaymentRead.Described) read("ch_old").read()).split()).isEqualTo(PaymentRead.Split.TRANSFER);
     }

@@ -36,7 +36,7 @@ public final class FakeAdyen extends FakeProvider {
 
     public FakeAdyen() throws IOException {
         super(new StatusNames("REFUND", List.of("REFUND_FAILED", "REFUNDED_REVERSED", REFUSED)), Duration.ofDays(7));
-        listen();
+        startServer();
     }
 
     @Override
@@ -73,7 +73,7 @@ public final class FakeAdyen extends FakeProvider {
      * @param fields the signed fields, in this order: reference, payment (may be empty), merchant account, merchant
      *     reference, value, currency, event code and success
      */
-    public String event(String... fields) {
+    public String signedEventJson(String... fields) {
         byte[] key = HexFormat.of().parseHex(violates(ContractViolation.SIGNS_WRONGLY) ? "00" : HMAC_KEY);
         return """
             {"live":"false","notificationItems":[{"NotificationRequestItem":{"additionalData":{"hmacSignature":"%s"},\
@@ -107,7 +107,7 @@ public final class FakeAdyen extends FakeProvider {
         boolean refused = refund.status().equals(REFUSED);
         String reason = refused ? refusalReasonByPayment.getOrDefault(refund.payment(), "") : "";
         String currency = payment(refund.payment()).currency();
-        publishEvent(number -> event(
+        publishEvent(number -> signedEventJson(
                         refund.id(),
                         refund.payment(),
                         MERCHANT,
@@ -125,7 +125,7 @@ public final class FakeAdyen extends FakeProvider {
      */
     @Override
     void onDisputeChanged(Payment payment, String status) {
-        publishEvent(number -> event(
+        publishEvent(number -> signedEventJson(
                 "D" + payment.id().substring(1),
                 Set.of("NOTIFICATION_OF_CHARGEBACK", "CHARGEBACK").contains(status) ? payment.id() : "",
                 MERCHANT,

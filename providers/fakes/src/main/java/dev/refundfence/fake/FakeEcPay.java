@@ -35,7 +35,7 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
 
     public FakeEcPay() throws IOException {
         super(true);
-        listen();
+        startServer();
     }
 
     /** From now on the card detail query finds no order, so that no API reveals an order's {@code gwsr}. */

@@ -24,7 +24,7 @@ public final class FakeLinePay extends FakeProviderWithoutKeys {
 
     public FakeLinePay() throws IOException {
         super(false);
-        listen();
+        startServer();
     }
 
     @Override

@@ -23,7 +23,7 @@ public final class FakeMollie extends FakeProvider {
 
     public FakeMollie() throws IOException {
         super(new StatusNames("refunded", List.of("failed", "canceled")), KEY_AND_DUPLICATE_WINDOW);
-        listen();
+        startServer();
     }
 
     @Override
@@ -169,7 +169,7 @@ public final class FakeMollie extends FakeProvider {
     private Reply refundsPage(Payment payment, Request request) {
         String from = request.query().get("from");
         int limit = Integer.parseInt(request.query().getOrDefault("limit", "50"));
-        List<Refund> rest = listRefunds(payment.id()).stream()
+        List<Refund> rest = listNewestFirstUnlessHidden(payment.id()).stream()
                 .dropWhile(refund -> from != null && !refund.id().equals(from))
                 .toList();
         return pageReply(

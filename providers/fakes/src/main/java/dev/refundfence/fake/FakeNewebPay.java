@@ -24,7 +24,7 @@ public final class FakeNewebPay extends FakeProviderWithoutKeys {
 
     public FakeNewebPay() throws IOException {
         super(true);
-        listen();
+        startServer();
     }
 
     @Override

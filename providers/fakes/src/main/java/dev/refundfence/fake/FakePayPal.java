@@ -56,7 +56,7 @@ public final class FakePayPal extends FakeProvider {
 
     public FakePayPal() throws IOException {
         super(new StatusNames("COMPLETED", List.of("FAILED", "CANCELLED")), Duration.ofHours(6));
-        listen();
+        startServer();
     }
 
     @Override
@@ -119,7 +119,7 @@ public final class FakePayPal extends FakeProvider {
      * Adds a subscription's payment, which PayPal calls a sale. It has no order, and the webhooks of its refunds have the type {@code
      * PAYMENT.SALE.REFUNDED}.
      */
-    public synchronized void captureSale(String payment, long captured, String currency) {
+    public synchronized void captureSubscriptionPayment(String payment, long captured, String currency) {
         capture(payment, captured, currency);
         subscriptionPayments.add(payment);
     }
@@ -312,7 +312,7 @@ public final class FakePayPal extends FakeProvider {
         String captures =
                 ids.stream().map(id -> captureJson(payment(id), false)).collect(Collectors.joining(","));
         String listed = ids.stream()
-                .flatMap(id -> listRefunds(id).stream())
+                .flatMap(id -> listNewestFirstUnlessHidden(id).stream())
                 .map(this::refundJson)
                 .collect(Collectors.joining(","));
         return "{\"id\":\"O%s\",\"status\":\"COMPLETED\",\"purchase_units\":[{\"payments\":{\"captures\":[%s]%s}}]}"

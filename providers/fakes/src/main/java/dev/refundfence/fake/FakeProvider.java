@@ -171,7 +171,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     }
 
     /** Starts serving. Each subclass calls it at the end of its constructor, when its fields are initialised. */
-    final void listen() {
+    final void startServer() {
         server.createContext("/", this::serve);
         server.start();
     }
@@ -261,7 +261,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     }
 
     /** The next {@code lists} requests that list this payment's refunds get an empty list. */
-    public synchronized void hideRefunds(String payment, int lists) {
+    public synchronized void emptyNextRefundLists(String payment, int lists) {
         emptyListsLeftByPayment.put(payment, lists);
     }
 
@@ -269,7 +269,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
      * Runs the action once, after the next refund request for this payment was executed and before its reply is sent.
      * At Stripe, a request that lists the payment's refunds triggers it too.
      */
-    public void beforeAnswering(String payment, Runnable action) {
+    public void onceBeforeNextReply(String payment, Runnable action) {
         actionsBeforeReply.put(payment, action);
     }
 
@@ -290,8 +290,8 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
                 status));
     }
 
-    /** The refunds to return to a list request, newest first; none while {@link #hideRefunds} or {@code LISTS_NOTHING} applies. */
-    final List<Refund> listRefunds(String payment) {
+    /** The refunds to return to a list request, newest first; none while {@link #emptyNextRefundLists} or {@code LISTS_NOTHING} applies. */
+    final List<Refund> listNewestFirstUnlessHidden(String payment) {
         boolean hides = emptyListsLeftByPayment.merge(payment, -1, Integer::sum) >= 0
                 || violates(ContractViolation.LISTS_NOTHING);
         return hides ? List.of() : refundsOf(payment).reversed();

@@ -52,7 +52,7 @@ public abstract class FakeProviderWithoutKeys extends FakeProvider {
      * Sets how long a new refund stays pending, at a provider that has pending refunds (by default one second), and how
      * long it stays missing from queries for the payment (by default not at all).
      */
-    public synchronized void setDelays(Duration pending, Duration invisible) {
+    public synchronized void setPendingAndInvisibleTimes(Duration pending, Duration invisible) {
         pendingFor = pending;
         visibleAfter = invisible;
     }
@@ -87,7 +87,7 @@ public abstract class FakeProviderWithoutKeys extends FakeProvider {
 
     /** The refunds that a query for the payment shows now, the oldest first. Cancelled ones are among them. */
     final List<Refund> visibleRefunds(String payment) {
-        return listRefunds(payment).reversed().stream()
+        return listNewestFirstUnlessHidden(payment).reversed().stream()
                 .filter(refund -> !now().isBefore(refund.createdAt().plus(visibleAfter)))
                 .map(refund -> refund.status().equals(PENDING)
                                 && !now().isBefore(refund.createdAt().plus(pendingFor))

@@ -38,7 +38,7 @@ public final class FakeStripe extends FakeProvider {
 
     public FakeStripe() throws IOException {
         super(new StatusNames("succeeded", List.of("failed", "canceled")), Duration.ofDays(1));
-        listen();
+        startServer();
     }
 
     @Override
@@ -88,13 +88,13 @@ public final class FakeStripe extends FakeProvider {
     }
 
     /** Gives the payment intent an earlier charge that was declined, and returns that charge's id. */
-    public synchronized String addFailedAttempt(String payment) {
+    public synchronized String addFailedCharge(String payment) {
         failedChargeIds.add(chargeOf(payment) + FAILED_CHARGE_SUFFIX);
         return chargeOf(payment) + FAILED_CHARGE_SUFFIX;
     }
 
     /** Adds a Connect destination charge, whose money went to a seller. {@code applicationFee} is the platform's share, or zero. */
-    public synchronized void captureForSeller(String payment, long captured, String currency, long applicationFee) {
+    public synchronized void captureDestinationCharge(String payment, long captured, String currency, long applicationFee) {
         capture(payment, captured, currency);
         applicationFees.put(payment, applicationFee);
     }
@@ -116,7 +116,7 @@ public final class FakeStripe extends FakeProvider {
 
     /** Runs the action once, during the next GET of this payment intent: after its reply is built and before that is sent. */
     public void duringNextPaymentRead(String payment, Runnable action) {
-        beforeAnswering("/v1/payment_intents/" + payment, action);
+        onceBeforeNextReply("/v1/payment_intents/" + payment, action);
     }
 
     /** The next refund request for this payment, replays aside, gets a 400 whose {@code error} object has these JSON fields. */
@@ -130,7 +130,7 @@ public final class FakeStripe extends FakeProvider {
     }
 
     /** Builds the JSON of a Stripe event about the payment's newest refund, without sending it. {@code id} is the event's id. */
-    public synchronized String event(String id, String type, String payment) {
+    public synchronized String latestRefundEventJson(String id, String type, String payment) {
         return eventJson(id, type, refundJson(refundsOf(payment).getLast()));
     }
 
@@ -284,7 +284,7 @@ public final class FakeStripe extends FakeProvider {
     private Reply refundsPage(String payment, Request request) {
         String after = request.query().get("starting_after");
         int limit = Integer.parseInt(request.query().getOrDefault("limit", "10"));
-        List<Refund> rest = listRefunds(payment).stream()
+        List<Refund> rest = listNewestFirstUnlessHidden(payment).stream()
                 .dropWhile(refund -> after != null && !refund.id().equals(after))
                 .skip(after == null ? 0 : 1)
                 .toList();

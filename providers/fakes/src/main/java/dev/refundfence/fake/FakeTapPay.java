@@ -23,7 +23,7 @@ public final class FakeTapPay extends FakeProviderWithoutKeys {
 
     public FakeTapPay() throws IOException {
         super(false);
-        listen();
+        startServer();
     }
 
     @Override

@@ -114,14 +114,14 @@ public abstract class ProviderRecords {
     }
 
     /** Sets the status of all of this payment's refunds. {@code status} is the provider's name for it. */
-    public synchronized void setStatus(String payment, String status) {
+    public synchronized void setStatusOfAllRefunds(String payment, String status) {
         replaceRefunds(payment, refund -> refund.withStatus(status));
         refundsOf(payment).forEach(this::onRefundChanged);
     }
 
     /** Simulates the customer's bank sending back all of this payment's refunds, which then show as failed. */
-    public void returnRefunds(String payment) {
-        setStatus(payment, statusNames.unpaid().getFirst());
+    public void failAllRefunds(String payment) {
+        setStatusOfAllRefunds(payment, statusNames.unpaid().getFirst());
     }
 
     /**

@@ -83,7 +83,7 @@ final class RefundRuns {
     }
 
     /** Waits until the refund's run has ended, or for {@code atMost}. Starts a run if none is open. */
-    void awaitEnd(RefundKey key, Duration atMost) {
+    void startIfMissingAndAwaitEnd(RefundKey key, Duration atMost) {
         RefundRequest keyOnlyRequest = keyOnly(key);
         RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, keyOnlyRequest));
         Deadline deadline = Deadline.after(atMost);
@@ -143,7 +143,7 @@ final class RefundRuns {
     }
 
     private <R> R callOnceConnected(Deadline deadline, Supplier<R> request) throws TimeoutException {
-        return deadline.run(() -> {
+        return deadline.callOrTimeOut(() -> {
             while (!deadline.isOver() && isUnreachable()) {
                 deadline.pause(RECONNECT_PAUSE);
             }
@@ -216,7 +216,7 @@ final class RefundRuns {
          *
          * @throws TimeoutException if the deadline passes first; its cause is the last request's failure
          */
-        <T> T run(Supplier<T> call) throws TimeoutException {
+        <T> T callOrTimeOut(Supplier<T> call) throws TimeoutException {
             Context.CancellableContext context = Context.current().withCancellation();
             CompletableFuture<Object> done = new CompletableFuture<>();
             var unused = done.orTimeout(Math.max(0, leftNanos()), TimeUnit.NANOSECONDS)

@@ -61,7 +61,7 @@ public final class RefundStarts {
     }
 
     /** Signals the open run, or starts one, so that it reads the refund again, which may have changed or become due. */
-    public static void wake(WorkflowClient client, ValidRefundRequest request) {
+    public static void wakeOrStart(WorkflowClient client, ValidRefundRequest request) {
         RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, options(request, RefundView.STORED));
         BatchRequest signalWithStart = client.newSignalWithStartRequest();
         signalWithStart.add(refund::run, RefundRuns.keyOnly(request.key()));
@@ -73,9 +73,9 @@ public final class RefundStarts {
      * Starts the refund's run, or wakes it if one is open. With Temporal's eager start, a free worker of {@code client}
      * gets the first workflow task directly, without polling.
      */
-    public static void startEagerly(WorkflowClient client, ValidRefundRequest request) {
+    public static void startEagerlyOrWake(WorkflowClient client, ValidRefundRequest request) {
         if (!start(client, request, true)) {
-            wake(client, request);
+            wakeOrStart(client, request);
         }
     }
 

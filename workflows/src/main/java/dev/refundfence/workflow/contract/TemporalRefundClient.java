@@ -81,7 +81,7 @@ public final class TemporalRefundClient implements RefundClient {
     /** Waits for the end of the refund's run, and starts one if it has none. */
     @Override
     public void awaitChange(String key, Duration waited, Duration atMost) {
-        runs.awaitEnd(requests.key(key), atMost);
+        runs.startIfMissingAndAwaitEnd(requests.key(key), atMost);
     }
 
     @Override

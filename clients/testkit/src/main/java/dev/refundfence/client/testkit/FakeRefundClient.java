@@ -212,7 +212,7 @@ public final class FakeRefundClient implements RefundClient {
                 payment.earlierRefunds().stream()
                         .mapToLong(EarlierRefund::amountMinor)
                         .sum());
-        if (refundedElsewhereMinor > captured.minor() || keyed.stream().anyMatch(this::keyBelongsToAnotherRefund)) {
+        if (refundedElsewhereMinor > captured.minor() || keyed.stream().anyMatch(this::hasConflictingKey)) {
             return new Registration.Refused(
                     "history_invalid", "earlier_refunds: they exceed what was captured, or a key names another refund");
         }
@@ -229,7 +229,7 @@ public final class FakeRefundClient implements RefundClient {
         return new Refund(request, State.SUCCEEDED, request.amount(), earlier.providerRefundId(), null, null);
     }
 
-    private boolean keyBelongsToAnotherRefund(Refund earlier) {
+    private boolean hasConflictingKey(Refund earlier) {
         return !refunds.getOrDefault(earlier.key(), earlier).request().hasSamePaymentAndAmount(earlier.request());
     }
 

@@ -73,14 +73,14 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
     private EntryResult injectIntoRefundReply(EntryResult answer, CurrentRefund refund, HttpServletRequest request) {
         CandidateRequest target = new CandidateRequest(answer.txId(), answer.refTx(), answer.replayed());
         if (!answer.replayed()) {
-            scheduleLaterFaults(answer, refund, target);
+            scheduleStatusChangesAndKeyExpiry(answer, refund, target);
         }
         webhooks.awaitDeliveryIfWebhookFirst(answer.txId());
         inject(InjectionPoint.BEFORE_REFUND_REPLY, target, request);
         return applyWrongAmountFaults(answer, InjectionPoint.REFUND_REPLY_BODY, target);
     }
 
-    private void scheduleLaterFaults(EntryResult answer, CurrentRefund refund, CandidateRequest target) {
+    private void scheduleStatusChangesAndKeyExpiry(EntryResult answer, CurrentRefund refund, CandidateRequest target) {
         Optional<Fault> timedPending = refund.pendingFault()
                 .filter(pending -> answer.status() == Status.PENDING)
                 // If the fault gives no duration, the refund stays pending until POST /ledger/_faults/status-changes

@@ -42,21 +42,21 @@ record AdyenEvent(Json item) {
             case "REFUND", "REFUND_WITH_DATA" ->
                 refundMessage(isSuccess ? Status.SUCCEEDED : success.equals("false") ? Status.FAILED : Status.UNKNOWN);
             case "REFUND_FAILED" -> isSuccess ? reversibleFailureMessage() : refundMessage(Status.UNKNOWN);
-            case "REFUNDED_REVERSED" -> isSuccess ? reversalMessage() : unreadable();
+            case "REFUNDED_REVERSED" -> isSuccess ? refundBouncedMessage() : unreadable();
             case "POSTPONED_REFUND" -> refundMessage(isSuccess ? Status.PENDING : Status.UNKNOWN);
             case "CANCEL_OR_REFUND", "REVERSAL" -> isSuccess ? cancelOrRefundMessage(code) : new Ignored();
             case "CANCELLATION", "TECHNICAL_CANCEL", "EXPIRE" ->
-                success.equals("false") ? new Ignored() : uncollectedMessage(code, AdyenAmounts.fromWire(item), true);
+                success.equals("false") ? new Ignored() : customerNotChargedMessage(code, AdyenAmounts.fromWire(item), true);
             // Pass no amount, so that the payment's refunds are stopped even if only one of its several captures has
             // failed.
             case "CAPTURE_FAILED" ->
-                success.equals("false") ? new Ignored() : uncollectedMessage(failedCaptureEventType(), null, true);
+                success.equals("false") ? new Ignored() : customerNotChargedMessage(failedCaptureEventType(), null, true);
             case "CAPTURE" ->
                 succeededOnRetry() && isPspReference(item.string("originalReference"))
                         ? new WebhookMessage.Collected(item.string("originalReference"), failedCaptureEventType())
                         : new Ignored();
-            case "AUTHORISATION" -> success.equals("false") ? uncollectedMessage(code, null, false) : new Ignored();
-            case "OFFER_CLOSED" -> uncollectedMessage(code, null, false);
+            case "AUTHORISATION" -> success.equals("false") ? customerNotChargedMessage(code, null, false) : new Ignored();
+            case "OFFER_CLOSED" -> customerNotChargedMessage(code, null, false);
             // The customer has the money, and only Adyen's own settlement of the refund is open.
             case "REFUND_NOT_CLEARED" -> new Ignored();
             // Adyen does not document which refund VOID_PENDING_REFUND names. So the event is stored for operators to
@@ -115,7 +115,7 @@ record AdyenEvent(Json item) {
             case "refund" -> refundMessage(Status.SUCCEEDED);
             // A REVERSAL may have cancelled a refund instead of the payment, so operators must read it.
             case "cancel" ->
-                code.equals("REVERSAL") ? unreadable() : uncollectedMessage(code, AdyenAmounts.fromWire(item), true);
+                code.equals("REVERSAL") ? unreadable() : customerNotChargedMessage(code, AdyenAmounts.fromWire(item), true);
             default -> refundMessage(Status.UNKNOWN);
         };
     }
@@ -129,7 +129,7 @@ record AdyenEvent(Json item) {
         return "CAPTURE_FAILED" + (amount == null ? "" : " " + amount);
     }
 
-    private WebhookMessage uncollectedMessage(String eventType, @Nullable Money amount, boolean wasAuthorised) {
+    private WebhookMessage customerNotChargedMessage(String eventType, @Nullable Money amount, boolean wasAuthorised) {
         String code = item.string("eventCode");
         // An event about a modification, such as a cancellation, names its payment in originalReference. These three
         // can be about the authorisation itself, and then name the payment in pspReference.
@@ -206,7 +206,7 @@ record AdyenEvent(Json item) {
      * Reads REFUNDED_REVERSED: a paid refund has bounced back to the merchant. The event may have a {@code pspReference} of its own, so our
      * idempotency key identifies the refund. If we know no such refund, as after a database failover, the hint stops the payment's refunds.
      */
-    private WebhookMessage reversalMessage() {
+    private WebhookMessage refundBouncedMessage() {
         ParsedRefund named = parseRefund(item.string("pspReference"), Status.FAILED);
         if (named == null || providerKey() == null) {
             // Without our idempotency key we cannot tell which refund has come back, or whether all of it has.

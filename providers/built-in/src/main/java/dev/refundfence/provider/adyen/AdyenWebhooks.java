@@ -88,8 +88,8 @@ final class AdyenWebhooks implements WebhookReader {
      * Adyen holds all later events back while one is rejected.
      */
     private WebhookMessage parseAndVerifyItem(Json item, String mode) {
-        WebhookMessage message = parseItem(item, mode);
-        if (isSigned(item)) {
+        WebhookMessage message = parseIfForOurAccountAndMode(item, mode);
+        if (hasValidSignature(item)) {
             return message;
         }
         String why = item.has("additionalData", "hmacSignature")
@@ -98,7 +98,7 @@ final class AdyenWebhooks implements WebhookReader {
         return message instanceof Ignored ? new Ignored(why) : new Forged(why);
     }
 
-    private WebhookMessage parseItem(Json item, String mode) {
+    private WebhookMessage parseIfForOurAccountAndMode(Json item, String mode) {
         String account = item.string("merchantAccountCode");
         var event = new AdyenEvent(item);
         WebhookMessage message = event.message();
@@ -116,7 +116,7 @@ final class AdyenWebhooks implements WebhookReader {
         return "[accepted]";
     }
 
-    private boolean isSigned(Json item) {
+    private boolean hasValidSignature(Json item) {
         String signed = SIGNED_FIELDS.stream()
                 .map(field -> item.scalar(field.split("\\.", -1)))
                 .collect(Collectors.joining(":"));

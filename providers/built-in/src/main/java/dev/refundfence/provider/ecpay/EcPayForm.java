@@ -43,7 +43,7 @@ final class EcPayForm {
     }
 
     /** The sorted text that a reply's {@code CheckMacValue} signs; null if it is missing or wrong. */
-    static @Nullable String signedText(String reply, String hashKey, String hashIv) {
+    static @Nullable String textIfSignatureValid(String reply, String hashKey, String hashIv) {
         // A value may contain "&" and "=", which parsing would garble. So first check the signature of the reply as it
         // came, whose fields were sorted in every sample that we have seen. If that fails, parse and sort.
         int end = reply.lastIndexOf(SIGNATURE_PREFIX);

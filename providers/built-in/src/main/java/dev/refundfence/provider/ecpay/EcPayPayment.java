@@ -27,8 +27,8 @@ final class EcPayPayment {
 
     private enum State {
         AUTHORISED,
-        SETTLING,
-        SETTLED,
+        IN_PROGRESS,
+        COMPLETED,
         BEING_CANCELLED,
         /** The capture or refund in this row was withdrawn. After a withdrawn capture the payment is still authorised. */
         WITHDRAWN,
@@ -42,9 +42,9 @@ final class EcPayPayment {
     // moved, so parsing such a payment throws.
     private static final Map<String, State> STATE_BY_STATUS_TEXT = Map.of(
             "已授權", State.AUTHORISED,
-            "要關帳", State.SETTLING,
-            "關帳中", State.SETTLING,
-            "已關帳", State.SETTLED,
+            "要關帳", State.IN_PROGRESS,
+            "關帳中", State.IN_PROGRESS,
+            "已關帳", State.COMPLETED,
             "要取消", State.BEING_CANCELLED,
             "取消中", State.BEING_CANCELLED,
             "操作取消", State.WITHDRAWN,
@@ -55,12 +55,12 @@ final class EcPayPayment {
     /** A row of {@code close_data}, with ECPay's text for its status. The amount in minor units is positive for a refund too. */
     private record Row(String statusText, State state, long minor) {
 
-        boolean isSettled() {
-            return state == State.SETTLED;
+        boolean isCompleted() {
+            return state == State.COMPLETED;
         }
 
         boolean isPending() {
-            return state == State.SETTLING || state == State.BEING_CANCELLED;
+            return state == State.IN_PROGRESS || state == State.BEING_CANCELLED;
         }
     }
 
@@ -75,14 +75,14 @@ final class EcPayPayment {
         State overall = parseState(payment.string("status"));
         // Reject a captured payment that has no capture row: its refund rows may be missing too, and it would look
         // unrefunded.
-        requireReadable(!captures.isEmpty() || (refunds.isEmpty() && overall != State.SETTLED));
+        requireReadable(!captures.isEmpty() || (refunds.isEmpty() && overall != State.COMPLETED));
         Capture capture =
                 captureStatus(captures.isEmpty() ? overall : captures.getLast().state(), overall);
         long amount = capture == Capture.DONE
-                ? captures.stream().filter(Row::isSettled).mapToLong(Row::minor).sum()
+                ? captures.stream().filter(Row::isCompleted).mapToLong(Row::minor).sum()
                 : authorised.minor();
         long refunded = refunds.stream()
-                .filter(row -> row.isSettled() || row.isPending())
+                .filter(row -> row.isCompleted() || row.isPending())
                 .mapToLong(Row::minor)
                 .sum();
         requireReadable(amount > 0 && amount <= authorised.minor() && refunded <= amount);
@@ -128,9 +128,9 @@ final class EcPayPayment {
 
     private static Capture captureStatus(State lastCapture, State overall) {
         return switch (lastCapture) {
-            case SETTLED -> Capture.DONE;
+            case COMPLETED -> Capture.DONE;
             case BEING_CANCELLED, CANCELLED_OR_DECLINED -> Capture.ENDED;
-            case AUTHORISED, SETTLING, WITHDRAWN ->
+            case AUTHORISED, IN_PROGRESS, WITHDRAWN ->
                 overall == State.CANCELLED_OR_DECLINED ? Capture.ENDED : Capture.AWAITED;
         };
     }

@@ -88,7 +88,7 @@ final class EcPayReplies {
                 && WRONG_CHECK_MAC_VALUE.equals(EcPayForm.parse(text).get("RtnCode"))) {
             throw new PaymentReadException(new NotSent(StopReason.CREDENTIALS_REFUSED));
         }
-        return requireField(EcPayForm.signedText(text, settings.get("hash-key"), settings.get("hash-iv")));
+        return requireField(EcPayForm.textIfSignatureValid(text, settings.get("hash-key"), settings.get("hash-iv")));
     }
 
     private static ProviderOutcome outcome(

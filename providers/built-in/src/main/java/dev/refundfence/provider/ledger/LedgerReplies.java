@@ -33,26 +33,25 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps the replies of our wallet ledger to outcomes. It stores each debit or refund as an entry, whose id is the idempotency key.
+ * Maps the replies of our wallet ledger to outcomes. The ledger stores each debit (a payment) or refund as an entry, under the request's
+ * idempotency key. Three kinds of reply to a refund request prove that neither it nor an earlier copy paid, so they are final refusals:
  *
- * <p><b>{@code NOTHING_TO_REFUND}, {@code EXCEEDS_REFUNDABLE} and {@code ALREADY_SETTLED}</b> are definite refusals here. With
- * other providers such a status may be caused by our own earlier send. But the ledger replies with the one permanent entry under
- * our key ({@code tx_id} is compared): if any copy of this request had moved money, that entry would be {@code OK}.
+ * <p><b>{@code NOTHING_TO_REFUND}, {@code EXCEEDS_REFUNDABLE} and {@code ALREADY_SETTLED}.</b> Another provider may reply so because our
+ * own earlier request has paid. The ledger would answer a repeat of that request with its stored {@code OK}.
  *
- * <p><b>{@code OK} with {@code refunded_minor} 0</b> means that the debit had not arrived and is now cancelled. No money moved,
- * so it is a refusal ({@code nothing_to_refund}), not a wrong amount.
+ * <p><b>{@code OK} with {@code refunded_minor} 0.</b> The refund reached the ledger before the debit that it names. The ledger paid
+ * nothing, and will refuse that debit if it arrives later. We report {@code nothing_to_refund}, not a wrong amount.
  *
- * <p><b>A 422 about the request itself</b> is not stored, but it is a refusal too. It depends only on the request's bytes and the
- * debit's account, currency and kind, which cannot change. The ledger checks for a stored entry first, so no earlier copy moved
- * money. The exception is {@code idempotency_key_conflict}: another entry has our key, so the outcome is {@code Unknown} until a
- * look-up shows it.
+ * <p><b>A 422 for an invalid request.</b> Had an earlier copy paid, the ledger would have replied with that stored entry. Later copies
+ * are invalid too, because a debit's account and currency never change. The exception is {@code idempotency_key_conflict}: a different
+ * request has used our key, so the outcome is {@code Unknown} until a look-up shows what that request did.
  */
 final class LedgerReplies {
 
     private static final Set<String> REFUSAL_STATUSES =
             Set.of("NOTHING_TO_REFUND", "EXCEEDS_REFUNDABLE", "ALREADY_SETTLED", "INSUFFICIENT_FUNDS");
 
-    private static final Set<String> ALREADY_REFUNDED_STATUSES = Set.of("NOTHING_TO_REFUND", "EXCEEDS_REFUNDABLE");
+    private static final Set<String> MAYBE_REFUNDED_ELSEWHERE_STATUSES = Set.of("NOTHING_TO_REFUND", "EXCEEDS_REFUNDABLE");
     private static final Set<String> INVALID_REQUEST_CODES = Set.of(
             "ref_tx_invalid",
             "currency_invalid",
@@ -201,7 +200,7 @@ final class LedgerReplies {
             LedgerBody body = LedgerBody.parse(reply.body());
             // These refusals suggest that somebody else has refunded the debit, but give no amount. A PaymentHint of
             // zero makes us list the debit's refunds without assuming that any money was refunded.
-            PaymentHint hint = ALREADY_REFUNDED_STATUSES.contains(body.string("status"))
+            PaymentHint hint = MAYBE_REFUNDED_ELSEWHERE_STATUSES.contains(body.string("status"))
                     ? new PaymentHint(List.of(), new Money(0, send.amount().currency()))
                     : null;
             return new ProviderResult(outcome(reply, body), body.toReply(reply.status(), hint))

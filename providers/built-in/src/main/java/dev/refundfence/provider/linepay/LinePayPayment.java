@@ -21,13 +21,13 @@ import java.util.stream.Collectors;
 final class LinePayPayment {
 
     /** How many refunds are listed in the excerpt of the reply that we store as evidence. More would exceed its 1,000 characters. */
-    private static final int REFUNDS_IN_EVIDENCE = 15;
+    private static final int MAX_REFUNDS_IN_EVIDENCE = 15;
 
     private LinePayPayment() {}
 
     static PaymentRead.Described parse(String id, Json body) throws PaymentReadException {
         Json payment = extractPayment(id, body);
-        long paid = paidMinor(payment);
+        long paid = capturedMinor(payment);
         Map<String, Long> refunds = refundAmountsById(payment);
         long refunded = refunds.values().stream().mapToLong(Long::longValue).sum();
         requireReadable(refunded <= paid);
@@ -66,7 +66,7 @@ final class LinePayPayment {
      * The payment's amount: the sum of {@code payInfo}, whose parts may be a card and points. Some replies lack that,
      * and have only the order's {@code packages}.
      */
-    private static long paidMinor(Json payment) throws PaymentReadException {
+    private static long capturedMinor(Json payment) throws PaymentReadException {
         long paid = 0;
         for (Json part : requireField(payment.items(payment.has("payInfo") ? "payInfo" : "packages"))) {
             paid += requireField(WholeDollars.parse(part.scalar("amount"))).minor();
@@ -112,7 +112,7 @@ final class LinePayPayment {
     private static String evidenceJson(Json payment, long paid, long refunded, Map<String, Long> refunds) {
         String newest = refunds.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByKey().reversed())
-                .limit(REFUNDS_IN_EVIDENCE)
+                .limit(MAX_REFUNDS_IN_EVIDENCE)
                 .map(refund -> Json.quoted(refund.getKey()) + ":" + quotedAmount(refund.getValue()))
                 .collect(Collectors.joining(","));
         return "{\"payment\":%s,\"paid\":%s,\"refunded\":%s,\"refunds\":%s,\"newest\":{%s}}"

@@ -41,7 +41,7 @@ final class NewebPayPayment {
     static PaymentRead.Described parse(NewebPayTrade trade, NewebPayKeys keys, Json result)
             throws PaymentReadException {
         Money amount = requireField(WholeDollars.parse(result.scalar("Amt")));
-        requireReadable(amount.minor() > 0 && trade.isNamedIn(result));
+        requireReadable(amount.minor() > 0 && trade.isFullyIdentifiedIn(result));
         if (!keys.isValidCheckCode(result.string("CheckCode"), trade, WholeDollars.toDollars(amount))) {
             throw new PaymentReadException(new NotSent("the payment could not be read: its CheckCode is not valid"));
         }

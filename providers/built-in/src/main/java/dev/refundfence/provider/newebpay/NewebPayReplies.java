@@ -74,7 +74,7 @@ final class NewebPayReplies {
         if (trade.isContradictedBy(result)) {
             return new Mismatch("another payment");
         }
-        if (amount == null || !trade.isNamedIn(result)) {
+        if (amount == null || !trade.isFullyIdentifiedIn(result)) {
             return UNREADABLE;
         }
         return amount.equals(requested)

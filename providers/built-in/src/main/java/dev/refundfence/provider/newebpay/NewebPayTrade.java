@@ -20,7 +20,7 @@ record NewebPayTrade(String merchantId, String orderNo, String tradeNo) {
     }
 
     /** Whether a reply's {@code Result} has this payment's {@code orderNo} and {@code tradeNo}, and names no other merchant. */
-    boolean isNamedIn(Json result) {
+    boolean isFullyIdentifiedIn(Json result) {
         return result.scalar("MerchantOrderNo").equals(orderNo)
                 && result.scalar("TradeNo").equals(tradeNo)
                 && !isContradictedBy(result);

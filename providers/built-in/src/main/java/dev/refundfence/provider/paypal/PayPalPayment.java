@@ -265,9 +265,9 @@ final class PayPalPayment {
                 if (endedByRefund && amount != null && listed >= amount.minor()) {
                     yield Dispute.Status.WON;
                 }
-                yield endedByRefund || (isInquiry && listed > 0) ? markDisputeUnclear() : Dispute.Status.LOST;
+                yield endedByRefund || (isInquiry && listed > 0) ? flagUnclearAndCountAsWon() : Dispute.Status.LOST;
             }
-            default -> markDisputeUnclear();
+            default -> flagUnclearAndCountAsWon();
         };
         disputes.add(new Dispute(
                 id,
@@ -281,7 +281,7 @@ final class PayPalPayment {
      * For a dispute that has ended without showing whether the buyer got money that our records lack. Returns WON, so that nothing is
      * deducted from the refundable balance, but sets the flag that keeps the payment's refunds from being sent.
      */
-    private Dispute.Status markDisputeUnclear() {
+    private Dispute.Status flagUnclearAndCountAsWon() {
         hasUnclearDispute = true;
         return Dispute.Status.WON;
     }

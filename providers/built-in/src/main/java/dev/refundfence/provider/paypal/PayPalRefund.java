@@ -155,11 +155,11 @@ record PayPalRefund(
 
     /** This refund as a webhook's event. Its creation time is left out, because the body of PayPal's webhooks can be forged. */
     ProviderEvent toWebhookEvent(String eventId) {
-        return withRefundedTotal(parsed.toEvent(eventId, evidence));
+        return withHintOfOtherRefunds(parsed.toEvent(eventId, evidence));
     }
 
     ProviderEvent toLookUpEvent() {
-        return withRefundedTotal(toListEvent());
+        return withHintOfOtherRefunds(toListEvent());
     }
 
     /** Interprets this refund as PayPal's reply to our sending or looking up the refund {@code send}. */
@@ -167,16 +167,16 @@ record PayPalRefund(
         ProviderResult result = parsed.toResult(send, evidence);
         return result.outcome().namedRefundId() == null
                 ? result
-                : new ProviderResult(result.outcome(), withRefundedTotal(Objects.requireNonNull(result.reply())));
+                : new ProviderResult(result.outcome(), withHintOfOtherRefunds(Objects.requireNonNull(result.reply())));
     }
 
-    private ProviderEvent withRefundedTotal(ProviderEvent event) {
+    private ProviderEvent withHintOfOtherRefunds(ProviderEvent event) {
         return new ProviderEvent(
-                event.id(), event.refundRef(), event.outcomeFor(), withRefundedTotal(event.reply()), event.refund());
+                event.id(), event.refundRef(), event.outcomeFor(), withHintOfOtherRefunds(event.reply()), event.refund());
     }
 
     /** Adds the capture's refunded total to the reply if it exceeds this refund's amount, which shows that there are other refunds. */
-    private Reply withRefundedTotal(Reply reply) {
+    private Reply withHintOfOtherRefunds(Reply reply) {
         return captureRefundedTotal == null
                         || captureRefundedTotal.minor()
                                 <= Objects.requireNonNull(parsed.amount()).minor()

@@ -45,7 +45,7 @@ final class PayPalReplies {
                     + "|INVALID_RESOURCE_ID");
 
     /** Refusals after which the customer may have the money anyway, from a dispute or a reversal of the capture. */
-    private static final Pattern MAYBE_PAID_BACK_ISSUES =
+    private static final Pattern UNCLEAR_REFUSAL_ISSUES =
             Pattern.compile("REFUND_NOT_ALLOWED|TRANSACTION_DISPUTED|CAPTURE_DISPUTED_PARTIAL_REFUND_NOT_ALLOWED");
 
     private PayPalReplies() {}
@@ -195,7 +195,7 @@ final class PayPalReplies {
         if (issue.equals("PENDING_CAPTURE")) {
             return new Declined(code, ReviewReason.NOT_CAPTURED, false);
         }
-        if (MAYBE_PAID_BACK_ISSUES.matcher(issue).matches()) {
+        if (UNCLEAR_REFUSAL_ISSUES.matcher(issue).matches()) {
             return new Declined(code, ReviewReason.REFUSAL_UNCLEAR, false);
         }
         if (FIXABLE_REFUSAL_ISSUES.matcher(issue).matches()) {

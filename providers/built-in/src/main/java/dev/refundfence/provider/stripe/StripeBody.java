@@ -69,7 +69,7 @@ record StripeBody(Json json, String text) {
     }
 
     /** For a charge, its newest refund, or an empty object if it lists none. Any other object is returned as it is. */
-    StripeBody refundObject() {
+    StripeBody selfOrFirstRefundOfCharge() {
         if (!isCharge()) {
             return this;
         }
@@ -89,8 +89,8 @@ record StripeBody(Json json, String text) {
 
     /** Of a charge: what was authorised and not captured, in Stripe's unit; zero if it does not say. */
     long uncapturedAmount() {
-        Long authorised = number("amount");
-        Long captured = number("amount_captured");
+        Long authorised = nonNegativeNumber("amount");
+        Long captured = nonNegativeNumber("amount_captured");
         return authorised == null || captured == null ? 0 : Math.max(0, authorised - captured);
     }
 
@@ -100,10 +100,10 @@ record StripeBody(Json json, String text) {
      */
     @Nullable
     PaymentHint paymentHint() {
-        if (refundObject().string("failure_reason").equals("charge_for_pending_refund_disputed")) {
+        if (selfOrFirstRefundOfCharge().string("failure_reason").equals("charge_for_pending_refund_disputed")) {
             return new PaymentHint(paymentIds(), null);
         }
-        Long refunded = number("amount_refunded");
+        Long refunded = nonNegativeNumber("amount_refunded");
         if (!isCharge() || refunded == null || refunded == 0 || paymentIds().isEmpty()) {
             return null;
         }
@@ -153,7 +153,7 @@ record StripeBody(Json json, String text) {
 
     /** The object's amount; null unless it is above zero and valid in a known currency. */
     @Nullable
-    Money amount() {
+    Money positiveAmount() {
         Long amount = json.number("amount");
         return amount != null && amount > 0 ? StripeAmounts.fromWire(amount, string("currency")) : null;
     }
@@ -204,7 +204,7 @@ record StripeBody(Json json, String text) {
 
     /** A field that holds a whole number of zero or more; else null. */
     @Nullable
-    Long number(String field) {
+    Long nonNegativeNumber(String field) {
         Long number = json.number(field);
         return number != null && number >= 0 ? number : null;
     }
@@ -227,7 +227,7 @@ record StripeBody(Json json, String text) {
                         || paymentIds().isEmpty()
                         || !ID_PATTERN.matcher(string("id")).matches()
                 ? null
-                : new Dispute(string("id"), paymentIds(), disputeStatus(), disputedAmount(), reportedAt);
+                : new Dispute(string("id"), paymentIds(), disputeStatus(), disputedAmountLessWonPart(), reportedAt);
     }
 
     /**
@@ -235,8 +235,8 @@ record StripeBody(Json json, String text) {
      * back to the merchant. Those transactions are in the account's currency, so only their ratio is used: if 100 were taken and 40 given
      * back, 60% of the disputed amount is lost.
      */
-    private @Nullable Money disputedAmount() {
-        Money disputed = amount();
+    private @Nullable Money disputedAmountLessWonPart() {
+        Money disputed = positiveAmount();
         BigDecimal taken = BigDecimal.ZERO;
         BigDecimal netTaken = BigDecimal.ZERO;
         // How often Stripe took money from the merchant, minus how often it gave money back; above zero, the whole amount is lost.

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 final class StripePayments {
 
     private static final String LATEST_CHARGE_FIELD = "latest_charge";
-    private static final String RELEASED_REST_CATEGORY = "partial_capture_reversal";
+    private static final String UNCAPTURED_RELEASE_CATEGORY = "partial_capture_reversal";
     private static final String PLATFORM_TRANSFER_MESSAGE =
             "the charge is a transfer from a Connect platform, so its refund would pay the platform and not the customer";
     private static final int MAX_PAGE_SIZE = 100;
@@ -52,7 +52,7 @@ final class StripePayments {
     private final String paymentId;
     private final Function<String, HttpResult> get;
     private final int maxPages;
-    private final List<StripeBody> listed = new ArrayList<>();
+    private final List<StripeBody> listedRefunds = new ArrayList<>();
     private final List<Dispute> disputes = new ArrayList<>();
     private @Nullable PaymentHint refundedTotalHint;
     private boolean isListBelowTotal;
@@ -86,7 +86,7 @@ final class StripePayments {
             read = new PaymentRead.NoAnswer(missing.notSent(), payment.refundedTotalHint);
         }
         // Pass null for the PaymentHint of each listed refund, because a hint would make the application read this payment again.
-        List<ProviderEvent> refunds = payment.listed.stream()
+        List<ProviderEvent> refunds = payment.listedRefunds.stream()
                 .map(item -> Objects.requireNonNull(StripeReplies.toEvent(item.string("id"), item, null)))
                 .toList();
         return new PaymentResult(read, refunds, payment.disputes);
@@ -95,7 +95,7 @@ final class StripePayments {
     /** See {@link dev.refundfence.provider.ProviderGateway#findPayment}. The id must be valid. Takes at most two requests. */
     static FoundPayment findPayment(String id, Function<String, HttpResult> get) throws PaymentReadException {
         StripePayments payment = new StripePayments(id, get, 0);
-        StripeBody found = payment.fetchById();
+        StripeBody found = payment.fetchChargeOrIntent();
         if (!payment.isChargeOfIntent(found)) {
             return new FoundPayment(id, payment.capturedAmount(found));
         }
@@ -130,9 +130,9 @@ final class StripePayments {
                         : ProviderResult.fromFoundRefund(
                                 id,
                                 StripeReplies.toEvent(id, StripeBody.parse(reply.body()), payment.refundedTotalHint));
-            case UNCAPTURED_RELEASE -> new ProviderResult(new Failed(id, RELEASED_REST_CATEGORY), null);
+            case UNCAPTURED_RELEASE -> new ProviderResult(new Failed(id, UNCAPTURED_RELEASE_CATEGORY), null);
             case PRESUMED_RELEASE ->
-                new ProviderResult(new Declined(RELEASED_REST_CATEGORY), null, result.reports());
+                new ProviderResult(new Declined(UNCAPTURED_RELEASE_CATEGORY), null, result.reports());
             // The entry may be just the release of an uncaptured amount. As Unknown, it lowers the payment's refundable balance only until
             // a later look-up decides that. As a real refund, it would lower the balance for good.
             case UNDETERMINED -> new ProviderResult(new Unknown("the refund's payment could not be read"), null);
@@ -179,7 +179,7 @@ final class StripePayments {
             return new PaymentRead.Described(captured, null, false, RefundCoverage.EXPLAINED);
         }
         StripeBody charge = chargeOf(payment);
-        long refunded = rememberRefundedTotal(charge, captured.currency());
+        long refunded = readRefundedTotalAndSetHint(charge, captured.currency());
         if (requireField(charge.booleanField("disputed"))) {
             fetchAndAddDisputes();
         }
@@ -203,7 +203,7 @@ final class StripePayments {
 
     private Money capturedAmount(StripeBody payment) throws PaymentReadException {
         boolean isCharge = StripeRequest.isChargeId(paymentId);
-        long wire = requireField(payment.number(isCharge ? "amount_captured" : "amount_received"));
+        long wire = requireField(payment.nonNegativeNumber(isCharge ? "amount_captured" : "amount_received"));
         // A bank debit's charge may show a captured amount while it is pending, or after it has failed.
         boolean isPaid = !isCharge || payment.string("status").equals("succeeded");
         return requireField(StripeAmounts.fromWire(isPaid ? wire : 0, payment.string("currency")));
@@ -217,7 +217,7 @@ final class StripePayments {
             return Split.NONE;
         }
         // Take the fee from the charge and not the intent, because a capture may have changed it.
-        Long fee = charge.number("application_fee_amount");
+        Long fee = charge.nonNegativeNumber("application_fee_amount");
         return fee == null || fee == 0 ? Split.TRANSFER : Split.TRANSFER_AND_FEE;
     }
 
@@ -225,9 +225,9 @@ final class StripePayments {
      * Returns the charge's refunded total in Stripe's unit. Also keeps it in {@link #refundedTotalHint}, which the application gets if the
      * read fails or the listed refunds add up to less.
      */
-    private long rememberRefundedTotal(StripeBody charge, String currency) throws PaymentReadException {
-        long refunded = requireField(charge.number("amount_refunded"));
-        requireReadable(charge.number("amount") != null && charge.number("amount_captured") != null);
+    private long readRefundedTotalAndSetHint(StripeBody charge, String currency) throws PaymentReadException {
+        long refunded = requireField(charge.nonNegativeNumber("amount_refunded"));
+        requireReadable(charge.nonNegativeNumber("amount") != null && charge.nonNegativeNumber("amount_captured") != null);
         Money total = StripeAmounts.fromWire(refunded, currency);
         // The refunded total of a disputed or partly captured charge is not trusted. Give the application zero instead,
         // which leaves the refundable balance alone and only makes it read the payment again.
@@ -252,19 +252,19 @@ final class StripePayments {
     }
 
     /**
-     * Lists the refunds into {@link #listed}, without the release of an uncaptured amount, and judges whether they account for the charge's
+     * Lists the refunds into {@link #listedRefunds}, without the release of an uncaptured amount, and judges whether they account for the charge's
      * refunded total.
      */
     private RefundCoverage listAndAssessRefunds(
             PaymentQuery query, StripeBody charge, String currency, boolean matchesOurRecords)
             throws PaymentReadException {
         boolean complete = fetchAndAddRefunds();
-        List<StripeRefund> entries = listed.stream()
+        List<StripeRefund> entries = listedRefunds.stream()
                 .map(item -> Objects.requireNonNull(item.parseRefund()))
                 .toList();
         EntryKind oldest = complete && !entries.isEmpty() ? kindOf(entries.getLast(), charge, true) : EntryKind.REFUND;
         if (oldest != EntryKind.REFUND) {
-            listed.removeLast();
+            listedRefunds.removeLast();
         }
         ProviderKey key = query.key();
         if (key != null && entries.stream().anyMatch(entry -> key.value().equals(entry.providerKey()))) {
@@ -283,13 +283,13 @@ final class StripePayments {
         if (!complete && matchesOurRecords && charge.uncapturedAmount() == 0) {
             return RefundCoverage.EXPLAINED;
         }
-        long refunded = requireField(charge.number("amount_refunded"));
+        long refunded = requireField(charge.nonNegativeNumber("amount_refunded"));
         isListBelowTotal = listedSum < refunded;
         // The sublist leaves out the last entry if that only released an uncaptured amount.
         if (!complete
                 || mayHavePaidAlready
                 || isListBelowTotal
-                || sumsBelowOurRecords(entries.subList(0, listed.size()), query)) {
+                || sumsBelowOurRecords(entries.subList(0, listedRefunds.size()), query)) {
             return RefundCoverage.UNEXPLAINED;
         }
         // Read the refunded total again, because the list may lag: if it lacks an older refund but has a new one of the
@@ -297,7 +297,7 @@ final class StripePayments {
         // total, list and our records agree, because our records may have a refund that has since failed.
         if (refunded > 0) {
             StripeBody later = chargeOf(fetchPayment());
-            isListBelowTotal = listedSum < rememberRefundedTotal(later, currency);
+            isListBelowTotal = listedSum < readRefundedTotalAndSetHint(later, currency);
             if (requireField(later.booleanField("disputed")) && !requireField(charge.booleanField("disputed"))) {
                 fetchAndAddDisputes();
             }
@@ -308,7 +308,7 @@ final class StripePayments {
         return RefundCoverage.EXPLAINED;
     }
 
-    /** Refetches the first page. Returns whether any refund is new or failed since {@code before}; those go into {@link #listed}. */
+    /** Refetches the first page. Returns whether any refund is new or failed since {@code before}; those go into {@link #listedRefunds}. */
     private boolean refetchAndMergeChanges(List<StripeRefund> before) throws PaymentReadException {
         List<StripeBody> changed = new ArrayList<>();
         for (StripeBody item :
@@ -316,10 +316,10 @@ final class StripePayments {
             StripeRefund now = requireField(item.parseRefund());
             if (before.stream().noneMatch(then -> then.id().equals(now.id()) && hasFailed(then) == hasFailed(now))) {
                 changed.add(item);
-                listed.removeIf(old -> now.id().equals(old.string("id")));
+                listedRefunds.removeIf(old -> now.id().equals(old.string("id")));
             }
         }
-        listed.addAll(0, changed);
+        listedRefunds.addAll(0, changed);
         return !changed.isEmpty();
     }
 
@@ -347,14 +347,14 @@ final class StripePayments {
                         && entry.minor() > query.amount().minor());
     }
 
-    /** Fills {@link #listed}, newest first. Returns false if the list has more than {@link #maxPages} pages. */
+    /** Fills {@link #listedRefunds}, newest first. Returns false if the list has more than {@link #maxPages} pages. */
     private boolean fetchAndAddRefunds() throws PaymentReadException {
         Optional<String> last = Optional.empty();
         for (int pages = 0; pages < maxPages; pages++) {
             StripeBody page = fetch(refundsPagePath(last), "Refunds");
             for (StripeBody item : requireField(page.items())) {
                 last = Optional.of(requireField(item.parseRefund()).id());
-                listed.add(item);
+                listedRefunds.add(item);
             }
             if (page.isLastPage()) {
                 return true;
@@ -365,12 +365,12 @@ final class StripePayments {
 
     /** Fetches the charge, to tell whether this is a real refund or only the release of an uncaptured amount. */
     private EntryKind fetchKindOf(StripeRefund refund, boolean knownAsOldest) {
-        if (cannotBeReleasedRest(refund) || !StripeRequest.isPaymentId(paymentId)) {
+        if (cannotBeUncapturedRelease(refund) || !StripeRequest.isPaymentId(paymentId)) {
             return EntryKind.REFUND;
         }
         try {
             StripeBody payment = fetchPayment();
-            Long refunded = chargeOf(payment).number("amount_refunded");
+            Long refunded = chargeOf(payment).nonNegativeNumber("amount_refunded");
             Money total = refunded == null ? null : StripeAmounts.fromWire(refunded, payment.string("currency"));
             // The refunded total leaves out disputed money. So give the application zero for a disputed charge, which
             // only makes it read the whole payment with its disputes.
@@ -386,12 +386,12 @@ final class StripePayments {
 
     private EntryKind kindOf(StripeRefund refund, StripeBody charge, boolean knownAsOldest)
             throws PaymentReadException {
-        if (cannotBeReleasedRest(refund)
+        if (cannotBeUncapturedRelease(refund)
                 || charge.uncapturedAmount() == 0
                 || refund.wireAmount() != charge.uncapturedAmount()) {
             return EntryKind.REFUND;
         }
-        if (refund.wireAmount() > requireField(charge.number("amount_captured"))) {
+        if (refund.wireAmount() > requireField(charge.nonNegativeNumber("amount_captured"))) {
             return EntryKind.UNCAPTURED_RELEASE;
         }
         if (!knownAsOldest && !fetchIsOldestRefund(refund)) {
@@ -402,12 +402,12 @@ final class StripePayments {
         }
         // Unless the balance transaction shows the release of an uncaptured amount, assume a refund. A wrong guess then
         // only lowers the refundable balance, whereas overlooking a refund could pay the customer twice.
-        return fetchReportingCategory(refund.balanceTransaction()).equals(RELEASED_REST_CATEGORY)
+        return fetchReportingCategory(refund.balanceTransaction()).equals(UNCAPTURED_RELEASE_CATEGORY)
                 ? EntryKind.UNCAPTURED_RELEASE
                 : EntryKind.REFUND;
     }
 
-    private static boolean cannotBeReleasedRest(StripeRefund refund) {
+    private static boolean cannotBeUncapturedRelease(StripeRefund refund) {
         return refund.providerKey() != null || hasFailed(refund);
     }
 
@@ -417,8 +417,8 @@ final class StripePayments {
 
     private boolean fetchIsOldestRefund(StripeRefund refund) throws PaymentReadException {
         return fetchAndAddRefunds()
-                && !listed.isEmpty()
-                && listed.getLast().string("id").equals(refund.id());
+                && !listedRefunds.isEmpty()
+                && listedRefunds.getLast().string("id").equals(refund.id());
     }
 
     /** The balance transaction's category; empty if Stripe refuses to show it, since that permission is optional. */
@@ -441,7 +441,7 @@ final class StripePayments {
      * refundable balances.
      */
     private StripeBody fetchPayment() throws PaymentReadException {
-        StripeBody payment = fetchById();
+        StripeBody payment = fetchChargeOrIntent();
         if (isChargeOfIntent(payment)) {
             throw new PaymentReadException(new NotSent(
                     StopReason.PAYMENT_NOT_FOUND,
@@ -451,7 +451,7 @@ final class StripePayments {
         return payment;
     }
 
-    private StripeBody fetchById() throws PaymentReadException {
+    private StripeBody fetchChargeOrIntent() throws PaymentReadException {
         StripeBody payment = StripeRequest.isChargeId(paymentId)
                 ? fetch("/v1/charges/" + paymentId, "Charges")
                 : fetch(
@@ -487,7 +487,7 @@ final class StripePayments {
 
     private static @Nullable NotSent readFailure(Replied reply, String resources) {
         StripeBody body = StripeBody.parse(reply.body());
-        int status = StripeReplies.isFromStripe(body) ? reply.status() : 0;
+        int status = StripeReplies.hasStripeErrorType(body) ? reply.status() : 0;
         if (status == 401) {
             return new NotSent(StopReason.CREDENTIALS_REFUSED);
         }

@@ -172,16 +172,16 @@ final class StripeReplies {
                         : refund.toParsedRefund().comparedWith(send);
             }
             case 401, 403 ->
-                isFromStripe(body) ? new NotSent(StopReason.CREDENTIALS_REFUSED) : unknownOutcome(reply, code);
+                hasStripeErrorType(body) ? new NotSent(StopReason.CREDENTIALS_REFUSED) : unknownOutcome(reply, code);
             // A rate-limited request was not processed. A lock time-out is also a 429, with its own code, but occurs
             // during processing, so its outcome is unknown.
             case 429 ->
-                isFromStripe(body) && (code.isEmpty() || code.equals("rate_limit"))
+                hasStripeErrorType(body) && (code.isEmpty() || code.equals("rate_limit"))
                         ? new NotSent("rate_limited", reply.retryAfter())
                         : unknownOutcome(reply, code);
             case 400, 402, 404 -> {
                 // Older API versions report a rate limit as 400.
-                if (isFromStripe(body) && code.equals("rate_limit")) {
+                if (hasStripeErrorType(body) && code.equals("rate_limit")) {
                     yield new NotSent("rate_limited", reply.retryAfter());
                 }
                 yield StripeRefusals.declinedOutcome(reply, body)
@@ -193,7 +193,7 @@ final class StripeReplies {
     }
 
     /** Whether Stripe wrote the error. A proxy's error proves nothing, because the proxy may have forwarded the request. */
-    static boolean isFromStripe(StripeBody body) {
+    static boolean hasStripeErrorType(StripeBody body) {
         return STRIPE_ERROR_TYPES.contains(body.string("error", "type"));
     }
 

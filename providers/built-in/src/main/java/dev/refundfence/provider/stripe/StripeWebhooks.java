@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 final class StripeWebhooks implements WebhookReader {
 
     /** How far the signature's time may be from ours, in both directions. It is the default of Stripe's libraries. */
-    static final long TOLERANCE_SECONDS = 300;
+    static final long MAX_CLOCK_SKEW_SECONDS = 300;
 
     private static final String SIGNATURE_HEADER = "stripe-signature";
 
@@ -73,7 +73,7 @@ final class StripeWebhooks implements WebhookReader {
                     "its signature matches none of webhook-secrets: set that to the endpoint's signing secret");
         }
         long age = clock.instant().getEpochSecond() - Long.parseLong(signed.group(1));
-        return Math.abs(age) <= TOLERANCE_SECONDS
+        return Math.abs(age) <= MAX_CLOCK_SKEW_SECONDS
                 ? StripeEvents.read(account, text)
                 : new Forged("it was signed more than five minutes " + (age > 0 ? "ago" : "from now")
                         + ": correct this server's clock");
@@ -109,7 +109,7 @@ final class StripeWebhooks implements WebhookReader {
             }
             boolean aboutRefund = type.isEmpty() || type.startsWith("refund.") || type.startsWith("charge.refund");
             PaymentHint hint = object.paymentHint();
-            ProviderEvent refund = StripeReplies.toEvent(id, object.refundObject(), hint);
+            ProviderEvent refund = StripeReplies.toEvent(id, object.selfOrFirstRefundOfCharge(), hint);
             if (refund != null && aboutRefund) {
                 return new Authentic(refund);
             }

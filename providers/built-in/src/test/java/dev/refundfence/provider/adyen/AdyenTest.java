@@ -122,7 +122,7 @@ class AdyenTest {
             String reason, String code, ReviewReason review, boolean saysMoneyLeft) {
         SendRequest send = account.newSendRequest(PAYMENT, TEN);
         String body =
-                adyen.event("R1", PAYMENT, "ShopECOM", send.providerKey().value(), "1000", "EUR", "REFUND", "false");
+                adyen.signedEventJson("R1", PAYMENT, "ShopECOM", send.providerKey().value(), "1000", "EUR", "REFUND", "false");
 
         ProviderEvent event = event(body.replace("\"reason\":\"\"", "\"reason\":\"" + reason + "\""));
 
@@ -222,7 +222,7 @@ class AdyenTest {
 
     @Test
     void events_of_another_merchant_account_or_mode_are_ignored() {
-        String other = adyen.event("R1", PAYMENT, "OtherShop", "", "1000", "EUR", "REFUND", "true");
+        String other = adyen.signedEventJson("R1", PAYMENT, "OtherShop", "", "1000", "EUR", "REFUND", "true");
 
         assertThat(hear(other)).containsExactly(new Ignored());
         assertThat(event(item("", "REFUND", "true").replace("\"live\":\"false\"", "\"live\":null"))
@@ -270,7 +270,7 @@ class AdyenTest {
     }
 
     private static String item(String reference, String code, String success) {
-        return adyen.event("R1", PAYMENT, "ShopECOM", reference, "1000", "EUR", code, success);
+        return adyen.signedEventJson("R1", PAYMENT, "ShopECOM", reference, "1000", "EUR", code, success);
     }
 
     private static ProviderEvent event(String body) {

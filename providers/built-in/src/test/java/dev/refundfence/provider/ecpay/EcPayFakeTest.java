@@ -34,7 +34,7 @@ class EcPayFakeTest {
         try (var ecPay = new FakeEcPay()) {
             var account = new TestAccount(new EcPayProvider(), ecPay.address(), ecPay.settings());
             String id = ecPay.paymentId(1);
-            ecPay.setDelays(Duration.ofHours(1), Duration.ZERO);
+            ecPay.setPendingAndInvisibleTimes(Duration.ofHours(1), Duration.ZERO);
             ecPay.authorise(id, 150_000);
             assertThat(new EcPayProvider().validate(account.settings())).isEmpty();
             assertThat(total(account.readPayment(id, twd(150_000))).capture()).isEqualTo(Capture.AWAITED);

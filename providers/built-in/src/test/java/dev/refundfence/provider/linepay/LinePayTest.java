@@ -117,7 +117,7 @@ class LinePayTest {
 
     @Test
     void a_lost_reply_shows_late_in_the_list_and_a_repeat_pays_again() {
-        linePay.setDelays(Duration.ZERO, Duration.ofHours(1));
+        linePay.setPendingAndInvisibleTimes(Duration.ZERO, Duration.ofHours(1));
         linePay.injectFaults(PAYMENT, FakeProvider.Fault.REPLY_IS_LOST);
 
         assertThat(send(TWENTY)).isInstanceOf(Unknown.class);
@@ -126,7 +126,7 @@ class LinePayTest {
         linePay.advanceClock(Duration.ofHours(2));
 
         assertThat(total().listed()).hasSize(2);
-        linePay.returnRefunds(PAYMENT);
+        linePay.failAllRefunds(PAYMENT);
         assertThat(total().minor()).isZero();
     }
 

@@ -135,7 +135,7 @@ class MollieTest {
     @Test
     void a_total_that_the_list_lacks_is_unexplained() {
         mollie.refundInDashboard("tr_1", 500);
-        mollie.hideRefunds("tr_1", 1);
+        mollie.emptyNextRefundLists("tr_1", 1);
         SendRequest send = account.newSendRequest("tr_1", TEN);
 
         assertThat(shown(send).hint()).isEqualTo(new PaymentHint(List.of("tr_1"), new Money(500, "EUR")));
@@ -161,7 +161,7 @@ class MollieTest {
     @Test
     void a_refund_that_is_newer_than_the_list_leaves_the_payment_unexplained() {
         mollie.refundInDashboard("tr_1", 500);
-        mollie.beforeAnswering("/v2/payments/tr_1/refunds", () -> mollie.refundInDashboard("tr_1", 1_000));
+        mollie.onceBeforeNextReply("/v2/payments/tr_1/refunds", () -> mollie.refundInDashboard("tr_1", 1_000));
 
         assertThat(shown(account.newSendRequest("tr_1", TEN)).coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
     }
@@ -182,7 +182,7 @@ class MollieTest {
     @Test
     void an_old_chargeback_does_not_explain_a_total_that_is_newer_than_the_list() {
         mollie.dispute("tr_1", "received");
-        mollie.beforeAnswering("/v2/payments/tr_1", () -> mollie.dispute("tr_1", "reversed"));
+        mollie.onceBeforeNextReply("/v2/payments/tr_1", () -> mollie.dispute("tr_1", "reversed"));
 
         assertThat(account.readPayment(account.newSendRequest("tr_1", TEN)).read()).isInstanceOf(PaymentRead.NoAnswer.class);
     }

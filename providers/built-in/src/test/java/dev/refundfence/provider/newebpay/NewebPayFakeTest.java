@@ -31,7 +31,7 @@ class NewebPayFakeTest {
             String id = newebPay.paymentId(1);
             var whole = new Money(150_000, "TWD");
             SendRequest send = account.newSendRequest(id, whole);
-            newebPay.setDelays(Duration.ofHours(1), Duration.ZERO);
+            newebPay.setPendingAndInvisibleTimes(Duration.ofHours(1), Duration.ZERO);
             newebPay.authorise(id, 150_000);
             assertThat(new NewebPayProvider().validate(account.settings())).isEmpty();
             assertThat(total(account.readPayment(id, whole)).capture()).isEqualTo(Capture.AWAITED);

@@ -322,7 +322,7 @@ class PayPalTest {
     @ParameterizedTest
     @CsvSource({"0 1 2, EXPLAINED", "0 2, UNEXPLAINED", "2, UNEXPLAINED", "0 1 2 9, UNEXPLAINED"})
     void without_an_order_the_known_refunds_must_add_up_to_their_highest_total(String known, RefundCoverage verdict) {
-        paypal.captureSale(CAPTURE, 10_000, "EUR");
+        paypal.captureSubscriptionPayment(CAPTURE, 10_000, "EUR");
         List.of(1_000L, 2_000L, 3_000L).forEach(minor -> paypal.refundInDashboard(CAPTURE, minor));
 
         assertThat(readKnowing(known)).isEqualTo(verdict);

@@ -341,7 +341,7 @@ class RecordingsTest {
                         .split(" "))
                 .map(field -> item.at("/" + field).asText(""))
                 .toArray(String[]::new);
-        JsonNode signature = json(((FakeAdyen) playback.fake).event(signed)).findValue("hmacSignature");
+        JsonNode signature = json(((FakeAdyen) playback.fake).signedEventJson(signed)).findValue("hmacSignature");
         item.withObjectProperty("additionalData").set("hmacSignature", signature);
 
         String id = item.path("pspReference").asText();

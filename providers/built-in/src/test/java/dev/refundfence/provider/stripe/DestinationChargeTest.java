@@ -28,8 +28,8 @@ class DestinationChargeTest {
     static void start() throws IOException {
         stripe = new FakeStripe();
         stripe.capture("pi_plain", 10_000, "EUR");
-        stripe.captureForSeller("pi_nofee", 10_000, "EUR", 0);
-        stripe.captureForSeller("pi_fee", 10_000, "EUR", 500);
+        stripe.captureDestinationCharge("pi_nofee", 10_000, "EUR", 0);
+        stripe.captureDestinationCharge("pi_fee", 10_000, "EUR", 500);
     }
 
     @AfterAll

@@ -127,7 +127,7 @@ class TapPayTest {
 
     @Test
     void a_lost_reply_shows_late_in_the_total() {
-        tapPay.setDelays(Duration.ZERO, Duration.ofHours(1));
+        tapPay.setPendingAndInvisibleTimes(Duration.ZERO, Duration.ofHours(1));
         tapPay.injectFaults(PAYMENT, FakeProvider.Fault.REPLY_IS_LOST);
 
         assertThat(send(TWENTY)).isInstanceOf(Unknown.class);
@@ -135,7 +135,7 @@ class TapPayTest {
         tapPay.advanceClock(Duration.ofHours(2));
 
         assertThat(total().minor()).isEqualTo(2_000);
-        tapPay.returnRefunds(PAYMENT);
+        tapPay.failAllRefunds(PAYMENT);
         assertThat(total().minor()).isZero();
     }
 
