@@ -149,7 +149,8 @@ public final class OutflowCalls {
                 || (notSent.retryAfter() == null && notSent.reason() != StopReason.CREDENTIALS_REFUSED)) {
             return Duration.ZERO;
         }
-        // If the provider has locked our account out for calling too often, the loop that schedules look-ups (the dispatcher) already waits
+        // If the provider has locked our account out for calling too often, the loop that schedules look-ups (the
+        // dispatcher) already waits
         // until that lock-out ends, so Retry-After is not applied here too.
         boolean isLockedOut = notSent.reason() == StopReason.LOCKED_OUT || notSent.lockOut() != null;
         return isLockedOut ? PAUSE_AFTER_REFUSAL : Backoff.atLeastRetryAfter(PAUSE_AFTER_REFUSAL, notSent);

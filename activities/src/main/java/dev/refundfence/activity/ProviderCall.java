@@ -133,7 +133,8 @@ public final class ProviderCall {
     private ProviderResult callProvider(Fence fence, SendRequest send, @Nullable SendContext sending, long started) {
         ProviderGateway gateway = providers.get(send.provider());
         PausePoint.CALL_BEGUN.reach();
-        // If this worker has stalled since it recorded the call, another may have taken the refund over, so do not call. A stall
+        // If this worker has stalled since it recorded the call, another may have taken the refund over, so do not
+        // call. A stall
         // just after this check cannot be detected.
         if (nanoClock.getAsLong() - started > ProviderContract.MAX_START_DELAY.toNanos()) {
             return new ProviderResult(
@@ -168,8 +169,10 @@ public final class ProviderCall {
                 calls.evaluateRefundedTotal(fence, shown.captured().minor(), Objects.requireNonNull(shown.total()))
                         .map(judged -> new ProviderResult(judged.outcome(), judged.reply()))
                         .orElse(superseded);
-            // The payment could not be fetched. Some causes of that put a refund into manual review when they stop a send; for a look-up
-            // they only make the outcome unknown. The result omits any lock-out of our account, because PaymentReader has already stored
+            // The payment could not be fetched. Some causes of that put a refund into manual review when they stop a
+            // send; for a look-up
+            // they only make the outcome unknown. The result omits any lock-out of our account, because PaymentReader
+            // has already stored
             // it.
             case PaymentRead.NoAnswer(NotSent notSent, var hint) ->
                 new ProviderResult(
@@ -185,7 +188,8 @@ public final class ProviderCall {
     private void storeResultAndApplyPauses(SendRequest send, Fence fence, NextAction kind, ProviderResult received) {
         var result = new CallResult(send.key(), fence, kind, received.outcome(), received.reply());
         String provider = send.provider();
-        // First store any other refunds of the payment that the reply lists. Once the outcome "not found" is stored, our
+        // First store any other refunds of the payment that the reply lists. Once the outcome "not found" is stored,
+        // our
         // refund may be sent again, and that decision must know whether one of them has paid the customer.
         inbox.storeListedRefunds(
                 provider,

@@ -49,7 +49,8 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         if (accepted != null) {
             return accepted;
         }
-        // If the request exceeds what is refundable, the cause may be that more was captured after the payment was registered. A refusal
+        // If the request exceeds what is refundable, the cause may be that more was captured after the payment was
+        // registered. A refusal
         // would be final for this operation key, so first ask the provider for the captured amount.
         StoredPayment stored =
                 payments.find(request.key().caller(), request.paymentId()).orElse(null);

@@ -51,7 +51,8 @@ public record RefundServiceImpl(
 
     @OperationImpl
     public OperationHandler<RefundRequest, CancelResult> cancel() {
-        return syncRequiringSignature(RefundRequest::signature, request -> ClientResults.toClient(signedRequests.cancel(request)));
+        return syncRequiringSignature(
+                RefundRequest::signature, request -> ClientResults.toClient(signedRequests.cancel(request)));
     }
 
     @OperationImpl
@@ -78,8 +79,10 @@ public record RefundServiceImpl(
 
             @Override
             public void cancel(OperationContext context, OperationCancelDetails details) {
-                // Cancelling is ignored, and the workflow that awaits the refund ends by itself within a day. A cancellation has no
-                // signature, and Temporal's handler would cancel whichever workflow its token names: another caller's wait, or a refund's
+                // Cancelling is ignored, and the workflow that awaits the refund ends by itself within a day. A
+                // cancellation has no
+                // signature, and Temporal's handler would cancel whichever workflow its token names: another caller's
+                // wait, or a refund's
                 // run.
             }
         };

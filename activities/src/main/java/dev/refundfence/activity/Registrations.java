@@ -92,7 +92,8 @@ public final class Registrations {
     private RegisterAnswer register(ValidPaymentRequest request, boolean matchByProviderId) {
         StoredPayment stored =
                 findStored(payments, request, request.providerRef().providerPaymentId(), matchByProviderId);
-        // Answer a repeated request from the database. The exception is the public register() without an amount, which asks the provider
+        // Answer a repeated request from the database. The exception is the public register() without an amount, which
+        // asks the provider
         // again, because more may have been captured by now.
         if (stored != null
                 && (matchByProviderId || request.captured() != null)
@@ -175,7 +176,8 @@ public final class Registrations {
         }
         if (shown.coverage() != PaymentRead.RefundCoverage.EXPLAINED) {
             throw new RefusedException(
-                    RefusalCode.AMOUNT_INVALID, "amount: " + providerName + " does not show how much is left; give the amount");
+                    RefusalCode.AMOUNT_INVALID,
+                    "amount: " + providerName + " does not show how much is left; give the amount");
         }
         return captured
                 - result.refunds().stream()
@@ -225,8 +227,8 @@ public final class Registrations {
             boolean currencyDiffers = !given.currency().equals(shown.captured().currency());
             throw new RefusedException(
                     currencyDiffers ? RefusalCode.CURRENCY_MISMATCH : RefusalCode.AMOUNT_INVALID,
-                    (currencyDiffers ? "currency" : "captured_minor") + ": the provider has captured " + shown.captured()
-                            + ", not " + given);
+                    (currencyDiffers ? "currency" : "captured_minor") + ": the provider has captured "
+                            + shown.captured() + ", not " + given);
         }
     }
 
@@ -272,8 +274,10 @@ public final class Registrations {
     public RegisterAnswer lookUpAndRegister(ValidPaymentRequest request, String operator) {
         return RegisterAnswer.catchingRefusal(() -> {
             ValidPaymentRequest.ProviderRef ref = request.providerRef();
-            // For a registered payment whose provider allows only one capture, keep the registered amount. A higher amount at the provider
-            // then means a wrong registration (such as dollars for cents), which must block refunds until the caller corrects it.
+            // For a registered payment whose provider allows only one capture, keep the registered amount. A higher
+            // amount at the provider
+            // then means a wrong registration (such as dollars for cents), which must block refunds until the caller
+            // corrects it.
             Payment shown = findPaymentVisibleToOperator(new Payment.ProviderRef(
                             ref.provider(), requireGateway(ref).account(), ref.providerPaymentId()))
                     .filter(registered -> !mayHaveFurtherCapture(registered))
@@ -388,7 +392,10 @@ public final class Registrations {
         }
         requireSupportedAmount(providerName, gateway, captured);
         return new Payment(
-                request.caller(), request.paymentId(), new Payment.ProviderRef(providerName, gateway.account(), id), captured);
+                request.caller(),
+                request.paymentId(),
+                new Payment.ProviderRef(providerName, gateway.account(), id),
+                captured);
     }
 
     private ProviderGateway requireGateway(ValidPaymentRequest.ProviderRef ref) {
@@ -417,7 +424,8 @@ public final class Registrations {
         if (!gateway.supportsCurrency(currency)) {
             throw new RefusedException(
                     RefusalCode.BODY_INVALID,
-                    "currency: " + providerName + " is not supported in " + currency + "; see its page in docs/providers");
+                    "currency: " + providerName + " is not supported in " + currency
+                            + "; see its page in docs/providers");
         }
         String amountError = gateway.contract().capabilities().amountError(captured);
         if (amountError != null) {
@@ -427,7 +435,10 @@ public final class Registrations {
 
     private FoundPayment fetchCapturedPayment(String providerName, ProviderGateway gateway, String id) {
         FoundPayment found = gateway.contract().capabilities().readsPayment()
-                ? withinReadQuota(providerName, 1, () -> Optional.ofNullable(findPaymentAtProvider(providerName, gateway, id)))
+                ? withinReadQuota(
+                                providerName,
+                                1,
+                                () -> Optional.ofNullable(findPaymentAtProvider(providerName, gateway, id)))
                         .orElse(null)
                 : null;
         if (found == null) {
@@ -456,7 +467,8 @@ public final class Registrations {
 
     /** Runs {@code call} within registrations' share of the provider's rate limit. Throws a refusal if the wait would be too long. */
     private <T> T withinReadQuota(String providerName, int requests, Supplier<T> call) {
-        Semaphore slots = callSlotsByProvider.computeIfAbsent(providerName, any -> new Semaphore(MAX_CONCURRENT_CALLS, true));
+        Semaphore slots =
+                callSlotsByProvider.computeIfAbsent(providerName, any -> new Semaphore(MAX_CONCURRENT_CALLS, true));
         double requestsPerSecond = Objects.requireNonNull(providers.requestsPerSecond(controls.get(providerName)));
         try {
             if (controls.lockOutLeft(providerName).isPositive()

@@ -125,8 +125,9 @@ record CaseRules(PaymentBooks books) {
                 newest == null ? null : newest.id(),
                 doublePayment.outflow().id(),
                 newest == null ? books.countedMinor(doublePayment.outflow()) : newest.amountMinor(),
-                doublePayment.others().stream().map(payout -> payout.outflow().id()).toList() + " "
-                        + payoutsFingerprint(newest));
+                doublePayment.others().stream()
+                                .map(payout -> payout.outflow().id())
+                                .toList() + " " + payoutsFingerprint(newest));
     }
 
     @Nullable
@@ -219,7 +220,8 @@ record CaseRules(PaymentBooks books) {
                         : books.isPayoutReportedToCaller(outflow))) {
             return declaredPaidMinor;
         }
-        // The outflow has also paid the refund that it belongs to ("own"), so add that amount, unless operators have said that "own" and
+        // The outflow has also paid the refund that it belongs to ("own"), so add that amount, unless operators have
+        // said that "own" and
         // the other refunds that they declared paid by this outflow ask for the same money.
         boolean isOwedSeparately =
                 (outflow.kind() == Kind.REFUND && !own.matchesWhatWeSent(outflow, books.countedMinor(outflow)))

@@ -62,7 +62,9 @@ public record DatabaseTrust(
      * Whether the provider may have forgotten an idempotency key under which a lost send has paid the refund, and cannot show that payout.
      */
     public boolean mayLostKeyHaveExpired(ProviderContract contract, Instant now) {
-        return lostKeys != null && !contract.canReadRefundsOfPayment() && lostKeys.mayHaveExpired(contract.resendWindow(), now);
+        return lostKeys != null
+                && !contract.canReadRefundsOfPayment()
+                && lostKeys.mayHaveExpired(contract.resendWindow(), now);
     }
 
     /**
@@ -88,8 +90,10 @@ public record DatabaseTrust(
                 Instant oldest = oldestSentAt != null && oldestSentAt.isBefore(lossFrom) ? oldestSentAt : lossFrom;
                 return !now.isBefore(oldest.plus(keyLife));
             }
-            // Here the loss has no known start, or began a whole key life before the first recorded send. If that send came after the lost
-            // period, operators had to check the refund at the provider before it, so no lost key matters. Otherwise a lost send may have
+            // Here the loss has no known start, or began a whole key life before the first recorded send. If that send
+            // came after the lost
+            // period, operators had to check the refund at the provider before it, so no lost key matters. Otherwise a
+            // lost send may have
             // reused its key, which can expire.
             return firstSentAt.isBefore(lossUntil) && !now.isBefore(firstSentAt.plus(keyLife));
         }

@@ -137,7 +137,8 @@ public final class DifferenceRules {
         return isOurs && id != null ? new ProviderOutcome.Succeeded(id) : unknownOrNeedsReview(send);
     }
 
-    // UNCLEAR leads to manual review, so return it only when our own request can no longer change the total. Until then, look up again.
+    // UNCLEAR leads to manual review, so return it only when our own request can no longer change the total. Until
+    // then, look up again.
     private static ProviderOutcome unknownOrNeedsReview(Send send) {
         return send.canNoLongerArrive() ? UNCLEAR : new ProviderOutcome.Unknown("the total does not tell yet");
     }

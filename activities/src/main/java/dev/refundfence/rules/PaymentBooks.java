@@ -587,12 +587,15 @@ public final class PaymentBooks {
     Stream<Outflow> outflowsForFingerprint() {
         return outflows.stream()
                 .filter(outflow -> outflow.lowersBalance()
-                        && (!isSoleExpectedPayoutOfItsRefund(outflow) || paysOperatorsRefund(outflow) || outflow.watched()));
+                        && (!isSoleExpectedPayoutOfItsRefund(outflow)
+                                || paysOperatorsRefund(outflow)
+                                || outflow.watched()));
     }
 
     /** The outflows that lower the balance and are not just our own sends, such as dashboard refunds. */
     public Stream<Outflow> unreversedUnexpectedOutflows() {
-        return outflows.stream().filter(outflow -> outflow.lowersBalance() && !isSoleExpectedPayoutOfItsRefund(outflow));
+        return outflows.stream()
+                .filter(outflow -> outflow.lowersBalance() && !isSoleExpectedPayoutOfItsRefund(outflow));
     }
 
     private Stream<Refund> openRefunds() {

@@ -75,7 +75,8 @@ record Payouts(PaymentBooks books) {
     /** Whether we sent the payout for a refund, with the requested amount, and that refund never ended unpaid. */
     private boolean isExpectedPayoutOfOurSend(Payout payout) {
         Outflow outflow = payout.outflow();
-        return books.isPayoutReportedToCaller(outflow) && refundOf(payout).matchesSendAndNeverEndedUnpaid(outflow, books.countedMinor(outflow));
+        return books.isPayoutReportedToCaller(outflow)
+                && refundOf(payout).matchesSendAndNeverEndedUnpaid(outflow, books.countedMinor(outflow));
     }
 
     private Refund refundOf(Payout payout) {
@@ -88,7 +89,9 @@ record Payouts(PaymentBooks books) {
                 payout,
                 refund -> books.operatorsSaidAlsoOwed(refund, answer -> answer.isCurrentForOutflow(other.outflow()))
                         || paysOnlyRefundsMatching(
-                                other, otherRefund -> books.operatorsSaidAlsoOwed(refund, answer -> answer.isAboutRefund(otherRefund))));
+                                other,
+                                otherRefund -> books.operatorsSaidAlsoOwed(
+                                        refund, answer -> answer.isAboutRefund(otherRefund))));
     }
 
     /**
@@ -109,7 +112,8 @@ record Payouts(PaymentBooks books) {
         Refund sent = refundOf(send);
         Instant firstAsked = books.firstRequestedAt(sent);
         Outflow outflow = payout.outflow();
-        // If we heard of the payout only after the request, still assume that the requester knew of it if the provider dates it before the
+        // If we heard of the payout only after the request, still assume that the requester knew of it if the provider
+        // dates it before the
         // request. The exception is a payout that would have stopped our refund as a possible duplicate, had we known.
         boolean isKnown = outflow.learntAt().isBefore(firstAsked)
                 || (outflow.predates(firstAsked)
@@ -139,7 +143,8 @@ record Payouts(PaymentBooks books) {
     private boolean looksDeliberate(Payout payout, Payout send) {
         Refund sent = refundOf(send);
         Outflow outflow = payout.outflow();
-        // Support staff may know that an earlier refund request failed, but not that our refund has replaced it, and so pay again.
+        // Support staff may know that an earlier refund request failed, but not that our refund has replaced it, and so
+        // pay again.
         boolean mayLookUnpaid =
                 send.refunds().size() > 1 || books.followsUnpaidRequest(sent) || books.mayReplaceUnpaidRequest(sent);
         boolean isDeliberate = outflow.kind() == Kind.REFUND

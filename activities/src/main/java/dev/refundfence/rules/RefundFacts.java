@@ -49,7 +49,8 @@ public record RefundFacts(
     public @Nullable Wait currentWait() {
         return calls.isEmpty()
                 ? waitBefore
-                : Wait.afterCall(waitBefore, calls.getLast(), !sendsThatMayHaveArrived().isEmpty());
+                : Wait.afterCall(
+                        waitBefore, calls.getLast(), !sendsThatMayHaveArrived().isEmpty());
     }
 
     /** The claims that have not reached the provider since {@link #currentWait} began, oldest first. */
@@ -91,8 +92,8 @@ public record RefundFacts(
 
     /** When the latest send without an answer began, counting one that the database may have lost; empty if none. */
     public Optional<Instant> lastUnansweredSendAt() {
-        return latestStartIncludingLost(
-                sendsThatMayHaveArrived().stream().filter(send -> send.outcome() == null || Call.UNKNOWN.equals(send.outcome())));
+        return latestStartIncludingLost(sendsThatMayHaveArrived().stream()
+                .filter(send -> send.outcome() == null || Call.UNKNOWN.equals(send.outcome())));
     }
 
     private Optional<Instant> latestStartIncludingLost(Stream<Call> sends) {
@@ -169,7 +170,9 @@ public record RefundFacts(
 
     /** How many of the newest sends that may have reached the provider it has declined in a row. */
     long declinedSendsInARow() {
-        return sendsThatMayHaveArrived().reversed().stream().takeWhile(Call::isDeclined).count();
+        return sendsThatMayHaveArrived().reversed().stream()
+                .takeWhile(Call::isDeclined)
+                .count();
     }
 
     /** Whether the provider has answered any send by creating a refund, whatever that refund's status. */
@@ -187,7 +190,10 @@ public record RefundFacts(
      * guards every-send-was-refused and stored-refusal-is-final in docs/reference/fencing-guards.md.
      */
     public boolean maySendHaveMovedMoney(ProviderContract contract) {
-        return !(contract.key().resend().storesRefusals() ? sendsThatMayHaveArrived() : undeclinedSendsThatMayHaveArrived()).isEmpty();
+        return !(contract.key().resend().storesRefusals()
+                        ? sendsThatMayHaveArrived()
+                        : undeclinedSendsThatMayHaveArrived())
+                .isEmpty();
     }
 
     /**
@@ -195,7 +201,8 @@ public record RefundFacts(
      * although the refund has failed since.
      */
     public boolean maySuccessBeReplayed() {
-        return undeclinedSendsThatMayHaveArrived().size() > 1 && !calls.getLast().isLookUpWithOutcome(Call.SUCCEEDED);
+        return undeclinedSendsThatMayHaveArrived().size() > 1
+                && !calls.getLast().isLookUpWithOutcome(Call.SUCCEEDED);
     }
 
     /** Whether a send at {@code now} could pay twice, because the provider may have forgotten our idempotency key by its arrival. */

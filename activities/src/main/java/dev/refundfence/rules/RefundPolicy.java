@@ -117,7 +117,9 @@ public final class RefundPolicy {
         // If only one send may have reached the provider, the failure is final. Some providers execute a failed refund
         // again when another send arrives, so after several sends, wait until none of them can arrive any more.
         boolean hasOtherSend = facts.sendsThatMayHaveArrived().size() > 1 || facts.failoverDoubt() != null;
-        if (!hasOtherSend || contract.key().resend().keepsFailedRefundsFailed() || isFailureAfterLastPossibleArrival()) {
+        if (!hasOtherSend
+                || contract.key().resend().keepsFailedRefundsFailed()
+                || isFailureAfterLastPossibleArrival()) {
             return onFinalFailure(failed);
         }
         String text = "failed (" + failed.code() + "), but another send may have arrived since";
@@ -149,7 +151,8 @@ public final class RefundPolicy {
 
     private Decision onDeclined(Declined declined) {
         // A refusal is about one send. It ends the whole refund only if no other send can have paid, or if the provider
-        // stores its first reply to a key, even a refusal: had an earlier send paid, it would have replayed that success.
+        // stores its first reply to a key, even a refusal: had an earlier send paid, it would have replayed that
+        // success.
         String text = "declined (" + declined.code() + ")";
         if (contract.key().resend().storesRefusals() && facts.hasDeclinedSend()) {
             return new Fail(declined.code());
@@ -252,9 +255,12 @@ public final class RefundPolicy {
             case LOOK_UP -> onUnknown(new Unknown(notSent.why()));
             case RETRY, WAIT -> retryOrReview(notSent, why);
             case REVIEW -> new ManualReview(consequence.review(), why);
-            case REVIEW_UNLESS_SENT -> mayHavePaid ? retryOrReview(notSent, why) : new ManualReview(consequence.review(), why);
+            case REVIEW_UNLESS_SENT ->
+                mayHavePaid ? retryOrReview(notSent, why) : new ManualReview(consequence.review(), why);
             case FAIL ->
-                mayHavePaid ? retryOrReview(notSent, why) : new Fail(notSent.reason().word());
+                mayHavePaid
+                        ? retryOrReview(notSent, why)
+                        : new Fail(notSent.reason().word());
         };
     }
 
@@ -262,7 +268,8 @@ public final class RefundPolicy {
         StopReason reason = notSent.reason();
         Wait before = facts.currentWait();
         Wait wait = before == null ? new Wait(reason, now) : before.afterCall(reason, now);
-        // A stop for another cause than the wait's extends the time limit. Example: a refund waits for a capture, and at
+        // A stop for another cause than the wait's extends the time limit. Example: a refund waits for a capture, and
+        // at
         // the limit the provider is unreachable. The capture may have come meanwhile, so we keep retrying.
         Duration grace =
                 reason == wait.cause() ? Duration.ZERO : contract.timeLimits().unknownFor();
@@ -279,7 +286,8 @@ public final class RefundPolicy {
             case TURN_TAKEN, WEBHOOK_GAP, LOCKED_OUT -> Duration.ZERO;
             case DAILY_BATCH -> contract.account().timeUntilBatchEnds(now, contract.longestCallTimeout());
             case NOT_CAPTURED, OTHER_REFUND_PENDING ->
-                Backoff.shorter(timeUntilReview(wait), contract.timeLimits().pollDelayIgnoringWebhooks(Math.max(0, tries - 1)));
+                Backoff.shorter(
+                        timeUntilReview(wait), contract.timeLimits().pollDelayIgnoringWebhooks(Math.max(0, tries - 1)));
             case TOTAL_DIFFERS -> backoffAfterTries(tries);
             default -> Backoff.atLeastRetryAfter(Backoff.delayAfterTries(tries), notSent);
         };
@@ -332,7 +340,8 @@ public final class RefundPolicy {
         boolean maySend = facts.sendsThatMayHaveArrived().isEmpty()
                 || isResendAllowedNow()
                 || (facts.everySendWasDeclined() && !contract.key().resend().storesRefusals());
-        // While a resend keeps being stopped, the unanswered send may arrive after all. Look it up once it no longer can.
+        // While a resend keeps being stopped, the unanswered send may arrive after all. Look it up once it no longer
+        // can.
         Duration untilLookUp = untilLastLookUp();
         return maySend && (untilLookUp == null || untilLookUp.isPositive()) ? facts.action() : NextAction.RECONCILE;
     }
@@ -346,7 +355,8 @@ public final class RefundPolicy {
     }
 
     private Decision onInconclusiveLookUp(String text) {
-        if (!contract.lookup().findsWithoutId() && facts.sendsThatMayHaveArrived().isEmpty()) {
+        if (!contract.lookup().findsWithoutId()
+                && facts.sendsThatMayHaveArrived().isEmpty()) {
             // No send can have reached the provider, and it has no look-up that could confirm that, so send now.
             return onNoSendReachedProvider();
         }
@@ -360,12 +370,14 @@ public final class RefundPolicy {
         if (facts.isLookUpUnsupported()
                 && facts.failoverDoubt() == null
                 && !facts.sendsThatMayHaveArrived().isEmpty()) {
-            // The provider does not support the look-up, so only a resend can reveal the outcome, while it remembers the key.
+            // The provider does not support the look-up, so only a resend can reveal the outcome, while it remembers
+            // the key.
             return isResendAllowedNow() && resendOrReview(text) instanceof Reschedule again
                     ? again
                     : review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
-        // If a look-up needs the provider's refund id, resend under the same key instead: that gets the provider's stored
+        // If a look-up needs the provider's refund id, resend under the same key instead: that gets the provider's
+        // stored
         // reply, or pays the refund if the earlier send never arrived.
         return !contract.lookup().findsWithoutId() && isResendAllowedNow()
                 ? resendOrReview(text)
@@ -390,7 +402,8 @@ public final class RefundPolicy {
         }
         if (!absenceCheck.isConfirmed()) {
             // The refund may not be visible yet, and a resend now could pay twice.
-            return lookUpAfter(absenceCheck.untilNextLookUp(now), text + "; too early or too few look-ups to mean anything");
+            return lookUpAfter(
+                    absenceCheck.untilNextLookUp(now), text + "; too early or too few look-ups to mean anything");
         }
         // Enough look-ups have found nothing, but a resend is safe only while the provider still remembers the key.
         return isResendAllowedNow() ? resendOrReview(text) : review(ReviewReason.NO_RESEND_GUARANTEE, text);
@@ -449,8 +462,9 @@ public final class RefundPolicy {
             return review(ReviewReason.OUTCOME_UNKNOWN, text + "; resent until the time limit");
         }
         // The first resend replaces a lost request. Later ones wait longer, as the provider may replay the same reply.
-        Duration wait =
-                facts.undeclinedSendsThatMayHaveArrived().size() == 1 ? Backoff.MIN_WAIT : Backoff.equalToElapsed(sinceFirstSend());
+        Duration wait = facts.undeclinedSendsThatMayHaveArrived().size() == 1
+                ? Backoff.MIN_WAIT
+                : Backoff.equalToElapsed(sinceFirstSend());
         // If the key would be too old by the time of the resend, go to review now.
         return sinceFirstSend().plus(wait).compareTo(contract.resendWindow()) < 0
                 ? new Reschedule(NextAction.SEND, wait, Explanation.because(text + "; the same key may be sent again"))
@@ -499,7 +513,8 @@ public final class RefundPolicy {
 
     /** A limit counts as expired at its exact end. False if {@code since} is empty. */
     private boolean hasExpired(Duration limit, Optional<Instant> since, Instant at) {
-        return since.filter(start -> !at.isBefore(deadlineExtendedForLockout(limit, start))).isPresent();
+        return since.filter(start -> !at.isBefore(deadlineExtendedForLockout(limit, start)))
+                .isPresent();
     }
 
     /**

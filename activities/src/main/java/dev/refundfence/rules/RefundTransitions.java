@@ -65,8 +65,8 @@ public final class RefundTransitions {
     private record StateAndCause(@Nullable RefundState from, TransitionCause cause) {}
 
     // The collector refuses two rows for the same state and cause.
-    private static final Map<StateAndCause, Row> TABLE =
-            ROWS.stream().collect(Collectors.toUnmodifiableMap(row -> new StateAndCause(row.from(), row.cause()), row -> row));
+    private static final Map<StateAndCause, Row> TABLE = ROWS.stream()
+            .collect(Collectors.toUnmodifiableMap(row -> new StateAndCause(row.from(), row.cause()), row -> row));
 
     private RefundTransitions() {}
 

@@ -162,7 +162,8 @@ public final class SendRules {
             case TOTAL_DIFFERS -> Effect.RETRY.then(ReviewReason.TOTAL_DIFFERS);
 
             case LOCKED_OUT, DAILY_BATCH, TURN_TAKEN -> Effect.WAIT.then(ReviewReason.PROVIDER_UNREACHABLE);
-            // This review never happens: the refund waits without a time limit until operators accept that webhooks may be lost.
+            // This review never happens: the refund waits without a time limit until operators accept that webhooks may
+            // be lost.
             case WEBHOOK_GAP -> Effect.WAIT.then(ReviewReason.LOST_COMMITS);
             case NOT_CAPTURED -> Effect.WAIT.then(ReviewReason.NOT_CAPTURED);
             case OTHER_REFUND_PENDING -> Effect.WAIT.then(ReviewReason.TOTAL_DIFFERS);
@@ -274,7 +275,9 @@ public final class SendRules {
         if (contract.capabilities().readsPayment()) {
             return hasEarlierRefunds ? REQUESTS_AFTER_EARLIER_REFUNDS : contract.requestsPerSend();
         }
-        return contract.canReadRefundsOfPayment() && waited.compareTo(READ_PAYMENT_AFTER) > 0 ? REQUESTS_AFTER_A_LONG_WAIT : 1;
+        return contract.canReadRefundsOfPayment() && waited.compareTo(READ_PAYMENT_AFTER) > 0
+                ? REQUESTS_AFTER_A_LONG_WAIT
+                : 1;
     }
 
     // The conditions of TABLE, in its order. A method named ...Note returns the note, or null if its row does not
@@ -301,7 +304,8 @@ public final class SendRules {
                 : null;
     }
 
-    // False if the database may have lost a send of this refund: it must be looked up first, and so must not wait for the other.
+    // False if the database may have lost a send of this refund: it must be looked up first, and so must not wait for
+    // the other.
     private boolean isOtherRefundInFlight() {
         return books.isBlockedByRefundInFlight(refund) && !trust.mayHaveLostSend();
     }
@@ -314,7 +318,8 @@ public final class SendRules {
         return trust.check() != DatabaseTrust.LossCheck.PASSED;
     }
 
-    // The second condition: a failover that loses webhooks can also lose an operation key. For example, a caller tells us
+    // The second condition: a failover that loses webhooks can also lose an operation key. For example, a caller tells
+    // us
     // of a refund of 30.00 by its old system, and later adds that refund's key. If the key is lost, a request under it
     // would pay again.
     private boolean isBlockedByWebhookGap() {
@@ -359,7 +364,8 @@ public final class SendRules {
                 : null;
     }
 
-    // Only a refund that was never sent can become "cancelled". If its batch is cancelled after a send, it fails instead.
+    // Only a refund that was never sent can become "cancelled". If its batch is cancelled after a send, it fails
+    // instead.
     private boolean isSentButBatchCancelled() {
         return isCancelRequested() && refund.batch() != null && refund.sent();
     }
@@ -370,7 +376,9 @@ public final class SendRules {
     }
 
     private @Nullable String currencyDiffersNote() {
-        return fetchedPayment().captured().currency().equals(books.captured().currency()) ? null : capturedDiffersNote();
+        return fetchedPayment().captured().currency().equals(books.captured().currency())
+                ? null
+                : capturedDiffersNote();
     }
 
     private boolean listsThisRefund() {
@@ -415,7 +423,8 @@ public final class SendRules {
     }
 
     private boolean mayOtherSendArrive() {
-        return books.mayOtherUnpaidRefundStillBePaid(refund, contract(), facts.claim().claimedAt());
+        return books.mayOtherUnpaidRefundStillBePaid(
+                refund, contract(), facts.claim().claimedAt());
     }
 
     private boolean exceedsRefundable() {
@@ -445,7 +454,8 @@ public final class SendRules {
                 .orElse(null);
     }
 
-    // RefundPolicy checks the key's age when it decides on a resend, but backoff, the queue and pauses can delay that for any time.
+    // RefundPolicy checks the key's age when it decides on a resend, but backoff, the queue and pauses can delay that
+    // for any time.
     private boolean isKeyTooOld() {
         return history.isKeyTooOld(contract(), facts.now());
     }
@@ -464,7 +474,8 @@ public final class SendRules {
     // 30.00 sent, but not one of 70.00.
     private @Nullable String capturedLessNote() {
         long captured = fetchedPayment().captured().minor();
-        return captured < books.captured().minor() && (captured < refund.amountMinor() || !isOverruledByOperators(CAPTURED_LESS))
+        return captured < books.captured().minor()
+                        && (captured < refund.amountMinor() || !isOverruledByOperators(CAPTURED_LESS))
                 ? capturedDiffersNote()
                 : null;
     }
@@ -506,8 +517,8 @@ public final class SendRules {
         long booked = DifferenceRules.expectedTotal(books);
         return refundedTotal().minor() == booked
                 ? null
-                : "the provider shows " + new Money(refundedTotal().minor(), currency) + " as refunded, and our records "
-                        + new Money(booked, currency);
+                : "the provider shows " + new Money(refundedTotal().minor(), currency)
+                        + " as refunded, and our records " + new Money(booked, currency);
     }
 
     private boolean hasUnexplainedDecline() {
@@ -529,10 +540,12 @@ public final class SendRules {
         return facts.now().isAfter(facts.claim().beginBy().plus(timeForRead));
     }
 
-    // At some providers we fetch the payment before every send; at others only if somebody may have refunded it by hand.
+    // At some providers we fetch the payment before every send; at others only if somebody may have refunded it by
+    // hand.
     private boolean mustReadPaymentFirst() {
         return facts.payment().read().equals(PaymentRead.NOT_READ)
-                && (contract().capabilities().readsPayment() || (contract().canReadRefundsOfPayment() && needsCheckForRefundByHand()));
+                && (contract().capabilities().readsPayment()
+                        || (contract().canReadRefundsOfPayment() && needsCheckForRefundByHand()));
     }
 
     private boolean needsCheckForRefundByHand() {

@@ -52,7 +52,8 @@ public record Suspects(PaymentBooks books, Refund refund) {
         Stream<Outflow> dismissed = books.outflows().stream().filter(Outflow::isDismissedButShownPaid);
         return Stream.concat(
                         dismissed,
-                        books.unreversedUnexpectedOutflows().filter(outflow -> outflow.isConfirmed() && !outflow.isHistory()))
+                        books.unreversedUnexpectedOutflows()
+                                .filter(outflow -> outflow.isConfirmed() && !outflow.isHistory()))
                 .filter(outflow -> !isOwedInAdditionTo(outflow))
                 .toList();
     }
@@ -143,14 +144,15 @@ public record Suspects(PaymentBooks books, Refund refund) {
                         .filter(other ->
                                 other.id() != refund.id() && !other.acceptedAt().isBefore(since))
                         .filter(other -> mayReplaceThisRefund(other) && !isOwedInAdditionTo(other))
-                        .filter(other -> books.unreversedOutflowsOf(other).stream().noneMatch(this::isOwedInAdditionTo))
+                        .filter(other ->
+                                books.unreversedOutflowsOf(other).stream().noneMatch(this::isOwedInAdditionTo))
                         .findFirst()
                         .orElse(null);
     }
 
     private boolean mayReplaceThisRefund(Refund other) {
-        boolean isPaid =
-                other.isReportedToCallerAsPaid() || !books.unreversedOutflowsOf(other).isEmpty();
+        boolean isPaid = other.isReportedToCallerAsPaid()
+                || !books.unreversedOutflowsOf(other).isEmpty();
         boolean goesFirst = !other.state().isClosed() && (other.sent() || other.id() > refund.id());
         return other.amountMinor() == refund.amountMinor() ? isPaid || goesFirst : isPaid && !other.sent();
     }
@@ -160,7 +162,8 @@ public record Suspects(PaymentBooks books, Refund refund) {
                 || other.isReportedToCallerAsPaid()
                 || !books.unreversedOutflowsOf(other).isEmpty();
         if (!refund.byOperator()) {
-            // The caller requested this refund. An operator's refund that may be paid stops it if that is newer, has the
+            // The caller requested this refund. An operator's refund that may be paid stops it if that is newer, has
+            // the
             // same amount, or had not succeeded when the caller asked, so that the caller cannot have known of it.
             return other.byOperator()
                     && mayBePaid
@@ -178,8 +181,10 @@ public record Suspects(PaymentBooks books, Refund refund) {
                     && (refund.newestIdShownToApprover() == null || books.followsUnpaidRequest(other));
         }
         // An operator requested this refund. If its approver was not shown the other refund, that stops this send even
-        // while it is unsent, because both sends could begin at once. The exception is an unsent other refund that waits
-        // for this one, because it is an operator's too or this refund stops it. Otherwise each would wait for the other.
+        // while it is unsent, because both sends could begin at once. The exception is an unsent other refund that
+        // waits
+        // for this one, because it is an operator's too or this refund stops it. Otherwise each would wait for the
+        // other.
         boolean otherGivesWay = other.byOperator() || books.mayReplaceUnpaidRequest(refund) || refund.sent();
         return newestIdShown != null && newestIdShown < other.id() && (mayBePaid || !otherGivesWay);
     }

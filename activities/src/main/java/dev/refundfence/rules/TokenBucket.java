@@ -14,12 +14,14 @@ import java.time.temporal.ChronoUnit;
  */
 public record TokenBucket(double perSecond, double permits) {
 
-    // The bucket holds at most this many seconds' worth of permits, so the loop that starts calls can be that late and waste none.
+    // The bucket holds at most this many seconds' worth of permits, so the loop that starts calls can be that late and
+    // waste none.
     private static final double BURST_SECONDS = 0.3;
 
     // The debt is capped, which bounds the wait after operators have raised a very low limit or the clock was set back.
     private static final double DEBT_CAP_SECONDS = 10;
-    // The cap on the debt is at least this many permits. At 0.2 requests a second, ten seconds are only two permits, and
+    // The cap on the debt is at least this many permits. At 0.2 requests a second, ten seconds are only two permits,
+    // and
     // one refund can need more.
     private static final double MIN_DEBT_CAP_PERMITS = 5;
 

@@ -40,7 +40,8 @@ public record Wait(StopReason cause, Instant since) {
     private static int priority(StopReason cause) {
         return switch (cause) {
             case DAILY_BATCH, LOCKED_OUT, TURN_TAKEN, WEBHOOK_GAP -> 0;
-            // SendRules checks the next three causes in this order, so a stop by a later one proves that the earlier ones are over.
+            // SendRules checks the next three causes in this order, so a stop by a later one proves that the earlier
+            // ones are over.
             case NOT_CAPTURED -> 2;
             case OTHER_REFUND_PENDING -> 3;
             case TOTAL_DIFFERS -> 4;

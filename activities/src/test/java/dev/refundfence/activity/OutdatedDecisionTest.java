@@ -85,7 +85,8 @@ class OutdatedDecisionTest extends ReadablePayment {
     void a_refund_gives_up_a_mistaken_id_when_operators_dismiss_it() {
         long job = books.accept(3_000);
         putInReview(job);
-        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("re_mistake_" + provider.name, 3_000L));
+        books.resolve(
+                job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("re_mistake_" + provider.name, 3_000L));
 
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
 

@@ -182,7 +182,10 @@ class PaidByHandTest extends ReadablePayment {
         long first = failed();
         long second = books.accept(2_000);
         putInReview(second);
-        books.resolve(second, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(provider.make(null, 4_000).id, 4_000L));
+        books.resolve(
+                second,
+                Resolution.CONFIRM_SUCCEEDED,
+                Details.forConfirmSucceeded(provider.make(null, 4_000).id, 4_000L));
         books.lookUp();
 
         books.resolve(
@@ -264,7 +267,8 @@ class PaidByHandTest extends ReadablePayment {
         long job = books.accept(3_500);
         putInReview(job);
 
-        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(provider.make(null, 3_000).id, 3_000L));
+        books.resolve(
+                job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(provider.make(null, 3_000).id, 3_000L));
 
         assertThat(books.cases()).containsExactly("paid_twice");
     }

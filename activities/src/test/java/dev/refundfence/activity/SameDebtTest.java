@@ -312,7 +312,10 @@ class SameDebtTest extends ReadablePayment {
         long outflow = store.standing(first).suspects().getFirst().id();
 
         books.resolve(first, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(outflow));
-        books.resolve(second, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(provider.refunds.getFirst().id, null));
+        books.resolve(
+                second,
+                Resolution.CONFIRM_SUCCEEDED,
+                Details.forConfirmSucceeded(provider.refunds.getFirst().id, null));
 
         assertThat(books.cases()).containsExactly("not_paid_after_all");
     }

@@ -70,7 +70,8 @@ class TooSmallPayoutTest extends ReadablePayment {
     void the_accepted_shortfall_opens_again_when_the_rest_that_operators_booked_is_smaller() {
         long other = books.accept(1_000);
         assertThat(turn(other)).isEqualTo("manual_review");
-        books.resolve(other, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(provider.make(null, 100).id, null));
+        books.resolve(
+                other, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(provider.make(null, 100).id, null));
         acceptCases();
 
         books.lookUp();

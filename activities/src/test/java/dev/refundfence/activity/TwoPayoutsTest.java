@@ -97,7 +97,10 @@ class TwoPayoutsTest extends ReadablePayment {
         assertThat(books.cases()).isEmpty();
 
         if (booked) {
-            apply(first, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(provider.refunds.getFirst().id, null));
+            apply(
+                    first,
+                    Resolution.CONFIRM_SUCCEEDED,
+                    Details.forConfirmSucceeded(provider.refunds.getFirst().id, null));
         } else {
             apply(first, Resolution.ALREADY_PAID, moneyOutside(first));
         }

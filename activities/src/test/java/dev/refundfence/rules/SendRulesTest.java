@@ -147,7 +147,8 @@ class SendRulesTest {
                         null,
                         facts.contains("seller") ? PaymentRead.Split.TRANSFER : PaymentRead.Split.NONE);
 
-        Refused refusal = SendRules.findReasonToStop(facts(facts, answer, overruled == null ? Set.of() : Set.of(overruled)));
+        Refused refusal =
+                SendRules.findReasonToStop(facts(facts, answer, overruled == null ? Set.of() : Set.of(overruled)));
 
         assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);
     }

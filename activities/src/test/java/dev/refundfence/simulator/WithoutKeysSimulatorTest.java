@@ -140,7 +140,8 @@ class WithoutKeysSimulatorTest {
         account.now = account.now.plusSeconds(random.nextInt(86_400));
         var till = new Till(stage, account, onlyRefunder, sale.captured());
         Duration promised = till.line.contract().lookup().visibilityDelay();
-        account.provider.setPendingAndInvisibleTimes(Duration.ofHours(1 + random.nextInt(8)), promised.multipliedBy(random.nextInt(4)));
+        account.provider.setPendingAndInvisibleTimes(
+                Duration.ofHours(1 + random.nextInt(8)), promised.multipliedBy(random.nextInt(4)));
         List<Long> byHand = new ArrayList<>();
         till.line.faults = () -> fault(random);
         // At the worst moment: after our read, and often of our own amount.

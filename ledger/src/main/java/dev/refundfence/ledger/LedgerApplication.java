@@ -17,7 +17,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 public class LedgerApplication {
 
     public static void main(String[] arguments) {
-        // Libraries format numbers and change case in the default locale. The build forbids such calls only in our own code.
+        // Libraries format numbers and change case in the default locale. The build forbids such calls only in our own
+        // code.
         Locale.setDefault(Locale.ROOT);
         if (List.of(arguments).contains("verify")) {
             System.exit(VerifyCommand.run(arguments, System.out));

@@ -15,7 +15,8 @@ final class VerifyCommand {
     /** Returns the exit status: 0 all stored sums are correct, 1 some differ, 3 the database is unavailable. */
     static int run(String[] arguments, PrintStream out) {
         try (ConfigurableApplicationContext context = LedgerApplication.builder(WebApplicationType.NONE)
-                // Lazy initialization skips the HTTP service's beans, so this command runs without the setting ledger.callers.
+                // Lazy initialization skips the HTTP service's beans, so this command runs without the setting
+                // ledger.callers.
                 .properties(
                         "spring.flyway.enabled=false",
                         "spring.main.lazy-initialization=true",

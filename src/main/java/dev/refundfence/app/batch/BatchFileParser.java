@@ -205,7 +205,8 @@ final class BatchFileParser implements Iterator<BatchLine> {
                 paymentId,
                 isAll
                         ? null
-                        : Long.valueOf(parseMoney(row, majorOrMinorColumn("amount")).minor()),
+                        : Long.valueOf(
+                                parseMoney(row, majorOrMinorColumn("amount")).minor()),
                 isAll && row.optional("currency") == null ? null : parseCurrency(row),
                 parsePayment(row, paymentId),
                 reason,
@@ -214,8 +215,9 @@ final class BatchFileParser implements Iterator<BatchLine> {
 
     /** The payment to register before it is refunded; null if the line's {@code provider*} and {@code captured} cells are all empty. */
     private @Nullable ValidPaymentRequest parsePayment(CsvRow row, String paymentId) throws InvalidValueException {
-        Money captured =
-                row.optional(majorOrMinorColumn("captured")) == null ? null : parseMoney(row, majorOrMinorColumn("captured"));
+        Money captured = row.optional(majorOrMinorColumn("captured")) == null
+                ? null
+                : parseMoney(row, majorOrMinorColumn("captured"));
         String account = row.optional("provider_account");
         if (captured == null
                 && account == null

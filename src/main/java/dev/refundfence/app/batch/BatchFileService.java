@@ -78,8 +78,8 @@ public final class BatchFileService {
         }
     }
 
-    private BatchUploads.Uploaded receiveAndStore(String caller, @Nullable String operator, String name, InputStream bytes)
-            throws IOException {
+    private BatchUploads.Uploaded receiveAndStore(
+            String caller, @Nullable String operator, String name, InputStream bytes) throws IOException {
         try (UploadedFile upload = new UploadedFile()) {
             String sha256 = upload.receive(bytes, MAX_BYTES);
             try (CsvFile csv = openCsvOrRefuse(upload)) {

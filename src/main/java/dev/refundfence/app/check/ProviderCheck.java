@@ -240,7 +240,8 @@ public final class ProviderCheck {
     private void checkLostReply(SendRequest send) throws InterruptedException {
         progress.accept("refunding " + send.amount() + ", and dropping the reply");
         long sentAt = System.nanoTime();
-        // The check acts as if this reply were lost. The refund id in it serves only to verify that the right refund is found.
+        // The check acts as if this reply were lost. The refund id in it serves only to verify that the right refund is
+        // found.
         ProviderOutcome droppedOutcome = gateway.send(send).outcome();
         String id = droppedOutcome.namedRefundId();
         Optional<LookupWay> way = contract.lookup().bestWay(false);

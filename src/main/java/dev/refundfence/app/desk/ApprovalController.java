@@ -103,8 +103,8 @@ class ApprovalController {
         List<OpenReview> found = workList.awaitingDecision(Reviews.HELD_APPROVAL, null, query.after(), PAGE_SIZE + 1);
         List<HeldRefund> waiting = found.stream()
                 .limit(PAGE_SIZE)
-                .flatMap(item ->
-                        Stream.ofNullable(findRefundAwaitingApproval(RefundViews.parseKey(item.caller(), Labels.itemName(item)))))
+                .flatMap(item -> Stream.ofNullable(
+                        findRefundAwaitingApproval(RefundViews.parseKey(item.caller(), Labels.itemName(item)))))
                 .toList();
         List<HeldRefund> requestedByOthers =
                 waiting.stream().filter(refund -> !isRequestedBy(refund, user)).toList();
@@ -160,7 +160,8 @@ class ApprovalController {
 
     /** Null unless the refund is held for an approval. */
     private @Nullable HeldRefund findRefundAwaitingApproval(RefundKey key) {
-        // Read the proposal before the details that the page shows. If the refund changes in between, the form carries the outdated effect
+        // Read the proposal before the details that the page shows. If the refund changes in between, the form carries
+        // the outdated effect
         // and the approval is refused, so nobody approves facts that the page did not show.
         ReviewState reviewState = resolutions.reviewState(new Subject.OfRefund(key));
         RefundDetails details = refunds.details(key);

@@ -38,7 +38,8 @@ class BatchPagesController {
     private static final int PREVIEWED_LINES = 10;
     private static final int PLOT_STEPS = 80;
 
-    // Counting a batch's lines takes longer the more it has, so its page waits one second more between polls for each 50,000 lines.
+    // Counting a batch's lines takes longer the more it has, so its page waits one second more between polls for each
+    // 50,000 lines.
     private static final int MIN_POLL_SECONDS = 2;
     private static final int LINES_PER_POLL_SECOND = 50_000;
 

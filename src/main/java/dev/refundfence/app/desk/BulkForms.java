@@ -200,7 +200,8 @@ final class BulkForms {
         inboxEntries(cause, batch)
                 .forEach(item -> reviewStates.put(
                         item.subject(), views.reviewState(RefundViews.parseKey(item.caller(), Labels.itemName(item)))));
-        // The inbox entries are read a second time, after the refunds' versions. If a refund changes in between, its row carries the older
+        // The inbox entries are read a second time, after the refunds' versions. If a refund changes in between, its
+        // row carries the older
         // version and the decision is refused, so nobody decides on facts that the page did not show.
         List<OpenReview> items = inboxEntries(cause, batch).stream()
                 .filter(item -> reviewStates.containsKey(item.subject()))
@@ -258,7 +259,8 @@ final class BulkForms {
         if (CAUSES_WHERE_PROVIDER_SHOWS_A_REFUND.contains(item.reason())) {
             return message("many.provider_shows");
         }
-        // An entry about a whole payment concerns money that has already left it, so it always gets the warning about other refunds.
+        // An entry about a whole payment concerns money that has already left it, so it always gets the warning about
+        // other refunds.
         return item.subject() instanceof Subject.OfRefund(RefundKey key)
                 ? otherRefundsWarning(views.reviewState(key))
                 : message("many.other_refunds");

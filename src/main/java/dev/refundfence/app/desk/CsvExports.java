@@ -45,7 +45,8 @@ class CsvExports {
         });
     }
 
-    void export(CurrentUser user, String name, ListFilters query, HttpServletResponse response, CsvDownload.BodyWriter body)
+    void export(
+            CurrentUser user, String name, ListFilters query, HttpServletResponse response, CsvDownload.BodyWriter body)
             throws IOException {
         actions.record(
                 new OperatorActions.Action(user.name(), OperatorActions.Kind.EXPORT, null, query.toUrl(name), null));

@@ -73,7 +73,8 @@ class DecisionController {
             return new ModelAndView("redirect:" + user.refundLink(caller, key));
         } catch (ProblemException refused) {
             RefundView now = views.read(caller, key, user);
-            return DecisionForm.withRefusal(decisionPage(now, form.withChoiceClearedIfOutdated(now.standing()), user), refused, user)
+            return DecisionForm.withRefusal(
+                            decisionPage(now, form.withChoiceClearedIfOutdated(now.standing()), user), refused, user)
                     .addObject("changes", now.eventsAfter(seen));
         }
     }

@@ -103,7 +103,8 @@ final class DeskLogins {
                         .successHandler(this::finishPasswordLogin)
                         .failureHandler(DeskLogins::redirectAfterRefusedPassword))
                 .logout(logout -> logout.logoutUrl("/desk/logout")
-                        // A site on another port may have planted a second session cookie, so every session that a cookie of the request
+                        // A site on another port may have planted a second session cookie, so every session that a
+                        // cookie of the request
                         // names is deleted.
                         .addLogoutHandler((request, response, operator) ->
                                 sessions.resolveSessionIds(request).forEach(sessions::deleteById))
@@ -137,7 +138,8 @@ final class DeskLogins {
         return LoginController.safeRedirectTarget(String.valueOf(request.getParameter(PAGE_AFTER_LOGIN)));
     }
 
-    // Limits how often one IP address may begin a single sign-on, because it needs no login, yet each attempt stores a session and can make
+    // Limits how often one IP address may begin a single sign-on, because it needs no login, yet each attempt stores a
+    // session and can make
     // us call the identity provider.
     private void guardSingleSignOn(ServletRequest received, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
@@ -166,7 +168,8 @@ final class DeskLogins {
                 authorizedClients.loadAuthorizedClient(SingleSignOn.REGISTRATION_ID, account, request);
         String next = LoginController.safeRedirectTarget(
                 String.valueOf(request.getSession().getAttribute(PAGE_AFTER_LOGIN)));
-        // The session holds the identity provider's tokens. It ends before the role check, so a refused login leaves no tokens stored.
+        // The session holds the identity provider's tokens. It ends before the role check, so a refused login leaves no
+        // tokens stored.
         request.getSession().invalidate();
         Grant grant =
                 sso.toGrant((OidcUser) Objects.requireNonNull(account.getPrincipal()), Objects.requireNonNull(client));
@@ -216,7 +219,8 @@ final class DeskLogins {
     @Nullable
     AuthenticatedOperator authenticateSession(HttpServletRequest request) {
         HttpSession session = request.getSession(false);
-        // The login and logout paths get null, so that they work while the identity provider, which confirms the roles, is down.
+        // The login and logout paths get null, so that they work while the identity provider, which confirms the roles,
+        // is down.
         if (session == null
                 || request.getServletPath().startsWith("/desk/log")
                 || !(session.getAttribute(LOGIN_ATTRIBUTE) instanceof StoredLogin stored)
@@ -252,7 +256,9 @@ final class DeskLogins {
             StoredLogin fresh = sso.needsRefresh(grant(stored))
                     ? sessions.updateAttributeUnderLock(session.getId(), LOGIN_ATTRIBUTE, this::refreshIfDue)
                     : stored;
-            return fresh == null ? null : sso.recordClaimsAndGetOperator(grant(fresh).claims());
+            return fresh == null
+                    ? null
+                    : sso.recordClaimsAndGetOperator(grant(fresh).claims());
         } catch (ProblemException refused) {
             if (refused.problem().status() != OperatorProblem.CREDENTIALS_INVALID.status()) {
                 throw refused;

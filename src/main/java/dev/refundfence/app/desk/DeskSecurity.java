@@ -135,7 +135,8 @@ class DeskSecurity {
         sessionFilter.setHttpSessionIdResolver(sessions);
         logins.configure(http);
         return http.securityMatcher("/desk/**")
-                // Spring's session management and request cache are not needed: DeskLogins starts a new session at each login, and the
+                // Spring's session management and request cache are not needed: DeskLogins starts a new session at each
+                // login, and the
                 // login's URL carries the page to return to.
                 .sessionManagement(AbstractHttpConfigurer::disable)
                 .requestCache(AbstractHttpConfigurer::disable)
@@ -297,7 +298,8 @@ class DeskSecurity {
         return request.getQueryString() == null ? "" : "?" + request.getQueryString();
     }
 
-    private void showAccessDenied(HttpServletRequest request, HttpServletResponse response, AccessDeniedException refused)
+    private void showAccessDenied(
+            HttpServletRequest request, HttpServletResponse response, AccessDeniedException refused)
             throws ServletException {
         errors.write(
                 request,

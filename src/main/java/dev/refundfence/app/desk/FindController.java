@@ -131,10 +131,12 @@ class FindController {
                                 .map(found -> found.extras().reason())
                                 .toList())
                 .addAttribute("isFirst", after == null)
-                .addAttribute("older", next == null ? null : query.withCursor(next).toUrl(PATH))
+                .addAttribute(
+                        "older", next == null ? null : query.withCursor(next).toUrl(PATH))
                 .addAttribute("searchedTo", next != null && page.items().size() < PAGE_SIZE ? next.sortTime() : null);
         if (after == null) {
-            model.addAttribute("payments", filter.text() == null ? List.of() : search.paymentsMatchingText(filter.text()));
+            model.addAttribute(
+                    "payments", filter.text() == null ? List.of() : search.paymentsMatchingText(filter.text()));
             model.addAttribute("totals", totalsByCurrency(search.sums(filter, given.get("sums") == null)));
         }
         return new ModelAndView("find", model);

@@ -103,7 +103,8 @@ class InboxController {
 
     @GetMapping("/desk/news")
     ModelAndView answerPoll(@RequestParam int seen) {
-        return RefundPageController.changeNoticeOrNoContent(workList.totals().hashCode() != seen, message("inbox.changed"), "/desk");
+        return RefundPageController.changeNoticeOrNoContent(
+                workList.totals().hashCode() != seen, message("inbox.changed"), "/desk");
     }
 
     private static List<CauseGroup> groupByCause(List<Total> totals, CurrentUser user) {

@@ -173,7 +173,8 @@ class NewRefundController {
                 .filter(stored -> form.caller().isEmpty()
                         || stored.payment().caller().value().equals(form.caller()))
                 .toList();
-        // The typed id may be the caller's id of one payment and the provider's id of another. If the form names a caller, the match by the
+        // The typed id may be the caller's id of one payment and the provider's id of another. If the form names a
+        // caller, the match by the
         // caller's id wins, because the preview's form submits that id.
         List<StoredPayment> own = found.stream()
                 .filter(stored -> stored.payment().paymentId().equals(form.payment()))
@@ -200,7 +201,8 @@ class NewRefundController {
                 payment.caller().value(), form.key(), payment.paymentId(), minor, currency, form.reason());
     }
 
-    // 60 random bits, short enough to read out. If a key is ever repeated, the form says "already sent" and nothing is paid.
+    // 60 random bits, short enough to read out. If a key is ever repeated, the form says "already sent" and nothing is
+    // paid.
     private static String newKey() {
         return "desk-" + UUID.randomUUID().toString().replace("-", "").substring(0, 16);
     }

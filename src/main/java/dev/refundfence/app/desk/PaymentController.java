@@ -86,7 +86,8 @@ class PaymentController {
         DecisionForm form = DecisionForm.of(fields);
         String currency = detailsOrThrow(payment).stored().payment().captured().currency();
         try {
-            ReviewService.Outcome outcome = service.applyOrPropose(payment, form.toResolutionBody(currency), user.name());
+            ReviewService.Outcome outcome =
+                    service.applyOrPropose(payment, form.toResolutionBody(currency), user.name());
             LOG.info("Resolution {} about payment {}/{}: {}", outcome.id(), caller, id, outcome.status());
             DecisionForm.flashSaved(redirect, outcome);
             return new ModelAndView("redirect:" + user.paymentLink(caller, id));
@@ -96,7 +97,8 @@ class PaymentController {
     }
 
     private ModelAndView page(Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form) {
-        // The version is read before the details. If the payment changes in between, the form carries the older version and is
+        // The version is read before the details. If the payment changes in between, the form carries the older version
+        // and is
         // refused, so nobody decides on facts that the page did not show.
         ReviewState reviewState = resolutions.reviewState(payment);
         if (reviewState == null) {
@@ -141,7 +143,9 @@ class PaymentController {
                 .addObject("isFirst", after == null)
                 .addObject(
                         "older",
-                        ours.next() == null ? null : query.withCursor(ours.next()).toUrl("/desk/payment"));
+                        ours.next() == null
+                                ? null
+                                : query.withCursor(ours.next()).toUrl("/desk/payment"));
     }
 
     /**
@@ -202,7 +206,11 @@ class PaymentController {
         addBarPart(parts, "common.given_back", "ours", stored.refundedMinor() - declaredMinor, minorPerPercent);
         addBarPart(parts, "payment.on_its_way", "open", stored.reservedMinor(), minorPerPercent);
         addBarPart(
-                parts, "payment.by_others", "others", outside.getOrDefault("refund", 0L) + declaredMinor, minorPerPercent);
+                parts,
+                "payment.by_others",
+                "others",
+                outside.getOrDefault("refund", 0L) + declaredMinor,
+                minorPerPercent);
         if (outside.containsKey("transfer")) {
             addBarPart(parts, "payment.transferred", "transfer", outside.get("transfer"), minorPerPercent);
         }

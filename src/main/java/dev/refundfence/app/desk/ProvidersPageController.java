@@ -226,7 +226,8 @@ class ProvidersPageController {
                 message("gap.now_rejected"), () -> reviews.reject(id, reason, user.name()), user, redirect);
     }
 
-    static String runAndRedirectToProviders(String successText, Runnable command, CurrentUser user, RedirectAttributes redirect) {
+    static String runAndRedirectToProviders(
+            String successText, Runnable command, CurrentUser user, RedirectAttributes redirect) {
         Notice.runAndFlashOutcome(command, successText, message("providers.not_changed"), user, redirect);
         return "redirect:/desk/providers";
     }

@@ -65,7 +65,8 @@ class RefundPageController {
     ModelAndView answerPoll(
             @RequestParam String caller, @RequestParam String key, @RequestParam Instant seen, CurrentUser user) {
         boolean changed = !views.read(caller, key, user).eventsAfter(seen).isEmpty();
-        return changeNoticeOrNoContent(changed, message("refund.changed"), user.refundLink(caller, key) + "&seen=" + seen);
+        return changeNoticeOrNoContent(
+                changed, message("refund.changed"), user.refundLink(caller, key) + "&seen=" + seen);
     }
 
     /** Answers a page's polling: 204 if nothing has changed, else a notice with the status that stops the polling. */

@@ -146,7 +146,8 @@ enum RefundStatus implements LowerCaseEnum {
         String stop = view.details().stopReason();
         return switch (stop == null ? null : StopReason.of(stop)) {
             case null -> SCHEDULED;
-            // Not shown as delayed: a pause that stopped the last attempt has ended (see above), and the other two waits are routine.
+            // Not shown as delayed: a pause that stopped the last attempt has ended (see above), and the other two
+            // waits are routine.
             case PAUSED, DAILY_BATCH, PAYMENT_UNREAD -> SCHEDULED;
             case NOT_APPROVED -> AWAITING_APPROVAL;
             case DISPUTED -> DISPUTED;

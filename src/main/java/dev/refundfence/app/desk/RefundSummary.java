@@ -33,7 +33,8 @@ record RefundSummary(RefundStatus status, String where, String when, String next
         // another way, so for a returned refund the status decides the next step.
         boolean hasAdvice = cause != null && !cause.equals(WaitingRefunds.RETURNED);
         String nextStep = message(hasAdvice ? "advice." + cause : status.nextStep);
-        // A review reason's advice, such as "end the refund as failed", ignores that this refund may be paid, so a warning is added.
+        // A review reason's advice, such as "end the refund as failed", ignores that this refund may be paid, so a
+        // warning is added.
         if (status == RefundStatus.IN_REVIEW_UNKNOWN && view.isInReview()) {
             nextStep = Messages.joinSentences(nextStep, message("next.may_be_paid"));
         }

@@ -255,7 +255,8 @@ record RefundView(
     /** Whether the provider has accepted this refund and not finished it. */
     boolean isPending() {
         // A provider without idempotency keys reports "pending" for the whole payment, even for somebody else's refund.
-        // So a "pending" reply counts only if the provider gave this refund an id, or answered our send itself with "pending".
+        // So a "pending" reply counts only if the provider gave this refund an id, or answered our send itself with
+        // "pending".
         boolean isOurs =
                 refund().providerRefundId() != null || sends().anyMatch(send -> "pending".equals(send.outcome()));
         return uncontradictedConfirmedPayouts().anyMatch(Outflow::isPending)

@@ -67,7 +67,8 @@ final class RefundViews {
     /** Throws a {@link ProblemException} if there is no such refund. */
     RefundView read(String caller, String operationKey, CurrentUser user) {
         RefundKey key = parseKey(caller, operationKey);
-        // The version is read before the details. If the refund changes in between, a form carries the older version and is refused,
+        // The version is read before the details. If the refund changes in between, a form carries the older version
+        // and is refused,
         // so nobody decides on facts that the page did not show.
         ReviewState reviewState = reviewState(key);
         RefundDetails details = refunds.details(key);
@@ -78,7 +79,8 @@ final class RefundViews {
         RefundDetails.Refund refund = details.refund();
         List<Timeline.Event> others = Timeline.otherRefunds(
                 details,
-                refunds.refundsPaidOrStillPayable(key.caller(), refund.paymentId(), refund.amountMinor(), MAX_OTHER_REFUNDS),
+                refunds.refundsPaidOrStillPayable(
+                        key.caller(), refund.paymentId(), refund.amountMinor(), MAX_OTHER_REFUNDS),
                 user);
         boolean mayHaveLostSend = !RefundState.of(refund.state()).isClosed() && refunds.mayHaveLostSend(key);
         return new RefundView(

@@ -209,7 +209,8 @@ final class Timeline {
         for (ResolutionRow decided :
                 resolutions.subList(Math.max(0, resolutions.size() - MAX_DECISIONS), resolutions.size())) {
             // A new refund that needs approval is stored as a proposal to send it. Only its approval gets an event
-            // here, because the timeline already shows the refund's request, and shows a rejection with the refund's cancellation.
+            // here, because the timeline already shows the refund's request, and shows a rejection with the refund's
+            // cancellation.
             if (decided.resolution().equals(Resolution.SEND_WORD)) {
                 if (decided.approvedAt() != null) {
                     events.add(new Event(

@@ -167,7 +167,8 @@ public final class Dispatcher {
     }
 
     private void lookUp(Admissions.LookUp lookUp) {
-        // If the look-up throws (say, the database fails), this provider's look-ups pause as long as if it had refused the call.
+        // If the look-up throws (say, the database fails), this provider's look-ups pause as long as if it had refused
+        // the call.
         Duration pause = OutflowCalls.PAUSE_AFTER_REFUSAL;
         String provider = lookUp.permits().provider();
         Long outflowId = lookUp.outflowId();

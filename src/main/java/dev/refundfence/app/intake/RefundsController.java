@@ -361,7 +361,8 @@ class RefundsController {
             return Arrays.stream(RefundState.values()).map(RefundState::word).collect(Collectors.joining(", "));
         }
 
-        private static <T> @Nullable T parseOrThrow(@Nullable String text, Function<String, T> parser, String errorMessage) {
+        private static <T> @Nullable T parseOrThrow(
+                @Nullable String text, Function<String, T> parser, String errorMessage) {
             try {
                 return text == null ? null : parser.apply(text);
             } catch (IllegalArgumentException | DateTimeParseException unreadable) {

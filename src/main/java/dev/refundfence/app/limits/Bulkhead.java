@@ -144,7 +144,8 @@ public final class Bulkhead implements ServletRequestListener {
 
     /** Null if no permit comes free within {@code maxWait}, or the thread is interrupted. */
     private @Nullable Permit tryAcquire(Principal who, Work work) {
-        Semaphore semaphore = semaphores.computeIfAbsent(new SemaphoreKey(who, work), key -> new Semaphore(work.limit, true));
+        Semaphore semaphore =
+                semaphores.computeIfAbsent(new SemaphoreKey(who, work), key -> new Semaphore(work.limit, true));
         try {
             return semaphore.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS) ? new Permit(semaphore) : null;
         } catch (InterruptedException stopping) {

@@ -57,8 +57,10 @@ public final class StandstillMonitor {
             LOG.debug("cannot look for a standstill: {}", unavailable.getMessage());
             lastReport = Report.EMPTY;
         }
-        Stream<Tags> accounts = lastReport.standstills().stream().map(found -> providerAndCauseTags(found.provider(), found.cause()));
-        Stream<Tags> batches = lastReport.stuckBatches().stream().map(id -> providerAndCauseTags("", Cause.BATCH_STUCK));
+        Stream<Tags> accounts =
+                lastReport.standstills().stream().map(found -> providerAndCauseTags(found.provider(), found.cause()));
+        Stream<Tags> batches =
+                lastReport.stuckBatches().stream().map(id -> providerAndCauseTags("", Cause.BATCH_STUCK));
         standstillGauge.register(Stream.concat(accounts, batches)
                 .distinct()
                 .<Row<?>>map(tags -> Row.of(tags, 1))

@@ -85,7 +85,8 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
             "/operator/v1/batches/{id}/resume",
             "/operator/v1/batches/{id}/cancel");
 
-    // Values of the parameter "cause" whose lists under /desk/many mix the entries of all callers, so a limited operator is refused.
+    // Values of the parameter "cause" whose lists under /desk/many mix the entries of all callers, so a limited
+    // operator is refused.
     private static final Set<String> CROSS_CALLER_CAUSES = Set.of("orphans", "events");
 
     /** Whether this thread serves an operator who may not see all callers. */

@@ -116,7 +116,8 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
         Bucket byAddress = failureBucket(subscriberNetwork(address), MAX_FAILURES_PER_ADDRESS);
         Bucket byName;
         synchronized (this) {
-            // Count a failure before comparing with verifiedPasswordDigests, and undo it on success. Otherwise an attacker could test
+            // Count a failure before comparing with verifiedPasswordDigests, and undo it on success. Otherwise an
+            // attacker could test
             // guesses against that cache without limit.
             consumeOrThrow(byAddress);
             if (given.equals(verifiedPasswordDigests.getIfPresent(login)) && operator != null) {
@@ -141,7 +142,8 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
     @Override
     public Authentication authenticate(Authentication login) {
         String password = String.valueOf(login.getCredentials());
-        return AuthenticatedOperator.of(verifyPasswordWithRateLimit(login.getName(), password, String.valueOf(login.getDetails())))
+        return AuthenticatedOperator.of(
+                        verifyPasswordWithRateLimit(login.getName(), password, String.valueOf(login.getDetails())))
                 .toAuthentication();
     }
 

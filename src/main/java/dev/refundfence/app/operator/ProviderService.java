@@ -39,7 +39,8 @@ public final class ProviderService {
 
     /** Resumes sending. Refused unless the pause last changed at {@code seenChangedAt}, or if the database may have lost commits. */
     public void resume(String provider, Instant seenChangedAt, String reason, String operator) {
-        changeControls(provider, new ControlsBody(false, null, null, null, null, seenChangedAt.toString(), reason), operator);
+        changeControls(
+                provider, new ControlsBody(false, null, null, null, null, seenChangedAt.toString(), reason), operator);
     }
 
     /** Records that money was added to our balance at the provider. Refunds that waited for funds are then sent in the background. */
@@ -94,9 +95,11 @@ public final class ProviderService {
     }
 
     // Runs before a resume. As the body asks, accepts a database that may have lost commits, or confirms that it was
-    // not restored. If the database awaits one of these decisions and the body has neither, refuses the resume, because no refund could
+    // not restored. If the database awaits one of these decisions and the body has neither, refuses the resume, because
+    // no refund could
     // be sent anyway.
-    private void applyOrRequireDataLossDecision(ProviderControl before, ControlsBody body, ProviderControl.AuditInfo by) {
+    private void applyOrRequireDataLossDecision(
+            ProviderControl before, ControlsBody body, ProviderControl.AuditInfo by) {
         Instant notRestoredSince = body.parseNotRestoredSince();
         // Check first that the operator saw the current pause, because both decisions below lift pauses irreversibly.
         if ((body.acceptsNewDatabase() || notRestoredSince != null) && before.hasUnseenPause(body.parseChangedAt())) {

@@ -130,7 +130,8 @@ public final class SingleSignOn {
 
     /** Points {@code oauth2Login} at the issuer. Spring Security also needs a bean that returns {@link #idTokenDecoder}. */
     public void configure(OAuth2LoginConfigurer<HttpSecurity> login) {
-        ClientRegistrationRepository registrations = id -> id.equals(REGISTRATION_ID) ? getOrDiscoverIssuer().registration() : null;
+        ClientRegistrationRepository registrations =
+                id -> id.equals(REGISTRATION_ID) ? getOrDiscoverIssuer().registration() : null;
         var resolver = new DefaultOAuth2AuthorizationRequestResolver(registrations, AUTHORIZATION_PATH);
         resolver.setAuthorizationRequestCustomizer(request ->
                 request.additionalParameters(all -> settings.authorizationParameters().stream()

@@ -61,7 +61,8 @@ class EventsController {
     @PostMapping("/redrive")
     Redriven redriveEvents(@RequestBody(required = true) RedriveBody body, Principal operator) {
         List<String> wanted = body.validEventIds();
-        int redriven = events.retryDeadEvents(wanted, operator.getName(), ResolutionBody.requireText("reason", body.reason()));
+        int redriven =
+                events.retryDeadEvents(wanted, operator.getName(), ResolutionBody.requireText("reason", body.reason()));
         LOG.info("{} of {} events were redriven", redriven, wanted.size());
         return new Redriven(redriven, wanted.size() - redriven);
     }

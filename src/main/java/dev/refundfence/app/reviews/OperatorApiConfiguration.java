@@ -89,8 +89,8 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 .addFilterAfter(OperatorApiConfiguration::writeProblemResponses, LogoutFilter.class)
                 .oauth2ResourceServer(server -> server.authenticationEntryPoint(OperatorApiConfiguration::refuseLogin)
                         .jwt(jwt -> jwt.decoder(sso::decodeAccessToken)
-                                .jwtAuthenticationConverter(
-                                        token -> sso.recordClaimsAndGetOperator(token).toAuthentication())))
+                                .jwtAuthenticationConverter(token ->
+                                        sso.recordClaimsAndGetOperator(token).toAuthentication())))
                 .addFilterAfter(refusingFilter(RequestSecurityChecks::checkContentType), AuthorizationFilter.class)
                 .addFilterAfter(perOperatorLimit(bulkhead), AuthorizationFilter.class)
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))

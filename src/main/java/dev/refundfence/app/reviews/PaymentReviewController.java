@@ -91,7 +91,8 @@ class PaymentReviewController {
     /** Shows a payment with its balance, and the operators' decisions about the payment itself. */
     @GetMapping
     PaymentResponse getPayment(@PathVariable String caller, @PathVariable String paymentId) {
-        // A decision is refused unless it quotes the current version. So read the version first: one that is newer than the details
+        // A decision is refused unless it quotes the current version. So read the version first: one that is newer than
+        // the details
         // would let an operator decide on a change that they have not seen.
         ReviewStateResponse reviewState =
                 ReviewStateResponse.of(service.reviewStateOrThrow(parsePaymentKey(caller, paymentId)));
@@ -108,7 +109,8 @@ class PaymentReviewController {
             @PathVariable String paymentId,
             @RequestBody(required = true) ResolutionBody body,
             Principal operator) {
-        ReviewService.Outcome outcome = service.applyOrPropose(parsePaymentKey(caller, paymentId), body, operator.getName());
+        ReviewService.Outcome outcome =
+                service.applyOrPropose(parsePaymentKey(caller, paymentId), body, operator.getName());
         return Created.at("/operator/v1/payments/" + caller + "/" + paymentId).body(outcome);
     }
 

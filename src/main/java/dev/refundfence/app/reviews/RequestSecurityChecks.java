@@ -26,7 +26,8 @@ public final class RequestSecurityChecks {
     /** Refuses a request without TLS, because it carries a password or key, unless it comes directly from this machine. */
     public static @Nullable Problem checkTls(HttpServletRequest request) {
         InetAddress from = remoteAddress(request);
-        // Tomcat removes a trusted proxy's forwarding header, so a remaining header means that an untrusted proxy sent the request.
+        // Tomcat removes a trusted proxy's forwarding header, so a remaining header means that an untrusted proxy sent
+        // the request.
         boolean isForwarded = request.getHeader("X-Forwarded-For") != null || request.getHeader("Forwarded") != null;
         return request.isSecure() || (from != null && from.isLoopbackAddress() && !isForwarded)
                 ? null

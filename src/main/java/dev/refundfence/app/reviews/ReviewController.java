@@ -85,7 +85,8 @@ class ReviewController {
             @RequestParam @Nullable String cursor) {
         int pageSize = OperatorPage.parseLimit(limit);
         PageCursor after = OperatorPage.parseCursor(cursor);
-        // A decision is refused unless it quotes the item's current version. So read the versions first and the list again afterwards:
+        // A decision is refused unless it quotes the item's current version. So read the versions first and the list
+        // again afterwards:
         // a version newer than the listed facts would let an operator decide on a change that they have not seen.
         Map<Subject, String> versions = new HashMap<>();
         workList.awaitingDecision(reason, provider, after, pageSize)
@@ -109,7 +110,8 @@ class ReviewController {
     @GetMapping("/refunds/{caller}/{operationKey}")
     RefundResponse getRefund(@PathVariable String caller, @PathVariable String operationKey) {
         RefundKey key = parseRefundKey(caller, operationKey);
-        // A decision is refused unless it quotes the current version. So read the version first: one that is newer than the details
+        // A decision is refused unless it quotes the current version. So read the version first: one that is newer than
+        // the details
         // would let an operator decide on a change that they have not seen.
         ReviewStateResponse reviewState = ReviewStateResponse.of(service.reviewStateOrThrow(new Subject.OfRefund(key)));
         RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
@@ -161,8 +163,8 @@ class ReviewController {
             @PathVariable String operationKey,
             @RequestBody(required = true) ResolutionBody body,
             Principal operator) {
-        ReviewService.Outcome outcome =
-                service.applyOrPropose(new Subject.OfRefund(parseRefundKey(caller, operationKey)), body, operator.getName());
+        ReviewService.Outcome outcome = service.applyOrPropose(
+                new Subject.OfRefund(parseRefundKey(caller, operationKey)), body, operator.getName());
         return Created.at("/operator/v1/refunds/" + caller + "/" + operationKey).body(outcome);
     }
 

@@ -77,7 +77,8 @@ class WorkflowRestartController {
         var about = OperatorActions.ActionTarget.refund(key, amount);
         actions.record(new Action(operator.getName(), OperatorActions.Kind.RESTART_WORKFLOW, about, null, why));
         try {
-            // Temporal's history cannot be erased, so it gets only the operator's name and not the reason, which may be personal.
+            // Temporal's history cannot be erased, so it gets only the operator's name and not the reason, which may be
+            // personal.
             boolean ended = terminate(key, "replaced by " + operator.getName());
             RefundStarts.wakeOrStart(client, refund);
             LOG.info("The run of {} was replaced", key);

@@ -78,7 +78,8 @@ public final class SettingsCheck implements BindHandler {
     @Override
     public Object onSuccess(ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
         if (result instanceof String text && text.matches(".*\\R+")) {
-            errors.add(withEnvironmentVariableName(name) + " ends with a line break: write it with printf %s, not with echo");
+            errors.add(withEnvironmentVariableName(name)
+                    + " ends with a line break: write it with printf %s, not with echo");
         }
         return result;
     }

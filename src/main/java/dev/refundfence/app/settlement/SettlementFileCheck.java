@@ -23,7 +23,8 @@ final class SettlementFileCheck {
 
     private static final int MAX_LINES = 1_000_000;
 
-    // A refund may have several lines: paid, returned, paid again. Limited because a refund's lines are loaded together.
+    // A refund may have several lines: paid, returned, paid again. Limited because a refund's lines are loaded
+    // together.
     private static final int MAX_LINES_PER_REFUND = 10;
 
     // Limits the sum of all lines, so that no total that is computed from the file overflows a long.

@@ -52,7 +52,8 @@ public final class Settlements {
     // How long an upload waits for the result. A typical day's file is done by then, so the operator need not poll.
     private static final Duration UPLOAD_WAIT = Duration.ofSeconds(3);
 
-    // A file with at least this many lines, none of which matches our records, probably belongs to another merchant account. A shorter one
+    // A file with at least this many lines, none of which matches our records, probably belongs to another merchant
+    // account. A shorter one
     // may just hold the refunds of other systems that share our account.
     private static final int MIN_LINES_FOR_ACCOUNT_WARNING = 20;
 

@@ -62,7 +62,8 @@ final class NamespaceGuard implements AutoCloseable {
                 return checkDatabaseAndPauseSendsIfUnsafe();
             } catch (DatabaseFailedException | CommitUnknownException e) {
                 if (++databaseFailures == CHECKS_PER_LEASE) {
-                    throw StartRefusedException.serviceUnusable("The database takes no heartbeat: " + e.getMessage(), e);
+                    throw StartRefusedException.serviceUnusable(
+                            "The database takes no heartbeat: " + e.getMessage(), e);
                 }
             } catch (NamespaceBinding.UnavailableException e) {
                 if (ACCESS_DENIED_CODES.contains(Status.fromThrowable(e).getCode())) {

@@ -49,7 +49,8 @@ import org.springframework.core.NestedExceptionUtils;
 @Configuration(proxyBeanMethods = false)
 class TemporalConfiguration {
 
-    // Few pollers suffice, because nearly all workflow steps are local activities, which are not polled for. The main regular activity is
+    // Few pollers suffice, because nearly all workflow steps are local activities, which are not polled for. The main
+    // regular activity is
     // the step that claims a refund after a client has requested it by a workflow update.
     private static final int ACTIVITY_POLLERS = 4;
 

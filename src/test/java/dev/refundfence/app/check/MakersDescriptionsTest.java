@@ -121,7 +121,9 @@ class MakersDescriptionsTest {
                 .map(field -> item.at("/" + field).asString(""))
                 .toArray(String[]::new);
         item.withObjectProperty("additionalData")
-                .set("hmacSignature", JSON.readTree(adyen.signedEventJson(fields)).findValue("hmacSignature"));
+                .set(
+                        "hmacSignature",
+                        JSON.readTree(adyen.signedEventJson(fields)).findValue("hmacSignature"));
         String body = "{\"live\":\"false\",\"notificationItems\":[{\"NotificationRequestItem\":" + item + "}]}";
         WebhookMessage message = account("adyen", adyen)
                 .readWebhook(adyen.signedWebhook(body).headers(), body)

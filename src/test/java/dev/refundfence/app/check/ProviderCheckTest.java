@@ -128,8 +128,8 @@ class ProviderCheckTest {
             paypal.capture(paypal.paymentId(1), 10_000, "EUR");
             paypal.setSubscribedEventTypes("PAYMENT.CAPTURE.REFUNDED");
 
-            Finding finding =
-                    Prerequisites.check(account.gateway(), account.readPayment(paypal.paymentId(1), new Money(10_000, "EUR")));
+            Finding finding = Prerequisites.check(
+                    account.gateway(), account.readPayment(paypal.paymentId(1), new Money(10_000, "EUR")));
 
             assertThat(finding.verdict()).isEqualTo(Verdict.BROKEN);
             assertThat(finding.text()).contains("PAYMENT.SALE.REFUNDED").doesNotContain("PAYMENT.CAPTURE.REFUNDED");

@@ -28,7 +28,8 @@ class AnyRequestTest {
 
     @Test
     void any_request_is_answered_as_documented() throws Exception {
-        Optional<Path> python = PythonPackages.findOrInstallPythonWith("schemathesis", Files.readAllLines(file("requirements.txt")));
+        Optional<Path> python =
+                PythonPackages.findOrInstallPythonWith("schemathesis", Files.readAllLines(file("requirements.txt")));
         assumeTrue(
                 python.isPresent(), "there is no python3 on the PATH: requests that nobody thought of were not tried");
         try (IntakeFixture fixture = new IntakeFixture(DatabaseServer.shared())) {

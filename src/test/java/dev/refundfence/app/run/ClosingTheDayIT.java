@@ -42,7 +42,8 @@ class ClosingTheDayIT {
         STRIPE.injectFaults("pi_unheard", FakeProvider.Fault.REPLY_IS_LOST);
         STRIPE.emptyNextRefundLists("pi_unheard", 1);
         STRIPE.onceBeforeNextReply(
-                "pi_unheard", () -> STRIPE.onceBeforeNextReply("pi_unheard", () -> SHOP.backdateSends("unheard", "1 DAY")));
+                "pi_unheard",
+                () -> STRIPE.onceBeforeNextReply("pi_unheard", () -> SHOP.backdateSends("unheard", "1 DAY")));
         SHOP.refunds().request(new NewRefund("unheard", "pay-unheard", new Money(1500, "EUR")));
         SHOP.awaitState("unheard", "manual_review");
         Path report = report("unheard", "refund", "-15.00");
@@ -123,6 +124,7 @@ class ClosingTheDayIT {
     }
 
     private static String id(String name) {
-        return STRIPE.latestRefundEventJson("evt", "refund.updated", "pi_" + name).replaceFirst("(?s).*?\"(re_\\w+)\".*", "$1");
+        return STRIPE.latestRefundEventJson("evt", "refund.updated", "pi_" + name)
+                .replaceFirst("(?s).*?\"(re_\\w+)\".*", "$1");
     }
 }

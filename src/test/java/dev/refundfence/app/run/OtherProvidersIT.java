@@ -184,8 +184,8 @@ class OtherProvidersIT {
                 early.name, new Payment.ProviderRef("adyen", "ShopECOM/test", early.id), new Money(10_000, "EUR"));
         Scene partly = Scene.at("adyen", "partly");
         partly.tell(adyen.signedEventJson("PARTLY", partly.id, "ShopECOM", "", "4000", "EUR", "CHARGEBACK", "true"));
-        partly.tell(aMinuteLater(
-                adyen.signedEventJson("PARTLY", partly.id, "ShopECOM", "", "1000", "EUR", "CHARGEBACK_REVERSED", "true")));
+        partly.tell(aMinuteLater(adyen.signedEventJson(
+                "PARTLY", partly.id, "ShopECOM", "", "1000", "EUR", "CHARGEBACK_REVERSED", "true")));
 
         List.of(early, partly).forEach(OtherProvidersIT::awaitCaseOfTheRead);
     }
@@ -197,7 +197,8 @@ class OtherProvidersIT {
         scene.tell(adyen.signedEventJson("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "false"));
         assertThat(scene.outflows()).containsExactly("refund reversed");
 
-        scene.tell(aMinuteLater(adyen.signedEventJson("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "true")));
+        scene.tell(aMinuteLater(
+                adyen.signedEventJson("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "true")));
 
         awaitCaseOfTheRead(scene);
     }
@@ -255,7 +256,8 @@ class OtherProvidersIT {
                 .value();
 
         scene.tell(((FakeAdyen) scene.fake())
-                .signedEventJson("ANOTHERREFERENCE", scene.id, "ShopECOM", key, "3000", "EUR", "REFUNDED_REVERSED", "true"));
+                .signedEventJson(
+                        "ANOTHERREFERENCE", scene.id, "ShopECOM", key, "3000", "EUR", "REFUNDED_REVERSED", "true"));
 
         shop.awaitState(scene.name, "returned");
         assertThat(shop.booked(scene.name)).isEqualTo("0, reserved 0");
@@ -269,7 +271,8 @@ class OtherProvidersIT {
                 .value();
 
         scene.tell(((FakeAdyen) scene.fake())
-                .signedEventJson("AREFERENCEOFITSOWN", scene.id, "ShopECOM", key, "3000", "EUR", "REFUNDED_REVERSED", "true"));
+                .signedEventJson(
+                        "AREFERENCEOFITSOWN", scene.id, "ShopECOM", key, "3000", "EUR", "REFUNDED_REVERSED", "true"));
 
         assertThat(readRequests(scene)).isOne();
     }

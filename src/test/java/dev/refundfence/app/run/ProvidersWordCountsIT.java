@@ -31,7 +31,8 @@ class ProvidersWordCountsIT {
         purchase.rows().awaitNothingScheduled();
 
         var lookedUp = new AtomicBoolean();
-        stripe.observeRequestsAndReplies((request, reply) -> lookedUp.compareAndSet(false, purchase.isSubjectOf(request)));
+        stripe.observeRequestsAndReplies(
+                (request, reply) -> lookedUp.compareAndSet(false, purchase.isSubjectOf(request)));
         stripe.setInitialStatus(purchase.id(), "succeeded");
         stripe.setStatusOfAllRefunds(purchase.id(), "succeeded");
         purchase.deliver(purchase.lastEvent());

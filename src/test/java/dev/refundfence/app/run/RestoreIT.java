@@ -180,12 +180,14 @@ class RestoreIT {
 
     /** The copy of the binary log gets all commits so far, and then loses its connection. */
     private static void interruptOnceUpToDate(Process copying) throws InterruptedException {
-        String[] end = first.executeSql("SELECT CONCAT(LOCAL->>'$.binary_log_file', ' ', LOCAL->>'$.binary_log_position')"
-                        + " FROM performance_schema.log_status")
+        String[] end = first.executeSql(
+                        "SELECT CONCAT(LOCAL->>'$.binary_log_file', ' ', LOCAL->>'$.binary_log_position')"
+                                + " FROM performance_schema.log_status")
                 .split(" ", -1);
         Path file = guide.folder().resolve("binlog").resolve(end[0]);
         scene.await("the copy of " + file, () -> file.toFile().length() >= Long.parseLong(end[1]));
-        first.executeSql("KILL " + first.executeSql("SELECT id FROM performance_schema.processlist WHERE user = 'refunds_backup'"));
+        first.executeSql("KILL "
+                + first.executeSql("SELECT id FROM performance_schema.processlist WHERE user = 'refunds_backup'"));
         copying.waitFor();
     }
 

@@ -189,7 +189,8 @@ class WebhookAcknowledgementIT {
     private static String event(String payment, String code, String success, long minor) {
         boolean isOwn = List.of("EXPIRE", "AUTHORISATION").contains(code);
         String reference = isOwn ? payment : "M" + payment.substring(1);
-        return ADYEN.signedEventJson(reference, isOwn ? "" : payment, "ShopECOM", "order-1", "" + minor, "EUR", code, success)
+        return ADYEN.signedEventJson(
+                        reference, isOwn ? "" : payment, "ShopECOM", "order-1", "" + minor, "EUR", code, success)
                 .replace("\"hmacSignature", "\"modification.action\":\"cancel\",\"hmacSignature");
     }
 

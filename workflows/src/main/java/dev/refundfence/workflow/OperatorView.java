@@ -137,7 +137,8 @@ final class OperatorView {
     Map<String, Object> memo() {
         String line = current.state() + ", attempt " + current.attempt() + "; asked: " + lastCall + "; heard: "
                 + lastOutcome + "; decided: " + lastDecision + "; next: " + nextStepText;
-        return RefundStarts.memo(title, workflowCancelRefused ? RefundStarts.CANCEL_REFUSED_MESSAGE + " Now " + line : line);
+        return RefundStarts.memo(
+                title, workflowCancelRefused ? RefundStarts.CANCEL_REFUSED_MESSAGE + " Now " + line : line);
     }
 
     void showStatus(RefundStatus status, String nextStep) {

@@ -48,7 +48,8 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
 
     private final OperatorView view;
     private final RunMessages messages;
-    private final Promise<String> workflowCancelRequest = CancellationScope.current().getCancellationRequest();
+    private final Promise<String> workflowCancelRequest =
+            CancellationScope.current().getCancellationRequest();
     private Promise<Void> recheckTimer = Workflow.newPromise(null);
 
     /** Temporal calls this with the run's input before any update handler, so the handlers find the fields set. */
@@ -78,8 +79,9 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     private ClaimAnswer claim(RefundKey key) {
         // Temporal delivers the response to an update when the workflow task ends. A regular activity ends that task,
         // so that a waiting caller gets its response before the provider is called.
-        RefundActivities steps =
-                messages.resetForClaimAndTellIfCallerWaits() ? nonLocalStep("claim, after answering the caller") : localStep("claim");
+        RefundActivities steps = messages.resetForClaimAndTellIfCallerWaits()
+                ? nonLocalStep("claim, after answering the caller")
+                : localStep("claim");
         return steps.claim(key, Workflow.randomUUID());
     }
 

@@ -75,7 +75,8 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
             int done = answers.size() - (overLimit == null ? 0 : 1);
             for (int i = 0; i < done; i++) {
                 BatchVerdictsRecord checked = payable.get(i).checked();
-                storeVerdictUnlessAccepted(sql, checked, answers.get(i), registrationRefusals.get(checked.getPaymentId()));
+                storeVerdictUnlessAccepted(
+                        sql, checked, answers.get(i), registrationRefusals.get(checked.getPaymentId()));
             }
             int cursor = done == payable.size()
                     ? lines.getLast().checked().getLine()
@@ -153,7 +154,8 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                 line.amount(),
                 new ValidRefundRequest.Extras(asked.reason(), asked.metadata(), true),
                 asked.payment());
-        return new RefundIntake.BatchRequest(request, CheckedLine.providerPaymentRef(checked), checked.getNewestChecked());
+        return new RefundIntake.BatchRequest(
+                request, CheckedLine.providerPaymentRef(checked), checked.getNewestChecked());
     }
 
     /** Stores why a line has not become a new refund. {@code registrationRefusal} is null unless its payment could not be registered. */

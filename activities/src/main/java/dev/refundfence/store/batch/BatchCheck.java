@@ -180,7 +180,9 @@ final class BatchCheck {
             return known;
         }
         verdict.setCapturedMinor(captured);
-        return known == null ? new ProjectedPayment(PaymentTables.newRow(linePayment), null) : known.withCapturedAtLeast(captured);
+        return known == null
+                ? new ProjectedPayment(PaymentTables.newRow(linePayment), null)
+                : known.withCapturedAtLeast(captured);
     }
 
     private void checkRefund(BatchLine.Request line, @Nullable ProjectedPayment payment, BatchVerdictsRecord verdict) {
@@ -260,7 +262,8 @@ final class BatchCheck {
                 group,
                 new BatchReports.Total(verdict.getProvider(), lines, new Money(sum, verdict.getCurrency()), null, 0));
         verdict.setVerdict(
-                (payments.isSameAmountPaidOrPlanned(payment, minor) ? LineVerdict.LOOKS_REPEATED : LineVerdict.READY).word());
+                (payments.isSameAmountPaidOrPlanned(payment, minor) ? LineVerdict.LOOKS_REPEATED : LineVerdict.READY)
+                        .word());
         payment.earlierLinesMinor += minor;
         payments.put(payment);
         needsApproval = needsApproval || intake.needsApproval(payment.row, payment.earlierLinesMinor);

@@ -212,7 +212,8 @@ final class CheckedPayments implements KnownPayments {
                 .forEach(group -> {
                     Payment linePayment = CheckedLine.paymentToRegister(caller, group.into(BATCH_VERDICTS));
                     ProjectedPayment entry = entries.getOrDefault(
-                                    linePayment.paymentId(), new ProjectedPayment(PaymentTables.newRow(linePayment), null))
+                                    linePayment.paymentId(),
+                                    new ProjectedPayment(PaymentTables.newRow(linePayment), null))
                             .withCapturedAtLeast(linePayment.captured().minor());
                     entry.earlierLinesMinor += group.get(refundedByLines).longValueExact();
                     entries.put(linePayment.paymentId(), entry);

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Witnesses {
 
-    // Several sends (refund requests to a provider) are remembered, because threads may report them out of commit order.
+    // Several sends (refund requests to a provider) are remembered, because threads may report them out of commit
+    // order.
     private static final int MAX_REMEMBERED_SENDS = 4;
 
     /** An SQL expression that identifies the database server. MariaDB has no UUID and skips the versioned comment. */

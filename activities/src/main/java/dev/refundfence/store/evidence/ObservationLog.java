@@ -138,7 +138,8 @@ public final class ObservationLog {
                 DSL.select(ids.field(PROVIDER_OBSERVATIONS.ID)).from(ids));
     }
 
-    private static @Nullable String providerRefundIdToStore(RefundReference about, ProviderOutcome outcome, Reply reply) {
+    private static @Nullable String providerRefundIdToStore(
+            RefundReference about, ProviderOutcome outcome, Reply reply) {
         String named = outcome.namedRefundId();
         String shown = about.providerRefundId() == null ? reply.providerRefundId() : about.providerRefundId();
         return named == null ? Truncate.textOrNull(shown, MAX_REFUND_ID_LENGTH) : named;

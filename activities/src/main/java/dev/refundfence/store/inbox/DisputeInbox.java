@@ -87,7 +87,8 @@ public final class DisputeInbox {
                     ? event.providerPaymentIds()
                     : DisputeReports.paymentIds(sql, provider, account, event.id());
             LockedPayment.lock(sql, provider, account, ids);
-            // To prevent deadlocks, a transaction may wait only for its first row lock. Saving the report locks the report's row, so count
+            // To prevent deadlocks, a transaction may wait only for its first row lock. Saving the report locks the
+            // report's row, so count
             // that as the first lock even if no payment was locked above.
             LockedPayment.noteLockAndMayWait(sql);
             if (!namesPayment) {
@@ -125,7 +126,8 @@ public final class DisputeInbox {
             boolean applied = false;
             for (String id : new TreeSet<>(shown.providerPaymentIds())) {
                 var at = new Payment.ProviderRef(provider, account, id);
-                applied |= !Disputes.readAgainIfOutdated(sql, at, shown, took) && Disputes.storeAndApplyReport(sql, at, shown, true);
+                applied |= !Disputes.readAgainIfOutdated(sql, at, shown, took)
+                        && Disputes.storeAndApplyReport(sql, at, shown, true);
             }
             LockedPayment.lock(sql, provider, account, shown.providerPaymentIds())
                     .forEach(Holds::setOrLift);

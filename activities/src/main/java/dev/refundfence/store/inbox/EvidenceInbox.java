@@ -93,7 +93,8 @@ public final class EvidenceInbox {
         }
     }
 
-    // A repeat is not ignored: the provider or operators may have refuted the first report, and it may have become true since.
+    // A repeat is not ignored: the provider or operators may have refuted the first report, and it may have become true
+    // since.
     private void applyRepeatedReport(Origin origin, ProviderEvent.RefundRef about, ReportedRefund reported) {
         transactions.write(sql -> {
             LockedRefund refund = lockMatchingRefund(sql, origin, about);
@@ -188,7 +189,8 @@ public final class EvidenceInbox {
      */
     public void store(Origin origin, PaymentHint hint) {
         transactions.write(sql -> {
-            // If the report stores nothing new, losing this commit in a failover is harmless, so skip the work that detects it.
+            // If the report stores nothing new, losing this commit in a failover is harmless, so skip the work that
+            // detects it.
             if (!applyPaymentHint(sql, origin, hint)) {
                 Transactions.skipLostCommitCounter(sql);
             }
@@ -223,8 +225,10 @@ public final class EvidenceInbox {
         for (LockedPayment payment : payments) {
             stored |= Outflows.applyPaymentHint(payment, origin, hint);
         }
-        // The payment is not registered yet. Usually it is fetched from the provider before its first refund is sent, which shows the money
-        // reported here. But that fetch may be skipped for a provider whose webhooks are trusted, and a dispute must never be missed. So
+        // The payment is not registered yet. Usually it is fetched from the provider before its first refund is sent,
+        // which shows the money
+        // reported here. But that fetch may be skipped for a provider whose webhooks are trusted, and a dispute must
+        // never be missed. So
         // have the payment fetched once it is registered.
         if (payments.isEmpty() && (origin.isProof() || hint.disputeId() != null)) {
             hint.providerPaymentIds()
@@ -372,7 +376,8 @@ public final class EvidenceInbox {
     private static @Nullable Long findJobIdByProviderRefundId(DSLContext sql, Origin origin, String providerRefundId) {
         OutflowsRecord outflow = Outflows.findRefund(sql, origin.provider(), origin.account(), providerRefundId);
         if (outflow != null) {
-            // A refund at the provider may be recorded as paying our refund although we did not send it: for example, the caller's old
+            // A refund at the provider may be recorded as paying our refund although we did not send it: for example,
+            // the caller's old
             // system paid the same request. Its failure must not be taken for the failure of our own send.
             boolean wasSentByAnotherSystem = outflow.getAssigned() && outflow.getBookedAt() == null;
             return Outflows.isRefundLinkTrusted(outflow) && !wasSentByAnotherSystem ? outflow.getJobId() : null;

@@ -223,19 +223,22 @@ public final class OutflowLookUps {
             if (outflow.kind() == Outflow.Kind.REFUND) {
                 return statusFromTotal(locked, Objects.requireNonNull(shown.total()), payment.books(), contract);
             }
-            // An unexplained outflow is an amount that the provider reported without a refund or dispute. Once the read lists that refund
+            // An unexplained outflow is an amount that the provider reported without a refund or dispute. Once the read
+            // lists that refund
             // or dispute, which gets its own outflow, reverse the unexplained one, or the money would count twice.
             Optional<Status> found = outflow.kind() == Outflow.Kind.UNEXPLAINED
                     ? Optional.of(Status.FAILED)
                             .filter(reversed -> shown.coverage() == PaymentRead.RefundCoverage.EXPLAINED
-                                    && listsCauseOfUnexplainedOutflow(refunds, disputes, outflow, payment.row.getProviderPaymentId()))
+                                    && listsCauseOfUnexplainedOutflow(
+                                            refunds, disputes, outflow, payment.row.getProviderPaymentId()))
                     : disputes.stream()
                             .filter(dispute -> dispute.id().equals(outflow.reference()))
                             .map(dispute -> dispute.status().toOutflowStatus())
                             .findFirst();
             OutflowStatus status = locked.outflow().status();
             return found.map(now -> status.afterFound(now, false, contract, locked.now()))
-                    .orElseGet(() -> status.afterNotFound(outflow.source().isSettlementFileOrOperator(), contract, locked.now()));
+                    .orElseGet(() -> status.afterNotFound(
+                            outflow.source().isSettlementFileOrOperator(), contract, locked.now()));
         });
     }
 
@@ -302,7 +305,8 @@ public final class OutflowLookUps {
                 return outflow.status().afterFound(Status.FAILED, true, contract, locked.now());
             }
             return outcome instanceof ProviderOutcome.NotFound
-                    ? outflow.status().afterNotFound(outflow.source().isSettlementFileOrOperator(), contract, locked.now())
+                    ? outflow.status()
+                            .afterNotFound(outflow.source().isSettlementFileOrOperator(), contract, locked.now())
                     : outflow.status().afterUnansweredLookUp(contract, locked.now());
         });
     }
@@ -348,7 +352,8 @@ public final class OutflowLookUps {
         Instant countedAt = Objects.requireNonNullElse(outflow.outflow().countedAt(), outflow.now());
         boolean pointless =
                 contract.lookup().ways().isEmpty() && (status.isOverdue() || !status.hasContradictingHint());
-        // An overdue outflow that has no payment never goes to operators, so its look-ups end only once the provider has answered.
+        // An overdue outflow that has no payment never goes to operators, so its look-ups end only once the provider
+        // has answered.
         boolean staysOrphan = outflow.row().getCaller() == null && status.isOverdue() && !unanswered;
         boolean givenUp = !status.needsLookUp()
                 && !unanswered

@@ -81,8 +81,8 @@ final class EarlierRefundImporter {
         this.hasNoRefundRequest = payment.allBooks().hasNoRefundRequestToUs();
         history.listed().stream()
                 .filter(entry -> entry.refund() != null)
-                .forEach(entry ->
-                        addRefundListedByProvider(Objects.requireNonNull(entry.refund()), operationKeyIfSentByUs(entry)));
+                .forEach(entry -> addRefundListedByProvider(
+                        Objects.requireNonNull(entry.refund()), operationKeyIfSentByUs(entry)));
         if (total != null) {
             total.listed().forEach((id, minor) -> addRefundListedByProvider(succeededReport(id, minor, null), null));
         }

@@ -76,7 +76,8 @@ public final class PaymentIntake {
     public RegisterAnswer register(Payment payment, @Nullable DeclaredHistory history) {
         return RegisterAnswer.catchingRefusal(() -> {
             try {
-                return writeRefusingHistoryConflicts(sql -> new RegisterAnswer.Registered(insert(sql, payment, history)));
+                return writeRefusingHistoryConflicts(
+                        sql -> new RegisterAnswer.Registered(insert(sql, payment, history)));
             } catch (DuplicateKeyException taken) {
                 requireNoConflict(payments, payment);
                 if (payments.find(payment.providerRef()).isEmpty()) {
@@ -242,7 +243,8 @@ public final class PaymentIntake {
             lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(LostCommits::unmarkNoSendLost);
         }
         recheckUnsentRefundsInReview(locked);
-        // Approvals and disputes are tied to the provider's payment id, which may have changed, so decide again which refunds they block.
+        // Approvals and disputes are tied to the provider's payment id, which may have changed, so decide again which
+        // refunds they block.
         lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(Holds::setOrLift);
         OperatorActions.record(
                 locked.sql,

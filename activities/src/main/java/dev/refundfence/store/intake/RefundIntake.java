@@ -132,8 +132,10 @@ public final class RefundIntake {
         if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
             LOG.warn("daily_limit_exceeded: refund {} of {} is refused", request.key(), request.amount());
         }
-        // After a refusal, somebody may pay the customer another way while the caller asks again, so the payment records the refusal for
-        // the check against double payments. That includes a caller's repeat of an operator's unpaid request, which may yet be rejected.
+        // After a refusal, somebody may pay the customer another way while the caller asks again, so the payment
+        // records the refusal for
+        // the check against double payments. That includes a caller's repeat of an operator's unpaid request, which may
+        // yet be rejected.
         if (operator == null
                 && (answer instanceof Conflict
                         || answer instanceof Refused
@@ -172,8 +174,8 @@ public final class RefundIntake {
         try {
             answer = transactions.run(sql -> {
                 alongside.accept(sql);
-                AcceptAnswer stored =
-                        store(sql, lockPayment(sql, request), request, null, null).value();
+                AcceptAnswer stored = store(sql, lockPayment(sql, request), request, null, null)
+                        .value();
                 return stored instanceof Accepted
                         ? TransactionResult.commit(stored)
                         : TransactionResult.rollBack(stored);
@@ -304,7 +306,9 @@ public final class RefundIntake {
     /** Whether refunding this much more of the payment would need an operator's approval. The payment need not be registered yet. */
     public boolean needsApproval(PaymentsRecord payment, long amountMinor) {
         return needsApproval(
-                payment, amountMinor, () -> transactions.read(sql -> PaymentTables.sumNeedingNoApprovalMinor(sql, payment)));
+                payment,
+                amountMinor,
+                () -> transactions.read(sql -> PaymentTables.sumNeedingNoApprovalMinor(sql, payment)));
     }
 
     /** Unlike {@link #replayableRefusal}, this refusal is never stored and replayed, so its message can name the current balance. */
@@ -391,7 +395,8 @@ public final class RefundIntake {
     }
 
     private static long provisionallyDeductedMinor(DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
-        return PaymentTables.sumAwaitingApprovalMinor(sql, payment) + books.balance().reported();
+        return PaymentTables.sumAwaitingApprovalMinor(sql, payment)
+                + books.balance().reported();
     }
 
     /**
@@ -432,8 +437,8 @@ public final class RefundIntake {
                 payment.row,
                 request.amount().minor(),
                 () -> provisionallyDeductedMinor(sql, payment.row, payment.books()));
-        boolean mayBeLost =
-                refusal != null && mayRepeatRequestLostInFailover(payment, request.amount().minor(), operator, batch);
+        boolean mayBeLost = refusal != null
+                && mayRepeatRequestLostInFailover(payment, request.amount().minor(), operator, batch);
         if (mayBeLost) {
             refusal = null;
             payment.markForRecount();
@@ -564,7 +569,8 @@ public final class RefundIntake {
         return stored == null ? null : answerForStoredKey(sql, stored, request);
     }
 
-    private static AcceptAnswer answerForStoredKey(DSLContext sql, RefundJobsRecord stored, ValidRefundRequest request) {
+    private static AcceptAnswer answerForStoredKey(
+            DSLContext sql, RefundJobsRecord stored, ValidRefundRequest request) {
         if (!stored.getRequestHash().equals(request.hash())) {
             return new Conflict(stored.getRequestHash(), request.hash());
         }

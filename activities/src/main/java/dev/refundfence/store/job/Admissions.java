@@ -64,7 +64,8 @@ public final class Admissions {
     private static final int MAX_UNCLAIMED = 64;
     private static final int MAX_LOOK_UPS_IN_FLIGHT = 16;
 
-    // While no work is queued, each instance keeps this many seconds' worth of permits in memory, so that tryAdmitNewRefund needs no SQL.
+    // While no work is queued, each instance keeps this many seconds' worth of permits in memory, so that
+    // tryAdmitNewRefund needs no SQL.
     private static final double LOCAL_RESERVE_SECONDS = 0.2;
 
     private static final Field<Boolean> PAYMENT_HAS_REFUNDED_MONEY = DSL.field(DSL.exists(DSL.selectOne()
@@ -135,7 +136,8 @@ public final class Admissions {
         final Account account;
         final WorkQueue.RoundRobin roundRobin = new WorkQueue.RoundRobin();
         final Set<String> subjectsInFlight = ConcurrentHashMap.newKeySet();
-        // How many more new refunds may skip the queue until the next round; zero or less if none may, as while other work waits.
+        // How many more new refunds may skip the queue until the next round; zero or less if none may, as while other
+        // work waits.
         final AtomicInteger slotsToSkipQueue = new AtomicInteger();
         boolean newestLookUpsFirst;
         volatile long lookUpsPausedUntilNanos = System.nanoTime();
@@ -190,7 +192,8 @@ public final class Admissions {
             try {
                 admitted.addAll(round.run());
             } catch (DatabaseFailedException | CommitUnknownException e) {
-                // Do not throw: the work that was admitted for other providers is committed, and must still be returned.
+                // Do not throw: the work that was admitted for other providers is committed, and must still be
+                // returned.
                 LOG.warn("nothing was admitted for {}, the next round will retry: {}", round.name, e.getMessage());
             }
         }
@@ -291,8 +294,10 @@ public final class Admissions {
                             && heldPermits <= 2 * reserve
                             && (heldPermits >= reserve * 3 / 4 || !shared.allowsAnotherCall())
                     : heldPermits == 0;
-            // TokenBucket caps the wait for an overdrawn rate limit at about ten seconds. At that cap, run admit to store the capped value:
-            // a stored wait of an hour would otherwise be read as ten seconds again and again, and block the provider for the whole hour.
+            // TokenBucket caps the wait for an overdrawn rate limit at about ten seconds. At that cap, run admit to
+            // store the capped value:
+            // a stored wait of an hour would otherwise be read as ten seconds again and again, and block the provider
+            // for the whole hour.
             if (!heldPermitsNeedNoChange || !selection.queuesWithRoom().isEmpty() || shared.isAtDebtCap()) {
                 selection = transactions.run(sql -> admit(sql, shared, heldPermits, reserve));
             }
@@ -375,7 +380,8 @@ public final class Admissions {
                 if (queue.lane() == Lane.NO_CALL) {
                     return unclaimed.count() < MAX_UNCLAIMED;
                 }
-                // Look-ups of payments and outflows run without a workflow, so the limit on refunds that wait for Temporal does not apply.
+                // Look-ups of payments and outflows run without a workflow, so the limit on refunds that wait for
+                // Temporal does not apply.
                 return bucket.allowsAnotherCall()
                         && (queue.isOutflowQueue()
                                 ? lookUpsInFlight < MAX_LOOK_UPS_IN_FLIGHT
@@ -386,7 +392,8 @@ public final class Admissions {
                 Map<WorkQueue, Deque<Work>> pages = new HashMap<>();
                 for (List<WorkQueue> queues = queuesWithRoom(); !queues.isEmpty(); queues = queuesWithRoom()) {
                     WorkQueue queue = provider.roundRobin.next(queues);
-                    Deque<Work> page = pages.computeIfAbsent(queue, unread -> new ArrayDeque<>(readDueWork(sql, unread)));
+                    Deque<Work> page =
+                            pages.computeIfAbsent(queue, unread -> new ArrayDeque<>(readDueWork(sql, unread)));
                     if (!page.isEmpty()) {
                         add(page.remove());
                     }

@@ -85,7 +85,8 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         if (result.reply() != null) {
             storeAndApplyReply(refund, result, result.reply(), late);
         }
-        // This call has paid nothing, so if we have attributed one of the provider's refunds to it, that refund may be somebody else's.
+        // This call has paid nothing, so if we have attributed one of the provider's refunds to it, that refund may be
+        // somebody else's.
         // Recompute the payment's balance.
         if ((notSent != null || outcome instanceof ProviderOutcome.Declined)
                 && (late || !refund.outflows().isEmpty())) {
@@ -194,14 +195,17 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 refund.sql, new MetricEvent.EvidenceStored(origin.source().word(), true));
         if (late) {
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateReply());
-            // A late reply (its worker no longer holds the refund) is flagged for the next worker to evaluate. FencedWrites evaluates a
+            // A late reply (its worker no longer holds the refund) is flagged for the next worker to evaluate.
+            // FencedWrites evaluates a
             // timely one before its worker lets go of the refund, and so before any other send.
             EvidenceApplier.onNewObservation(refund, refund.history().observation(id));
         }
         PaymentHint hint = reply.hint();
         boolean succeeded = result.outcome() instanceof ProviderOutcome.Succeeded;
-        // If a success arrives during its claim, FencedWrites records the money later, and until then the amount stays reserved. But a
-        // reply with a PaymentHint can make us fetch the payment from the provider before that write, so its money is recorded now.
+        // If a success arrives during its claim, FencedWrites records the money later, and until then the amount stays
+        // reserved. But a
+        // reply with a PaymentHint can make us fetch the payment from the provider before that write, so its money is
+        // recorded now.
         if (late || !succeeded || hint != null) {
             EvidenceApplier.applyReport(refund, result.outcome(), reply, origin);
         }

@@ -150,7 +150,8 @@ public final class Claims {
                         && refund.now().isBefore(due.plus(MAX_WAIT_FOR_ACCOUNT)));
     }
 
-    // A refund that is not in the state READY may have been sent by a worker whose claim has expired, so first ask the provider what
+    // A refund that is not in the state READY may have been sent by a worker whose claim has expired, so first ask the
+    // provider what
     // happened (RECONCILE).
     private static NextAction nextAction(LockedRefund refund) {
         return refund.state() == RefundState.READY ? NextAction.of(refund.row.getNextAction()) : NextAction.RECONCILE;

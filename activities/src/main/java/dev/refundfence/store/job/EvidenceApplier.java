@@ -94,7 +94,9 @@ public final class EvidenceApplier {
         boolean refusedAndPaid = refund != null && isReportedAsRefusedAndPaid(refund, outflow, reported, outcome);
         outflow.applyReport(reported, origin, refund == null ? null : refund.row);
         saveOutflow(sql, refund, outflow, outcome instanceof Failed failed ? failed.code() : "failed");
-        if (refund != null && origin.source().isSettlementFileOrOperator() && reported.status() == ReportedRefund.Status.FAILED) {
+        if (refund != null
+                && origin.source().isSettlementFileOrOperator()
+                && reported.status() == ReportedRefund.Status.FAILED) {
             reportOriginalOutflowAsFailed(refund, reported.providerRefundId(), origin);
         }
         if (origin.grade() == Origin.Grade.PROOF && origin.source() == Outflow.Source.EVENT) {
@@ -166,7 +168,8 @@ public final class EvidenceApplier {
                 applyReport(refund.sql, null, possibleRefund, origin.with(Origin.Grade.HINT), outcome);
             }
         } else if (id != null && (outcome instanceof ProviderOutcome.Mismatch || outcome instanceof Unknown)) {
-            // Neither Mismatch nor Unknown says whether the money moved, so record an unconfirmed outflow, which causes a look-up.
+            // Neither Mismatch nor Unknown says whether the money moved, so record an unconfirmed outflow, which causes
+            // a look-up.
             var unclear = new ReportedRefund(
                     id,
                     List.of(),
@@ -280,7 +283,8 @@ public final class EvidenceApplier {
             row.setNextRunAt(due);
         }
         row.setNextAction(NextAction.RECONCILE.word());
-        // A hold, such as a missing approval, blocks only sends, so lift it for the look-up. The claim after the look-up sets it again.
+        // A hold, such as a missing approval, blocks only sends, so lift it for the look-up. The claim after the
+        // look-up sets it again.
         if (Waits.holdReason(row) != null) {
             Waits.setWaitingForProvider(row);
         }
@@ -288,7 +292,8 @@ public final class EvidenceApplier {
 
     private static boolean canAffectOutcome(LockedRefund refund, Observation observation) {
         ProviderOutcome outcome = observation.outcome();
-        // The refund is already in manual review for a wrong amount, so a further mismatch would only send it there again.
+        // The refund is already in manual review for a wrong amount, so a further mismatch would only send it there
+        // again.
         if (outcome instanceof ProviderOutcome.Mismatch
                 && ReviewReason.AMOUNT_MISMATCH.word().equals(refund.row.getReviewReason())) {
             return false;

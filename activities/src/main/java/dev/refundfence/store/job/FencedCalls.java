@@ -99,8 +99,8 @@ public final class FencedCalls {
             if (claim.calledAt() != null) {
                 return TransactionResult.rollBack(new BeginAnswer.AlreadyBegun());
             }
-            SendFacts facts =
-                    SendFactsReader.read(refund, contractIfAccountConfigured(refund.row), maxClaimToCallDelay, read, readVersion);
+            SendFacts facts = SendFactsReader.read(
+                    refund, contractIfAccountConfigured(refund.row), maxClaimToCallDelay, read, readVersion);
             Refused refusal = SendRules.findReasonToStop(facts);
             if (refusal != null && refusal.reason() == StopReason.PAYMENT_UNREAD && read.equals(PaymentRead.NOT_READ)) {
                 return TransactionResult.rollBack(new BeginAnswer.ReadFirst(
@@ -112,11 +112,13 @@ public final class FencedCalls {
                 refusal = prepareSendOrRefuse(refund, read, request);
             }
             refund.claimRowChanges.setCalledAt(refusal == null ? refund.now() : null);
-            refund.claimRowChanges.setStopReason(refusal == null ? null : refusal.reason().word());
+            refund.claimRowChanges.setStopReason(
+                    refusal == null ? null : refusal.reason().word());
             refund.claimRowChanges.setDetail(
                     refusal == null ? null : Truncate.text(refusal.note(), OutcomeColumns.MAX_DETAIL_LENGTH));
             var unanswered = read instanceof PaymentRead.NoAnswer missing ? missing.notSent() : null;
-            refund.claimRowChanges.setRetryAfterMs(Backoff.retryAfter(unanswered).toMillis());
+            refund.claimRowChanges.setRetryAfterMs(
+                    Backoff.retryAfter(unanswered).toMillis());
             refund.update();
             if (refusal == null && kind == NextAction.SEND) {
                 Witnesses.rememberSendOnCommit(

@@ -155,8 +155,10 @@ public final class FencedWrites {
                     .toList();
         }
         ProviderOutcome current = history.outcomeOfNewestClaim();
-        // No send of this refund ever began, for example because a worker stalled, and the fence keeps that worker from sending later. So
-        // an unclear look-up counts as "not found", unless a report names a refund under our idempotency key. If the look-up saw a refund
+        // No send of this refund ever began, for example because a worker stalled, and the fence keeps that worker from
+        // sending later. So
+        // an unclear look-up counts as "not found", unless a report names a refund under our idempotency key. If the
+        // look-up saw a refund
         // of the same amount from the provider's dashboard, the checks before the next send deal with it.
         if ((current instanceof Unknown || current instanceof Ambiguous)
                 && history.facts().isLookUpOfUnsentRefund()
@@ -258,7 +260,8 @@ public final class FencedWrites {
         }
         LockedOutflow outflow = LockedOutflow.lockOrAdd(refund.sql, origin, Outflow.Kind.REFUND, providerRefundId);
         var paid = new ReportedRefund(providerRefundId, List.of(), Jobs.amount(row), ReportedRefund.Status.SUCCEEDED);
-        // The provider has also reported this refund as pending, and that report may be newer than the success, so a look-up follows.
+        // The provider has also reported this refund as pending, and that report may be newer than the success, so a
+        // look-up follows.
         boolean successMayBeOutdated = outflow.outflow().status().proven() == ReportedRefund.Status.PENDING;
         if (!outflow.applyReport(
                 paid,
@@ -286,12 +289,14 @@ public final class FencedWrites {
      * Records the outflows that {@link #markSucceeded} does not: any other success in the provider's replies, and a failure that ends
      * the refund. {@link CallResults} records no outflow for a success that arrives during its claim.
      */
-    private static void recordExtraSuccessesAndFailure(LockedRefund refund, Decision decision, ProviderContract contract) {
+    private static void recordExtraSuccessesAndFailure(
+            LockedRefund refund, Decision decision, ProviderContract contract) {
         for (Observation reply : refund.history().observations()) {
             if (reply.attempt() != null
                     && reply.outcome() instanceof ProviderOutcome.Succeeded(String id)
                     && !decision.equals(new Decision.Complete(id))) {
-                // A success from an earlier claim was applied before, and the provider may since have proven that this refund failed. Treat
+                // A success from an earlier claim was applied before, and the provider may since have proven that this
+                // refund failed. Treat
                 // failures as final then, so that applying the old success again does not overturn that failure.
                 boolean earlier = reply.attempt() < refund.row.getAttempt();
                 applyToOutflow(
@@ -300,7 +305,8 @@ public final class FencedWrites {
                         origin(refund, Origin.Grade.PROOF, earlier || contract.isFailureFinal()));
             }
         }
-        // The policy fails a refund only when no send can still be executed, so no newer report can contradict this failure.
+        // The policy fails a refund only when no send can still be executed, so no newer report can contradict this
+        // failure.
         if (decision instanceof Decision.Fail
                 && combinedOutcome(refund, contract) instanceof ProviderOutcome.Failed failed) {
             applyToOutflow(refund, failed, origin(refund, Origin.Grade.LATEST_PROOF, contract.isFailureFinal()));

@@ -155,7 +155,8 @@ public final class Holds {
         }
         boolean lacksApproval = lacksApproval(refund);
         boolean disputed = Disputes.isDisputed(refund.payment.row);
-        // This runs whenever a worker claims a refund, so the payment's other refunds are loaded only if a hold is possible.
+        // This runs whenever a worker claims a refund, so the payment's other refunds are loaded only if a hold is
+        // possible.
         return lacksApproval || disputed || refund.history().hasOtherRefundsToLoad()
                 ? SendRules.findHold(refund.books(), row.getId(), refund.facts(), lacksApproval, disputed)
                 : null;

@@ -97,7 +97,8 @@ public final class LockedRefund {
         return Objects.requireNonNull(lock(sql, "id = ?", List.of(jobId), null), "refunds are never deleted");
     }
 
-    // Reads only the two locked rows. A join to another table would miss what was committed there while this statement waited for the lock.
+    // Reads only the two locked rows. A join to another table would miss what was committed there while this statement
+    // waited for the lock.
     private static @Nullable LockedRefund lock(
             DSLContext sql, String where, List<Object> keyValues, @Nullable Fence fence) {
         if (!LockedPayment.noteLockAndMayWait(sql)) {
@@ -199,7 +200,8 @@ public final class LockedRefund {
     void acknowledgeWakeUp() {
         isLockedByItsWorkflow = true;
         row.setPermits(isAdmitted() ? row.getPermits() : 0);
-        // If the refund is claimed, the claim may belong to an older workflow run that the reading run has replaced. Nothing tells the
+        // If the refund is claimed, the claim may belong to an older workflow run that the reading run has replaced.
+        // Nothing tells the
         // reading run if the older one closes the refund, so wake it when the claim's lease ends.
         row.setWakeAt(row.getLeaseUntil());
         row.setLane(Lane.forNextStep(this).word());
@@ -219,8 +221,10 @@ public final class LockedRefund {
                                 row.getId());
     }
 
-    // Sets the lane (the dispatcher's queue) for the refund's next step, and wake_at if the workflow must learn of a change although no
-    // provider call is due. For example, after a cancel over HTTP the waiting workflow is woken, reads the row and ends.
+    // Sets the lane (the dispatcher's queue) for the refund's next step, and wake_at if the workflow must learn of a
+    // change although no
+    // provider call is due. For example, after a cancel over HTTP the waiting workflow is woken, reads the row and
+    // ends.
     private void requeue() {
         if (isAdmitted()) {
             return;

@@ -91,8 +91,10 @@ public record LostCommits(
                 RefundHistory.timeOrNull(row, "id_corrected_at"));
     }
 
-    // This instance may send only during a short lease that starts with each check of the database for lost commits. The lease is tested
-    // after the query has read the database's time, so if the test passes, the time that is recorded for the send lies within the lease.
+    // This instance may send only during a short lease that starts with each check of the database for lost commits.
+    // The lease is tested
+    // after the query has read the database's time, so if the test passes, the time that is recorded for the send lies
+    // within the lease.
     private static LossCheck readLossCheck(ResultSet row, Witnesses witnesses) throws SQLException {
         if (row.getBoolean("database_changed")) {
             return LossCheck.FAILED;
@@ -108,7 +110,8 @@ public record LostCommits(
      * will use was first sent, by our records; null if it never was.
      */
     DatabaseTrust trust(RefundJobsRecord job, Supplier<@Nullable Instant> keySentAt, Instant now) {
-        // Until an operator adopts this database, instances that still use the old database server may be sending, so the doubt lasts to
+        // Until an operator adopts this database, instances that still use the old database server may be sending, so
+        // the doubt lasts to
         // now.
         FailoverDoubt doubt = awaitsAdoption ? new FailoverDoubt(lostFrom, now, true) : findDoubt(job);
         if (lostUntil == null) {
@@ -117,7 +120,8 @@ public record LostCommits(
         DatabaseTrust.LostKeys keys = null;
         Instant firstSentAt = job.getFirstSentAt();
         if (firstSentAt != null && (doubt != null || job.getDoubtClearedEpoch() > 0)) {
-            // An earlier failover may have lost sends from before lostFrom, so assume that the key is as old as the refund's first send.
+            // An earlier failover may have lost sends from before lostFrom, so assume that the key is as old as the
+            // refund's first send.
             boolean hasEarlierLoss = epoch > 1 || awaitsAdoption;
             keys = new DatabaseTrust.LostKeys(
                     lostFrom, lostUntil, firstSentAt, hasEarlierLoss ? firstSentAt : keySentAt.get());
@@ -131,7 +135,8 @@ public record LostCommits(
                 mayRepeatLostRequest ? Objects.requireNonNullElse(lostFrom, Instant.EPOCH) : null);
     }
 
-    // Null unless a send of the refund may be lost. That includes a refund that was accepted after the loss, because it may repeat a
+    // Null unless a send of the refund may be lost. That includes a refund that was accepted after the loss, because it
+    // may repeat a
     // request that was lost together with its send, and every line of a batch that was uploaded before the loss.
     private @Nullable FailoverDoubt findDoubt(RefundJobsRecord job) {
         if (lostUntil == null || epoch <= job.getDoubtClearedEpoch()) {

@@ -36,7 +36,8 @@ public final class LowBalances {
     private static final List<String> LOW_BALANCE_WAITS =
             List.of(WaitingRefunds.TOP_UP, Waits.waitsForValue(ReviewReason.INSUFFICIENT_BALANCE));
 
-    // A refund stays in review while an operator's decision on it awaits approval, because the decision may close the refund or record that
+    // A refund stays in review while an operator's decision on it awaits approval, because the decision may close the
+    // refund or record that
     // it was paid in another way.
     private static final Condition IS_REFUSED_AND_UNDECIDED = REFUND_JOBS
             .STATE
@@ -47,7 +48,8 @@ public final class LowBalances {
                     .and(REVIEW_RESOLUTIONS.ATTEMPT.eq(REFUND_JOBS.ATTEMPT))
                     .and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING)));
 
-    // A refund that the provider has queued is polled right after a top-up. Otherwise operators would see it as waiting until its next
+    // A refund that the provider has queued is polled right after a top-up. Otherwise operators would see it as waiting
+    // until its next
     // regular poll, which may be hours away.
     private static final Condition IS_QUEUED_AND_UNPOLLED_SINCE_TOP_UP = REFUND_JOBS
             .STATE
@@ -64,7 +66,8 @@ public final class LowBalances {
             .and(IS_REFUSED_AND_UNDECIDED.or(IS_QUEUED_AND_UNPOLLED_SINCE_TOP_UP)));
 
     private final Transactions transactions;
-    private final WaitingRefunds.GroupScans waitingRefundScan = new WaitingRefunds.GroupScans(LowBalances::waitsForTopUp);
+    private final WaitingRefunds.GroupScans waitingRefundScan =
+            new WaitingRefunds.GroupScans(LowBalances::waitsForTopUp);
 
     public LowBalances(Transactions transactions) {
         this.transactions = transactions;

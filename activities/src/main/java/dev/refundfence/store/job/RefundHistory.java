@@ -397,7 +397,8 @@ public record RefundHistory(
                 claim.detail(), call.isUnsent() ? "no call was begun" : "no answer is stored");
         if (call.isUnsent()) {
             StopReason reason = Objects.requireNonNullElse(call.stopReason(), StopReason.STALLED);
-            // Some reasons for not making the call require a query to the provider next. Unknown causes that query, as it does for a call
+            // Some reasons for not making the call require a query to the provider next. Unknown causes that query, as
+            // it does for a call
             // that got no answer.
             return SendRules.consequence(reason).effect() == SendRules.Effect.LOOK_UP
                     ? new ProviderOutcome.Unknown(why)

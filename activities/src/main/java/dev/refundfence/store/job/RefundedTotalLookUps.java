@@ -42,8 +42,9 @@ final class RefundedTotalLookUps {
             LockedRefund refund, long capturedMinor, RefundedTotal total, ProviderContract contract) {
         RefundJobsRecord row = refund.row;
         PaymentBooks books = refund.payment.allBooks();
-        RefundFacts.Call send =
-                refund.facts().undeclinedSendsThatMayHaveArrived().stream().findFirst().orElse(null);
+        RefundFacts.Call send = refund.facts().undeclinedSendsThatMayHaveArrived().stream()
+                .findFirst()
+                .orElse(null);
         RefundAttemptsRecord stored = send == null
                 ? null
                 : refund.sql.fetchSingle(

@@ -63,7 +63,8 @@ final class SendFactsReader {
                         history.isCancelRequested(),
                         row.getApprovalRequired() || history.wasInReview() || row.getDoubtClearedEpoch() > 0,
                         history.wasInReview() ? overruledStopReasons(refund) : Set.of(),
-                        facts.isDeclineUnexplained() && history.reviewReasonOfLastRefusal() == ReviewReason.REFUSAL_UNCLEAR),
+                        facts.isDeclineUnexplained()
+                                && history.reviewReasonOfLastRefusal() == ReviewReason.REFUSAL_UNCLEAR),
                 new SendFacts.Payment(
                         isSend && facts.trust().lostRequestsSince() != null
                                 ? refund.payment.allBooks()

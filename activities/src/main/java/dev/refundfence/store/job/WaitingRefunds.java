@@ -116,7 +116,8 @@ public final class WaitingRefunds {
          */
         List<Long> next(DSLContext sql, Condition wanted, int limit) {
             return groups(sql, groupFilter).stream()
-                    .flatMap(group -> scans.computeIfAbsent(group, GroupScans::newScan).next(sql, wanted, limit).stream())
+                    .flatMap(group ->
+                            scans.computeIfAbsent(group, GroupScans::newScan).next(sql, wanted, limit).stream())
                     .map(row -> row.get(REFUND_JOBS.ID))
                     .toList();
         }

@@ -5,7 +5,6 @@ import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import java.util.stream.Stream;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.CasesRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Result;
@@ -107,8 +107,10 @@ public record ConsistencyCheck(Transactions transactions) {
                         stored.get(sum).longValue()));
             }
         }
-        // The flag "plain" says that only the caller's own, trouble-free refunds took money, so that most of the payment's refunds need not
-        // be loaded before a send. Wrongly set, it hides refunds from the checks for double payments. Wrongly unset, it only slows a send,
+        // The flag "plain" says that only the caller's own, trouble-free refunds took money, so that most of the
+        // payment's refunds need not
+        // be loaded before a send. Wrongly set, it hides refunds from the checks for double payments. Wrongly unset, it
+        // only slows a send,
         // and is not reported.
         if (stored.getPlain() && !recomputed.getPlain()) {
             found.add(new Inconsistency("plain", where, 0, 1));

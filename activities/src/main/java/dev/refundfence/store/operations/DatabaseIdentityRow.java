@@ -154,7 +154,9 @@ final class DatabaseIdentityRow {
         }
         boolean lacksCommitKnownToTemporal = owner != null
                 && (owner.epoch() > row.getEpoch() || (owner.epoch() == row.getEpoch() && !containsHeartbeatOf(owner)));
-        return lacksCommitKnownToTemporal ? new PossibleLoss("it lacks a commit that is recorded in Temporal", self) : null;
+        return lacksCommitKnownToTemporal
+                ? new PossibleLoss("it lacks a commit that is recorded in Temporal", self)
+                : null;
     }
 
     boolean containsHeartbeatOf(NamespaceBinding owner) {
@@ -163,7 +165,8 @@ final class DatabaseIdentityRow {
 
     /** Stops all sends until an operator accepts the loss of commits. This replaces an open question about a heartbeat gap. */
     void recordLossAndStopSends(PossibleLoss loss, Duration lease) {
-        // The lost period starts at the last surviving heartbeat of the instances whose commits are lost. Other instances' heartbeats are
+        // The lost period starts at the last surviving heartbeat of the instances whose commits are lost. Other
+        // instances' heartbeats are
         // only a fallback, because they may have been written after the loss.
         Instant from = sql.fetchValue(DSL.select(DSL.coalesce(
                         DSL.min(DSL.when(HEARTBEATS.INSTANCE.in(loss.instances()), HEARTBEATS.CHECKED_AT)),

@@ -157,7 +157,8 @@ public final class FailoverMonitor {
             askIfOriginalDatabaseIsInUse(entry, owner);
             witnesses.renewLease(started, settings.lease());
         } else if (owner == null || owner.challenged() || owner.epoch() != ours.epoch()) {
-            // If Temporal has lost its record of the database, we may be connected to an old primary. So sends wait for the next check,
+            // If Temporal has lost its record of the database, we may be connected to an old primary. So sends wait for
+            // the next check,
             // which gives the instances on the new primary time to write that record again.
             if (replaceBinding(entry, ours) && !temporalLostBinding) {
                 witnesses.renewLease(started, settings.lease());
@@ -332,7 +333,8 @@ public final class FailoverMonitor {
     public synchronized void onShutdown() {
         try {
             for (int tries = 0; tries < BINDING_WRITE_TRIES; tries++) {
-                // Repeat until our own heartbeat reaches Temporal: another instance's may be older than this process's last commit.
+                // Repeat until our own heartbeat reaches Temporal: another instance's may be older than this process's
+                // last commit.
                 if (check().ours().equals(lastBinding)) {
                     break;
                 }
@@ -346,7 +348,8 @@ public final class FailoverMonitor {
         witnesses.renewLease(System.nanoTime(), Duration.ZERO);
         Heartbeat last = witnesses.nextHeartbeat();
         transactions.writeHousekeeping(sql -> {
-            // Other instances take "gone" to mean that the database has all of this instance's commits, so check that first.
+            // Other instances take "gone" to mean that the database has all of this instance's commits, so check that
+            // first.
             DatabaseIdentityRow identity = DatabaseIdentityRow.readIfUnchanged(sql);
             if (identity != null && identity.findLoss(witnesses, last, null) == null) {
                 identity.markInstanceGone(last.instance());
@@ -473,7 +476,8 @@ public final class FailoverMonitor {
         }
     }
 
-    private TransactionResult<Boolean> storeAdoptionAndResumeSends(DSLContext sql, NamespaceBinding next, AuditInfo by) {
+    private TransactionResult<Boolean> storeAdoptionAndResumeSends(
+            DSLContext sql, NamespaceBinding next, AuditInfo by) {
         DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
         if (!identity.server.equals(next.server()) || identity.row.getEpoch() >= next.epoch()) {
             return TransactionResult.rollBack(false);

@@ -147,7 +147,8 @@ public final class PersonalContent {
                                             BATCH_VERDICTS.PAYMENT_ID.isNull(),
                                             BATCH_VERDICTS.BATCH_ID.eq(BATCH_LINES.BATCH_ID),
                                             BATCH_VERDICTS.LINE.eq(BATCH_LINES.LINE),
-                                            batchLineHasCell(PAYMENTS.PAYMENT_ID).or(batchLineHasCell(PAYMENTS.PROVIDER_PAYMENT_ID))),
+                                            batchLineHasCell(PAYMENTS.PAYMENT_ID)
+                                                    .or(batchLineHasCell(PAYMENTS.PROVIDER_PAYMENT_ID))),
                                     false))),
             new ErasableTable(BATCHES, BATCHES.ENDED_AT.isNull(), List.of()),
             new ErasableTable(SETTLEMENT_EXPLANATIONS, DSL.falseCondition(), List.of()));
@@ -210,7 +211,8 @@ public final class PersonalContent {
         for (int i = 0; i < ERASABLE_TABLES.size(); i++) {
             ErasableTable erasable = ERASABLE_TABLES.get(i);
             RollingScan scan = expiryScans.get(i);
-            List<Record> expired = transactions.read(sql -> scan.next(sql, erasable.isTextNoLongerNeeded(), RollingScan.WINDOW));
+            List<Record> expired =
+                    transactions.read(sql -> scan.next(sql, erasable.isTextNoLongerNeeded(), RollingScan.WINDOW));
             rows += expired.isEmpty() ? 0 : transactions.writeHousekeeping(sql -> erasable.erase(sql, expired));
         }
         return rows;

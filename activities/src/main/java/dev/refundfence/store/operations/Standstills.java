@@ -238,7 +238,8 @@ public record Standstills(
                 REFUND_JOBS.PROVIDER_ACCOUNT.eq(account.name()));
     }
 
-    // Whether the provider has answered a call of this kind for the account since the given time; an answered send counts for look-ups too.
+    // Whether the provider has answered a call of this kind for the account since the given time; an answered send
+    // counts for look-ups too.
     // Reads the observations from the newest, and stops at the first that is an answer or is too old.
     private static boolean hasProviderAnswered(DSLContext sql, Account account, NextAction kind, Instant since) {
         // Look-ups go on while sends are paused, so an answered look-up does not show that sends are working.
@@ -296,7 +297,8 @@ public record Standstills(
             return row.getNextAction().equals(kind.word());
         }
 
-        // If the refund has the provider's id, the provider has received it, so its unanswered sends are no sign of a standstill.
+        // If the refund has the provider's id, the provider has received it, so its unanswered sends are no sign of a
+        // standstill.
         boolean isUnansweredTwice(NextAction kind) {
             return (kind != NextAction.SEND || row.getProviderRefundId() == null)
                     && lastTwoCallsWithOutcome(kind).stream()

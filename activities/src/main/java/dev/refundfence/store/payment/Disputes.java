@@ -53,7 +53,8 @@ public final class Disputes {
      *
      * @param fromRead true if the report comes from reading the payment at the provider; false for a webhook
      */
-    public static boolean storeAndApplyReport(DSLContext sql, Payment.ProviderRef at, Dispute dispute, boolean fromRead) {
+    public static boolean storeAndApplyReport(
+            DSLContext sql, Payment.ProviderRef at, Dispute dispute, boolean fromRead) {
         List<DisputeReportsRecord> earlier = DisputeReports.findAll(sql, at, dispute.id());
         boolean isSaved = DisputeReports.saveIfNewest(sql, at, dispute, fromRead, earlier);
         // Look for the payment after saving, because a concurrent registration may have missed this report.
@@ -94,13 +95,15 @@ public final class Disputes {
                         == payment.sql
                                 .update(DISPUTE_REPORTS)
                                 .set(DISPUTE_REPORTS.EVENT_AT, event.reportedAt())
-                                .where(DisputeReports.ofDisputeWithStatus(payment.providerRef(), event.id(), Status.LOST))
+                                .where(DisputeReports.ofDisputeWithStatus(
+                                        payment.providerRef(), event.id(), Status.LOST))
                                 .and(DISPUTE_REPORTS
                                         .EVENT_AT
                                         .isNull()
                                         .or(DISPUTE_REPORTS.EVENT_AT.lt(event.reportedAt())))
                                 .execute();
-        boolean changed = hasStatus(decidingReport(reports), Status.LOST) && updateOutflow(payment, reports, isNewEvent);
+        boolean changed =
+                hasStatus(decidingReport(reports), Status.LOST) && updateOutflow(payment, reports, isNewEvent);
         if (isLossOfAnotherAmount(event, reports)) {
             PaymentReads.requestAndStopSends(payment);
         }
@@ -259,7 +262,8 @@ public final class Disputes {
         boolean changesResult = (changed || outflowChanged)
                 && !earlier.isEmpty()
                 && (fromRead || !hasStatus(decidingReport(earlier), Status.OPEN));
-        // Ask again after a win that raises the balance, too: the win may be older than a second chargeback in a settlement file.
+        // Ask again after a win that raises the balance, too: the win may be older than a second chargeback in a
+        // settlement file.
         boolean raisesBalance = outflowChanged && status == Status.WON;
         if (status != dispute.status()
                 || changesResult
@@ -270,7 +274,8 @@ public final class Disputes {
     }
 
     private static boolean hasWinOrLossFromProviderOrFile(DSLContext sql, PaymentsRecord payment) {
-        return DisputeReports.findGroupedByDispute(sql, payment).stream().anyMatch(reports -> currentStatus(reports) == Status.WON)
+        return DisputeReports.findGroupedByDispute(sql, payment).stream()
+                        .anyMatch(reports -> currentStatus(reports) == Status.WON)
                 || sql.fetchExists(
                         OUTFLOWS,
                         Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()),
@@ -291,7 +296,8 @@ public final class Disputes {
                 boolean raisesBalance =
                         updateOutflow(payment, reports, false) && hasStatus(decidingReport(reports), Status.WON);
                 boolean changesResult = find(reports, Status.WON) != null && find(reports, Status.LOST) != null;
-                // Ask the provider about every win or loss. If it raises the balance or reports conflict, sends stop meanwhile.
+                // Ask the provider about every win or loss. If it raises the balance or reports conflict, sends stop
+                // meanwhile.
                 if (raisesBalance || changesResult || DisputeReports.isResultAmbiguous(reports)) {
                     PaymentReads.requestAndStopSends(payment);
                 } else if (!hasStatus(decidingReport(reports), Status.OPEN)) {
@@ -331,10 +337,13 @@ public final class Disputes {
         Outflow was = outflow.outflow();
         Instant decidedAt =
                 was.lowersBalance() ? was.confirmedAt() : outflow.row().getReversedAt();
-        boolean isAfterDecision = decidedAt != null && reportedOrReceivedAt(deciding).isAfter(decidedAt);
+        boolean isAfterDecision =
+                decidedAt != null && reportedOrReceivedAt(deciding).isAfter(decidedAt);
         boolean isOtherAmount = amount != null && !amount.equals(was.amount());
         if (was.status().overruled()
-                && (hasStatus(deciding, Status.LOST) ? isFreshReport || isOtherAmount : isFreshReport && isAfterDecision)) {
+                && (hasStatus(deciding, Status.LOST)
+                        ? isFreshReport || isOtherAmount
+                        : isFreshReport && isAfterDecision)) {
             outflow.setStatus(new OutflowStatus(
                     was.state(), was.status().proven(), false, was.status().openHint()));
         }

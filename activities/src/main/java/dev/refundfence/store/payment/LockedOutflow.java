@@ -217,13 +217,15 @@ public final class LockedOutflow {
         boolean onlyFromFileOrOperator = outflow().source().isSettlementFileOrOperator() && !row.getOverruled();
         boolean namesPayment = job != null || !report.providerPaymentIds().isEmpty();
         boolean corrects = fromProvider && onlyFromFileOrOperator && namesPayment;
-        // A report that names our refund but no payment does not move an outflow that the provider put on another payment.
+        // A report that names our refund but no payment does not move an outflow that the provider put on another
+        // payment.
         boolean staysOnItsPayment = job != null
                 && report.providerPaymentIds().isEmpty()
                 && !onlyFromFileOrOperator
                 && row.getCaller() != null
                 && !paymentKey(row).equals(List.of(job.getCaller(), job.getPaymentId()));
-        // A settlement line with only one of the payment's two provider ids must not erase the other, which may be registered later.
+        // A settlement line with only one of the payment's two provider ids must not erase the other, which may be
+        // registered later.
         boolean addsNoId = job == null
                 && row.getCaller() == null
                 && Outflows.paymentIds(row).containsAll(report.providerPaymentIds());
@@ -262,7 +264,8 @@ public final class LockedOutflow {
         return !row.getOverruled()
                 || !outflow().lowersBalance()
                 || (row.getCaller() != null
-                        && Outflows.namesAnotherRegisteredPayment(sql, row, report, row.getCaller(), row.getPaymentId()));
+                        && Outflows.namesAnotherRegisteredPayment(
+                                sql, row, report, row.getCaller(), row.getPaymentId()));
     }
 
     /**
@@ -339,7 +342,8 @@ public final class LockedOutflow {
         }
         linkToRefund(job);
         row.setAssigned(true);
-        // Operators may have decided (both_owed) that the customer is owed this outflow and the refund separately. Such a
+        // Operators may have decided (both_owed) that the customer is owed this outflow and the refund separately. Such
+        // a
         // decision applies only to money that was counted before it, so a new counted_at cancels it.
         row.setCountedAt(now);
     }
@@ -422,10 +426,12 @@ public final class LockedOutflow {
      */
     public boolean save() {
         Outflow was = Outflows.toOutflow(rowAsLocked);
-        // We may hear of an outflow long before it lowers the balance, so remember the earliest time at which it is known to exist.
+        // We may hear of an outflow long before it lowers the balance, so remember the earliest time at which it is
+        // known to exist.
         if (was.kind() == Outflow.Kind.REFUND) {
             keepEarliestCreationTime(rowAsLocked.getHintedAt());
-            keepEarliestCreationTime(was.countedAt() == null ? Outflows.unexplainedAmountSince(sql, row) : was.countedAt());
+            keepEarliestCreationTime(
+                    was.countedAt() == null ? Outflows.unexplainedAmountSince(sql, row) : was.countedAt());
         } else if (was.kind() == Outflow.Kind.TRANSFER) {
             keepEarliestCreationTime(was.countedAt());
         }
@@ -460,7 +466,8 @@ public final class LockedOutflow {
         if (was.isHistory() && was.lowersBalance() && (!is.lowersBalance() || isNew)) {
             row.setSource(Outflow.Source.CALLER.word());
         }
-        boolean hadNoLookUpScheduled = rowAsLocked.getNextLookUpAt() == null && !was.status().isOverdue();
+        boolean hadNoLookUpScheduled =
+                rowAsLocked.getNextLookUpAt() == null && !was.status().isOverdue();
         if (!is.needsLookUp() || !mayBelongToRegisteredPayment()) {
             row.setNextLookUpAt(null);
         } else if (needsNewLookUp || moved || (hadNoLookUpScheduled && (changed || !was.needsLookUp()))) {

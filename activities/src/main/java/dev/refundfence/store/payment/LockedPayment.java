@@ -312,7 +312,9 @@ public final class LockedPayment {
     }
 
     private PaymentBooks loadBooks(@Nullable Long refundId) {
-        books = canLoadRefundsAsSum() ? PaymentTables.booksWithMostRefundsAsSum(sql, row, refundId) : PaymentTables.readBooks(sql, row);
+        books = canLoadRefundsAsSum()
+                ? PaymentTables.booksWithMostRefundsAsSum(sql, row, refundId)
+                : PaymentTables.readBooks(sql, row);
         return books;
     }
 

@@ -317,7 +317,8 @@ public final class Outflows {
                 || (was.amount() != null && was.amount().minor() < unexplained.minor())) {
             outflow.setAmount(unexplained);
         }
-        // All reports with this reference share one row. Start from a fresh status if that row is reversed, so that this report
+        // All reports with this reference share one row. Start from a fresh status if that row is reversed, so that
+        // this report
         // lowers the balance even if operators dismissed an earlier one.
         OutflowStatus status = was.lowersBalance() ? was.status() : OutflowStatus.NONE;
         outflow.setStatusAfterHint(status.afterHint(Status.UNKNOWN, false, true, outflow.now()));

@@ -154,7 +154,8 @@ public final class PaymentReads {
             // A provider that only lists refunds cannot show disputes. So it is read if a requested read is
             // stopping the payment's sends, but not to poll a dispute.
             if (!contract.capabilities().readsPayment()
-                    && (!contract.canReadRefundsOfPayment() || readRequestState(sql, row) == PaymentBooks.ReadState.NOT_NEEDED)) {
+                    && (!contract.canReadRefundsOfPayment()
+                            || readRequestState(sql, row) == PaymentBooks.ReadState.NOT_NEEDED)) {
                 row.setReadDueAt(null);
                 markRequestOverdue(payment);
                 return Optional.empty();

@@ -209,8 +209,10 @@ public final class PaymentTables {
         return booksWithMostRefundsAsSum(payment, refunds, outflows);
     }
 
-    // Omits operators' decisions on possible double payments (suspect_answers): a payment with only ordinary refunds needs none.
-    static PaymentBooks booksWithMostRefundsAsSum(PaymentsRecord payment, List<PaymentBooks.Refund> refunds, List<Outflow> outflows) {
+    // Omits operators' decisions on possible double payments (suspect_answers): a payment with only ordinary refunds
+    // needs none.
+    static PaymentBooks booksWithMostRefundsAsSum(
+            PaymentsRecord payment, List<PaymentBooks.Refund> refunds, List<Outflow> outflows) {
         return toBooks(payment, refunds, outflows, List.of(), PaymentBooks.ReadState.NOT_NEEDED)
                 .withStoredBalance(payment.getReservedMinor(), payment.getRefundedMinor());
     }

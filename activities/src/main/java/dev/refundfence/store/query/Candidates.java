@@ -114,8 +114,8 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
     Window window(DSLContext sql, @Nullable PageCursor after) {
         Condition rest = period.and(PageCursor.olderThan(after, time, id));
         PageCursor last = ranges.stream()
-                .flatMap(range ->
-                        sql
+                .flatMap(
+                        range -> sql
                                 .fetch(selectTimeAndId(range, rest)
                                         .orderBy(time.desc(), id.desc())
                                         .limit(1)

@@ -89,7 +89,8 @@ public record RefundQueries(Transactions transactions) {
     }
 
     /** The payment's refunds that are paid or may still be paid. First those of {@code preferredMinor}, then closed, then largest. */
-    public List<RefundDetails.Refund> refundsPaidOrStillPayable(Caller caller, String paymentId, long preferredMinor, int limit) {
+    public List<RefundDetails.Refund> refundsPaidOrStillPayable(
+            Caller caller, String paymentId, long preferredMinor, int limit) {
         return transactions.read(sql -> {
             PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);
             if (payment == null) {

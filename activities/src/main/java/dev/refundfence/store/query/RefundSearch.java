@@ -150,7 +150,8 @@ public record RefundSearch(Transactions transactions) {
                     equalIfGiven(REFUND_JOBS.PROVIDER_REFUND_ID, filter.ids().providerRefundId()),
                     bankReference == null
                             ? DSL.noCondition()
-                            : REFUND_JOBS.ID.in(sql.fetchValues(SearchText.selectRefundIdsByBankReference(bankReference))),
+                            : REFUND_JOBS.ID.in(
+                                    sql.fetchValues(SearchText.selectRefundIdsByBankReference(bankReference))),
                     filter.ids().batchId() == null
                             ? DSL.noCondition()
                             : REFUND_JOBS.BATCH_ID.eq(filter.ids().batchId()),

@@ -140,7 +140,8 @@ record SearchText(List<Range> ranges, Condition matches) {
                         REFUND_JOBS.CALLER.in(callers(sql)).and(REFUND_JOBS.OPERATION_KEY.in(keys)))
                 .union(selectRefundIds(
                         REFUND_JOBS.PROVIDER_REFUND_ID.in(caseVariantsIn(sql, REFUND_JOBS.PROVIDER_REFUND_ID, text))))
-                .union(selectRefundIds(REFUND_JOBS.PROVIDER_KEY.in(caseVariantsIn(sql, REFUND_JOBS.PROVIDER_KEY, text))))
+                .union(selectRefundIds(
+                        REFUND_JOBS.PROVIDER_KEY.in(caseVariantsIn(sql, REFUND_JOBS.PROVIDER_KEY, text))))
                 .union(selectRefundIdsByBankReference(references.toArray(String[]::new)));
         return sql.fetch(named).map(Record1::value1);
     }

@@ -35,11 +35,13 @@ record BookingRules(DecisionFacts facts) {
                 || !Outflows.toOutflow(row).isConfirmed()
                 // The provider has not confirmed the outflow, and only a settlement file or an operator reported it.
                 || (row.getProven() == null && Outflows.toOutflow(row).source().isSettlementFileOrOperator())
-                // We still poll the provider about this outflow (watched), for example because its success was only inferred
+                // We still poll the provider about this outflow (watched), for example because its success was only
+                // inferred
                 // from a refunded total, and operators have not set its state (overruled).
                 || (row.getWatched() && !row.getOverruled())
                 || !moved.equals(Outflows.toOutflow(row).amount())
-                || facts.books().unreversedOutflowsOf(facts.refund()).stream().anyMatch(other -> other.id() != row.getId())
+                || facts.books().unreversedOutflowsOf(facts.refund()).stream()
+                        .anyMatch(other -> other.id() != row.getId())
                 || facts.refund().refused()
                 || Outflows.toOutflow(row).status().proven() == ReportedRefund.Status.PENDING
                 || Holds.lacksApproval(facts.sql(), facts.refundRow(), facts.payment())
@@ -117,7 +119,9 @@ record BookingRules(DecisionFacts facts) {
         }
         // Operators may replace the outflow's amount if the provider has not confirmed it, and they give moved_minor.
         boolean isReportedAmountFinal = outflow.status().proven() != null || details.movedMinor() == null;
-        return reported == null || !isReportedAmountFinal || reported.equals(details.movedOrRequested(facts.requestedAmount()))
+        return reported == null
+                        || !isReportedAmountFinal
+                        || reported.equals(details.movedOrRequested(facts.requestedAmount()))
                 ? null
                 : new Refused(
                         Obstacle.MOVED_MINOR_INVALID,

@@ -42,7 +42,9 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
     /** For declaring that the provider's refund did not pay. Some providers retry a failed refund when an unanswered send arrives late. */
     @Nullable
     Refused refusalToDismissOutflow() {
-        return contract.isFailureFinal() || facts().lastUnansweredSendAt().isEmpty() ? null : refusalWhileSendMayArrive();
+        return contract.isFailureFinal() || facts().lastUnansweredSendAt().isEmpty()
+                ? null
+                : refusalWhileSendMayArrive();
     }
 
     @Nullable
@@ -106,7 +108,8 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
                 || facts().trust().mayLostKeyHaveExpired(contract, history.now());
     }
 
-    // After a retryable failure operators need not wait: RefundPolicy starts the review only when no recorded send can still be executed.
+    // After a retryable failure operators need not wait: RefundPolicy starts the review only when no recorded send can
+    // still be executed.
     private boolean isInReviewAfterRetryableFailure() {
         return isInReview() && facts().failoverDoubt() == null && history.hasRetryableFailure();
     }

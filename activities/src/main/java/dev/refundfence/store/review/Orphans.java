@@ -30,7 +30,8 @@ public final class Orphans {
             PROVIDER_OBSERVATIONS.forceIndex("ix_provider_observations_job");
     private static final ProviderObservations SAME_REFUND_REPORTS = PROVIDER_OBSERVATIONS.as("same_refund");
 
-    // A webhook saying that another system's refund failed or was cancelled. No money moved, so no report of that refund is listed.
+    // A webhook saying that another system's refund failed or was cancelled. No money moved, so no report of that
+    // refund is listed.
     private static final Condition IS_OUTSIDE_REFUND_FAILED_WEBHOOK = SAME_REFUND_REPORTS
             .KIND
             .eq("event")
@@ -88,7 +89,8 @@ public final class Orphans {
 
     /** How many of the newest {@link #SCAN_LIMIT} provider reports that are linked to none of our refunds are open orphans. */
     public static int countRecent(DSLContext sql) {
-        return sql.fetchCount(OBSERVATIONS_VIA_JOB_INDEX, PROVIDER_OBSERVATIONS.ID.gt(idBeforeRecentScan(sql)), IS_OPEN);
+        return sql.fetchCount(
+                OBSERVATIONS_VIA_JOB_INDEX, PROVIDER_OBSERVATIONS.ID.gt(idBeforeRecentScan(sql)), IS_OPEN);
     }
 
     static long idBeforeRecentScan(DSLContext sql) {

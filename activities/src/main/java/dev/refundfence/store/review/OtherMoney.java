@@ -34,7 +34,8 @@ public record OtherMoney(long outsideMinor, long refundsMinor, long newestRefund
         return books.refunds().stream()
                 .filter(refund -> refund.state() == RefundState.SUCCEEDED
                         || !refund.state().isClosed()
-                        || books.unreversedOutflowsOf(refund).stream().anyMatch(outflow -> outflow.kind() == Outflow.Kind.REFUND))
+                        || books.unreversedOutflowsOf(refund).stream()
+                                .anyMatch(outflow -> outflow.kind() == Outflow.Kind.REFUND))
                 .toList();
     }
 }

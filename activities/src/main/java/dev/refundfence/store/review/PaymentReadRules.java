@@ -91,7 +91,8 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
         Instant askedAt = read == null ? facts.history().now() : read.askedAt();
         // A provider's refund whose payment is still unknown may be this payment's. We hold the payment's lock, so none
         // can be attached to it unnoticed.
-        if (RefundsWithoutPayment.ofAnyAmount(facts.sql(), facts.refundRow()).mustWaitForTheirPaymentIds(contract, askedAt)) {
+        if (RefundsWithoutPayment.ofAnyAmount(facts.sql(), facts.refundRow())
+                .mustWaitForTheirPaymentIds(contract, askedAt)) {
             return new Refused(
                     Obstacle.MAY_BE_PAID,
                     "a refund was reported whose payment is not known yet: try again when it has been looked up");
@@ -129,7 +130,8 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
         if (read instanceof PaymentRead.Described shown && shown.captured().minor() == 0) {
             return WRONG_PAYMENT_ID;
         }
-        // Refusing the approval is safe, because the transfer has lowered the balance since it was proposed. It stays on the
+        // Refusing the approval is safe, because the transfer has lowered the balance since it was proposed. It stays
+        // on the
         // operators' list until the payment's id is verified.
         if (resolution == Resolution.RECORD_TRANSFER) {
             return read instanceof PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent, var hint)

@@ -33,14 +33,16 @@ public record Proposal(
         requirePresentExactlyIf(word, "case_id", resolution == Resolution.ACCEPT_DIFFERENCE, details.caseId());
         requirePresentExactlyIf(word, "dispute_id", resolution == Resolution.CLOSE_DISPUTE, details.disputeId());
         if (!confirmsSuccess && resolution != Resolution.CLOSE_DISPUTE) {
-            requirePresentExactlyIf(word, "moved_minor", resolution == Resolution.RECORD_TRANSFER, details.movedMinor());
+            requirePresentExactlyIf(
+                    word, "moved_minor", resolution == Resolution.RECORD_TRANSFER, details.movedMinor());
         }
         if (!confirmsSuccess) {
             requirePresentExactlyIf(word, "moved_currency", false, details.movedCurrency());
         }
     }
 
-    private static void requirePresentExactlyIf(String resolution, String field, boolean needed, @Nullable Object value) {
+    private static void requirePresentExactlyIf(
+            String resolution, String field, boolean needed, @Nullable Object value) {
         if (needed != (value != null)) {
             throw new IllegalArgumentException(resolution + (needed ? " needs " : " does not take ") + field);
         }

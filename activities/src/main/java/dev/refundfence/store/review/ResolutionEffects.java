@@ -170,7 +170,8 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 row.setPendingReason("reviewed: " + cause.word());
             }
         }
-        // The history gets only the decision's id: the operator's note may hold personal data, so it stays where it can be erased.
+        // The history gets only the decision's id: the operator's note may hold personal data, so it stays where it can
+        // be erased.
         Transitions.apply(refund, cause, actor, "resolution " + proposed.row().getId());
     }
 
@@ -198,7 +199,8 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     private void recordAsNotPaidByProvider(LockedRefund refund, TransitionCause code) {
         RefundJobsRecord row = refund.row;
         row.setFailureCode(code.word());
-        // Undo the booking of a succeeded refund: operators have decided that the provider's refund on record did not pay it.
+        // Undo the booking of a succeeded refund: operators have decided that the provider's refund on record did not
+        // pay it.
         if (refund.state() == RefundState.SUCCEEDED && code == TransitionCause.CONFIRM_NOTHING_MOVED) {
             Outflows.clearPayoutMarkOfRefund(sql(), row);
             row.setProviderRefundId(null);

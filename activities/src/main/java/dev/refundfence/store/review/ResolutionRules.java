@@ -55,7 +55,9 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
                             ? bookingRules().suggestedDetails()
                             : Details.NONE;
                     return new ReviewState.Choice(
-                            resolution, needsSecondOperator(resolution, likely), refusalByCurrentFacts(resolution, likely));
+                            resolution,
+                            needsSecondOperator(resolution, likely),
+                            refusalByCurrentFacts(resolution, likely));
                 })
                 .toList();
     }
@@ -282,7 +284,8 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
         // reason, which then no longer shows that refusal.
         return Stream.concat(
                         Stream.ofNullable(facts.refundRow().getReviewReason()),
-                        Stream.ofNullable(facts.history().reviewReasonOfLastRefusal()).map(ReviewReason::word))
+                        Stream.ofNullable(facts.history().reviewReasonOfLastRefusal())
+                                .map(ReviewReason::word))
                 .filter(POSSIBLY_NOT_OWED_REASONS::contains)
                 .findFirst()
                 .map(reason -> new Refused(

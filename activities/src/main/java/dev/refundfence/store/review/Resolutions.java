@@ -220,9 +220,11 @@ public final class Resolutions {
     private @Nullable DecisionStep applyUnlessRefused(
             LockedSubject locked, ProposedResolution stored, String approver, DecisionMode mode) {
         DecisionFacts facts = locked.facts();
-        DecisionStep refused = refusalOrReadFirst(facts, stored.resolution(), stored.details(), mode, locked.read(), true);
+        DecisionStep refused =
+                refusalOrReadFirst(facts, stored.resolution(), stored.details(), mode, locked.read(), true);
         if (refused == null) {
-            new ResolutionEffects(Objects.requireNonNull(rulesIfProviderKnown(facts)), locked.refund(), stored).apply(approver);
+            new ResolutionEffects(Objects.requireNonNull(rulesIfProviderKnown(facts)), locked.refund(), stored)
+                    .apply(approver);
         }
         return refused;
     }
@@ -235,32 +237,37 @@ public final class Resolutions {
         if (!permissions.mayReject(operator)) {
             return new Refused(Obstacle.ROLE_MISSING, "rejecting needs the role reviewer or approver");
         }
-        return withLockedProposal(id, (sql, gap) -> WebhookGaps.reject(sql, gap, reason, operator), (locked, stored) -> {
-            ReviewResolutionsRecord row = stored.row();
-            if (row.getStatus().equals(APPLIED)) {
-                return rollBackWith(new Refused(Obstacle.REVIEW_CHANGED, "look again: proposal " + id + " is applied"));
-            }
-            if (stored.resolution() == Resolution.SEND && !row.getStatus().equals(REJECTED)) {
-                if (!locked.facts().isStillApprovable(row)) {
-                    return closeAsOutdated(locked, stored);
-                }
-                Refused refused = SendProposal.reject(Objects.requireNonNull(locked.refund()), reason, operator);
-                if (refused != null) {
-                    return rollBackWith(refused);
-                }
-            }
-            if (stored.isAwaitingApproval()) {
-                stored.closeWithStatus(REJECTED);
-                stored.writeAuditLog(locked.facts(), Kind.REJECT_RESOLUTION, operator, reason);
-            }
-            return TransactionResult.commit(new Rejected(id));
-        });
+        return withLockedProposal(
+                id, (sql, gap) -> WebhookGaps.reject(sql, gap, reason, operator), (locked, stored) -> {
+                    ReviewResolutionsRecord row = stored.row();
+                    if (row.getStatus().equals(APPLIED)) {
+                        return rollBackWith(
+                                new Refused(Obstacle.REVIEW_CHANGED, "look again: proposal " + id + " is applied"));
+                    }
+                    if (stored.resolution() == Resolution.SEND
+                            && !row.getStatus().equals(REJECTED)) {
+                        if (!locked.facts().isStillApprovable(row)) {
+                            return closeAsOutdated(locked, stored);
+                        }
+                        Refused refused =
+                                SendProposal.reject(Objects.requireNonNull(locked.refund()), reason, operator);
+                        if (refused != null) {
+                            return rollBackWith(refused);
+                        }
+                    }
+                    if (stored.isAwaitingApproval()) {
+                        stored.closeWithStatus(REJECTED);
+                        stored.writeAuditLog(locked.facts(), Kind.REJECT_RESOLUTION, operator, reason);
+                    }
+                    return TransactionResult.commit(new Rejected(id));
+                });
     }
 
     private static TransactionResult<DecisionStep> closeAsOutdated(LockedSubject locked, ProposedResolution stored) {
         stored.closeWithStatus(OUTDATED);
         if (stored.resolution() == Resolution.SEND) {
-            // An open refund's request becomes outdated only if its row was edited by hand. Ask for approval of the new values.
+            // An open refund's request becomes outdated only if its row was edited by hand. Ask for approval of the new
+            // values.
             Holds.setOrLift(Objects.requireNonNull(locked.refund()));
         }
         return TransactionResult.commit(FACTS_CHANGED);

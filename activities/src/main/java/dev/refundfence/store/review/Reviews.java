@@ -128,7 +128,8 @@ public final class Reviews {
                         .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word())));
         Condition cases = PageCursor.newerThan(after, CASES.OPENED_AT, DSL.coalesce(CASES.JOB_ID, DSL.inline(0L)))
                 .and(equalIfGiven(PAYMENTS.PROVIDER, provider));
-        return openReviewsTable(refunds, otherWaits, "ix_cases_open", cases, newestWaitingProposals(REVIEW_RESOLUTIONS.ID));
+        return openReviewsTable(
+                refunds, otherWaits, "ix_cases_open", cases, newestWaitingProposals(REVIEW_RESOLUTIONS.ID));
     }
 
     private static Select<Record1<Long>> newestWaitingProposals(Field<Long> column) {

@@ -52,7 +52,8 @@ record AbsentRefunds(Transactions transactions, Content account) {
             Table<?> bookings = OUTFLOWS.forceIndex("ix_outflows_booked")
                     .straightJoin(REFUND_JOBS)
                     .on(REFUND_JOBS.ID.eq(OUTFLOWS.JOB_ID));
-            action.accept(transactions.read(sql -> selectAbsent(sql, bookings, OUTFLOWS.BOOKED_AT.between(from, to), false)));
+            action.accept(
+                    transactions.read(sql -> selectAbsent(sql, bookings, OUTFLOWS.BOOKED_AT.between(from, to), false)));
             next = to.plus(1, ChronoUnit.MICROS);
         }
     }

@@ -56,7 +56,8 @@ record ComparedDispute(
         }
         if (outflow.isConfirmed()) {
             boolean isTakenTwice =
-                    countDistinctBookingIds(Status.CHARGEBACK) - countDistinctBookingIds(Status.CHARGEBACK_REVERSED) > 1;
+                    countDistinctBookingIds(Status.CHARGEBACK) - countDistinctBookingIds(Status.CHARGEBACK_REVERSED)
+                            > 1;
             return isTakenTwice || linesInFile.stream().anyMatch(line -> line.differsFrom(inBooks.amount()))
                     ? DifferenceKind.OTHER_AMOUNT
                     : null;
@@ -151,7 +152,8 @@ record ComparedDispute(
     /** Whether our amount equals the files' chargebacks minus reversals, such as 30.00 for 50.00 charged back and 20.00 reversed. */
     private boolean matchesNetChargeback(Money booked) {
         long back = sumMinor(Status.CHARGEBACK_REVERSED);
-        long unreversed = countDistinctBookingIds(Status.CHARGEBACK) - countDistinctBookingIds(Status.CHARGEBACK_REVERSED);
+        long unreversed =
+                countDistinctBookingIds(Status.CHARGEBACK) - countDistinctBookingIds(Status.CHARGEBACK_REVERSED);
         return (unreversed == 0 || (unreversed == 1 && back > 0))
                 && sumMinor(Status.CHARGEBACK) - back == booked.minor()
                 && linesInAllFiles.stream()
@@ -160,8 +162,9 @@ record ComparedDispute(
 
     /** The date of the newest line with this status; null if there is none, or if one has no date. */
     private @Nullable Instant newestDate(Status status) {
-        List<@Nullable Instant> dates =
-                allLinesWith(status).<@Nullable Instant>map(SettlementLine::bookedAt).toList();
+        List<@Nullable Instant> dates = allLinesWith(status)
+                .<@Nullable Instant>map(SettlementLine::bookedAt)
+                .toList();
         return dates.isEmpty() || dates.contains(null) ? null : Collections.max(dates);
     }
 

@@ -28,7 +28,8 @@ record ComparedRefund(
             return DifferenceKind.TWICE;
         }
         if (recorded == null) {
-            // A line says that the refund came back, but neither a file nor our records show it paid. Report it as unknown to us.
+            // A line says that the refund came back, but neither a file nor our records show it paid. Report it as
+            // unknown to us.
             boolean isOnlyReturn = hasLineWithStatus(linesInAllFiles, Status.RETURNED)
                     && !hasLineWithStatus(linesInAllFiles, Status.SUCCEEDED);
             return isOnlyReturn ? DifferenceKind.NOT_IN_BOOKS : differenceIfNotRecordedPaid();
@@ -74,7 +75,8 @@ record ComparedRefund(
             // it on another payment than the line names.
             boolean isUnproven =
                     unreversedOutflow != null && unreversedOutflow.status().proven() == null;
-            // Also store a paid line if only our records show that the money came back: the file may predate the return,
+            // Also store a paid line if only our records show that the money came back: the file may predate the
+            // return,
             // or the provider paid anyway.
             boolean lacksReturn = recorded != null
                     && recorded.inBooks().state().equals("returned")
@@ -95,7 +97,10 @@ record ComparedRefund(
 
     /** The line to show operators for this refund: the first whose amount differs from the expected one, or else the very first. */
     SettlementLine lineToShow() {
-        return linesInFile.stream().filter(this::hasMismatchedAmount).findFirst().orElse(linesInFile.getFirst());
+        return linesInFile.stream()
+                .filter(this::hasMismatchedAmount)
+                .findFirst()
+                .orElse(linesInFile.getFirst());
     }
 
     /** Whether the files have this status under several of the provider's booking ids. Overlapping files harmlessly repeat the same id. */

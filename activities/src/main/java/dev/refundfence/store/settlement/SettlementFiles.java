@@ -168,7 +168,8 @@ public final class SettlementFiles {
         Content account = file.content();
         new FileComparison(transactions, file).forEachChunk((batch, linesDone) -> {
             for (ComparedRefund refund : batch.refunds()) {
-                refund.linesToStoreAsEvidence().forEach(line -> inbox.store(account.provider(), account.account(), line));
+                refund.linesToStoreAsEvidence()
+                        .forEach(line -> inbox.store(account.provider(), account.account(), line));
             }
             for (ComparedDispute dispute : batch.disputes()) {
                 for (SettlementLine line : dispute.linesToStoreAsEvidence()) {

@@ -112,7 +112,8 @@ public final class Statements {
                             : StatementBuilder.Column.REFUNDED_IN_BOOKS,
                     refund.inBooks().amount());
         } else if (!refund.isReturn()) {
-            builder.addToColumn(StatementBuilder.Column.CARRIED_OVER, refund.inBooks().amount());
+            builder.addToColumn(
+                    StatementBuilder.Column.CARRIED_OVER, refund.inBooks().amount());
         }
     }
 

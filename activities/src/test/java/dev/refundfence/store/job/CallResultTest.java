@@ -118,7 +118,9 @@ class CallResultTest {
         RefundHistory history = store.rows.history(fence.jobId());
         RefundFacts facts = history.facts();
         assertThat(facts.action()).isEqualTo(RECONCILE);
-        assertThat(facts.calls()).extracting(RefundFacts.Call::isSendThatMayHaveArrived).containsExactly(true, false);
+        assertThat(facts.calls())
+                .extracting(RefundFacts.Call::isSendThatMayHaveArrived)
+                .containsExactly(true, false);
         assertThat(facts.firstSentAt()).isEqualTo(facts.calls().getFirst().calledAt());
         assertThat(history.outcomeOfNewestClaim()).isEqualTo(new Pending("pr-1", "in_transit"));
         assertThat(history.observations()).extracting(Observation::kind).containsExactlyInAnyOrder("lookup", "event");

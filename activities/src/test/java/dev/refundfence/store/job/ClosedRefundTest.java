@@ -82,7 +82,8 @@ class ClosedRefundTest {
         assertThat(store.rows.job(job).getState()).isEqualTo("failed");
         assertThat(cases(job)).containsExactly("succeeded_after_failed");
 
-        store.decide(store.proposal(job, Resolution.CONFIRM_SUCCEEDED, Proposal.Details.forConfirmSucceeded("pr-" + job, null)));
+        store.decide(store.proposal(
+                job, Resolution.CONFIRM_SUCCEEDED, Proposal.Details.forConfirmSucceeded("pr-" + job, null)));
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isEqualTo(1_500);
         assertThat(store.rows.paymentOf(job).getOutsideMinor()).isZero();
         assertThat(cases(job)).isEmpty();

@@ -21,7 +21,8 @@ class SsoAccountsTest {
     private final SsoAccounts accounts = new SsoAccounts(store.transactions, store.transactions, "https://issuer");
 
     private List<String> token(String person, int second, String... roles) {
-        return accounts.recordClaimsAndGetRoles(new Claims("account-1", person, List.of(roles), START.plusSeconds(second)));
+        return accounts.recordClaimsAndGetRoles(
+                new Claims("account-1", person, List.of(roles), START.plusSeconds(second)));
     }
 
     @Test

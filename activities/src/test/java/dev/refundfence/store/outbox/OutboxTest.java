@@ -145,7 +145,8 @@ class OutboxTest {
                 .satisfies(dead -> assertThat(dead.lastError()).isEqualTo("HTTP 500"));
         assertThat(desk.retryDeadEvents(List.of(accepted.id(), succeeded.id()), "ann", "it is back"))
                 .isEqualTo(1);
-        assertThat(desk.retryDeadEvents(List.of(accepted.id()), "ann", "it is back")).isZero();
+        assertThat(desk.retryDeadEvents(List.of(accepted.id()), "ann", "it is back"))
+                .isZero();
         everythingIsDue();
         OutgoingEvent again = taken();
         assertThat(again.id()).isEqualTo(accepted.id());

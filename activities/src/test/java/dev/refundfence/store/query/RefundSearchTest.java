@@ -138,7 +138,8 @@ class RefundSearchTest {
         assertThat(queries.refundsPaidOrStillPayable(new Caller("shop"), "pay-3", 200_003L, 1))
                 .extracting(RefundDetails.Refund::operationKey)
                 .containsExactly("r-3");
-        assertThat(queries.refundsPaidOrStillPayable(new Caller("shop"), "pay-10", 1_500, 1)).isEmpty();
+        assertThat(queries.refundsPaidOrStillPayable(new Caller("shop"), "pay-10", 1_500, 1))
+                .isEmpty();
     }
 
     static Stream<Arguments> filters() {

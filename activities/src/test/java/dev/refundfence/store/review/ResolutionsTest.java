@@ -86,7 +86,8 @@ class ResolutionsTest {
                 .map(moved -> store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-" + job, moved)))
                 .map(proposal -> obstacle(desk.propose(proposal)))
                 .containsOnly(Obstacle.MOVED_MINOR_INVALID);
-        assertThat(desk.propose(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-" + job, 1_400L))))
+        assertThat(desk.propose(
+                        store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-" + job, 1_400L))))
                 .isInstanceOf(Applied.class);
     }
 
@@ -99,7 +100,8 @@ class ResolutionsTest {
         assertThat(List.of(
                         "pr-" + desk.succeeded(),
                         desk.standing(other).outflows().getFirst().outflow().reference()))
-                .map(id -> obstacle(desk.propose(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(id, null)))))
+                .map(id -> obstacle(
+                        desk.propose(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(id, null)))))
                 .containsOnly(Obstacle.PROVIDER_REFUND_ID_TAKEN);
         assertThat(store.rows.job(job).getState()).isEqualTo("manual_review");
         assertThat(store.rows.count(REVIEW_RESOLUTIONS, job)).isZero();
@@ -109,7 +111,8 @@ class ResolutionsTest {
     void id_that_another_refund_has_got_since_the_proposal_is_refused_at_the_approval() {
         long job = desk.inReview();
         long other = desk.inReview();
-        long waiting = desk.waiting(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-" + other, null)));
+        long waiting =
+                desk.waiting(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-" + other, null)));
         desk.apply(desk.proposal(other, CONFIRM_SUCCEEDED));
 
         assertThat(obstacle(store.approve(waiting, "bob"))).isEqualTo(Obstacle.PROVIDER_REFUND_ID_TAKEN);

@@ -107,7 +107,9 @@ public record ReviewFixture(StoreFixture store) {
     /** A booking names the id that the fixture's provider gives this refund. */
     public Proposal proposal(long job, Resolution resolution) {
         return store.proposal(
-                job, resolution, resolution == CONFIRM_SUCCEEDED ? Details.forConfirmSucceeded("pr-" + job, null) : Details.NONE);
+                job,
+                resolution,
+                resolution == CONFIRM_SUCCEEDED ? Details.forConfirmSucceeded("pr-" + job, null) : Details.NONE);
     }
 
     public ResolutionAnswer propose(Proposal proposal) {

@@ -87,7 +87,8 @@ public final class RefundFenceAutoConfiguration {
         return outbox;
     }
 
-    // The RefundListeners are looked up for each outcome, because one that injects Refunds would otherwise form a cycle of beans.
+    // The RefundListeners are looked up for each outcome, because one that injects Refunds would otherwise form a cycle
+    // of beans.
     @Bean
     Delivery refundFenceDelivery(
             Outbox outbox,

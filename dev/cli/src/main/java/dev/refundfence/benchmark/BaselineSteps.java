@@ -57,7 +57,8 @@ final class BaselineSteps implements NaiveWorkflow.Steps {
                 "INSERT IGNORE INTO refund_jobs (caller, operation_key, payment_id, amount_minor) VALUES (?, ?, ?, ?)";
         String reserve = "UPDATE payments SET reserved_minor = reserved_minor + ? WHERE payment_id = ?";
         try (Connection connection = pool.getConnection()) {
-            if (updateOneRow(connection, insert, BenchHttp.CALLER, refund.key(), refund.payment(), refund.amountMinor())) {
+            if (updateOneRow(
+                    connection, insert, BenchHttp.CALLER, refund.key(), refund.payment(), refund.amountMinor())) {
                 updateOneRow(connection, reserve, refund.amountMinor(), refund.payment());
             }
             connection.commit();

@@ -59,7 +59,8 @@ final class BatchRun {
         servers = new SharedServers(options.bench);
         progress = servers.progress;
         Map<String, String> settings = stripe.settings(options.rateLimit);
-        // Lifts the default limit of 200 requests a second per client, which would cap the measured rate of single HTTP requests.
+        // Lifts the default limit of 200 requests a second per client, which would cap the measured rate of single HTTP
+        // requests.
         settings.put("REFUNDS_CALLERS_SHOP_REQUESTS_PER_SECOND", "10000");
         refundFence = new Contender(Design.PRODUCT, servers, settings);
         refundFence.worker.awaitReady();

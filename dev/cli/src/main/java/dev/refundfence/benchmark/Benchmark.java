@@ -54,7 +54,8 @@ final class Benchmark {
         for (int round = 0; round < options.rounds; round++) {
             servers.progress.say("round " + (round + 1) + " of " + options.rounds);
             for (int turn = 0; turn < generators.size(); turn++) {
-                // A round runs the contenders in reverse order, so that the main baseline, the naive workflow, does not run straight after
+                // A round runs the contenders in reverse order, so that the main baseline, the naive workflow, does not
+                // run straight after
                 // Refund Fence, whose leftover background work would slow it.
                 measureRound(generators.get(Math.floorMod(round - turn, generators.size())), report);
             }
@@ -104,7 +105,8 @@ final class Benchmark {
     private int warmUp() throws Exception {
         long began = System.nanoTime();
         int batch = 2 * CLIENTS;
-        // A single refund goes first, so that the contender's JVM loads its classes. A burst would hold every database connection during
+        // A single refund goes first, so that the contender's JVM loads its classes. A burst would hold every database
+        // connection during
         // that loading, and requests would be rejected.
         for (LoadGenerator load : generators) {
             load.runClients(load.preparePayments(1), 1, Long.MAX_VALUE);
@@ -153,7 +155,8 @@ final class Benchmark {
         figures.put(Metric.THROUGHPUT, done.size() / seconds);
         figures.put(Metric.REFUNDS_PER_ROUND, (double) done.size());
         figures.put(Metric.IDLE_CONTENDERS_CPU, 100 * othersMillis / (1000 * seconds));
-        load.contender.temporal.ifPresent(server -> figures.putAll(server.sampleHistories(done, WORKFLOW_HISTORIES_TO_SAMPLE)));
+        load.contender.temporal.ifPresent(
+                server -> figures.putAll(server.sampleHistories(done, WORKFLOW_HISTORIES_TO_SAMPLE)));
         servers.progress.say(String.format(
                 Locale.ROOT, "  %s: %.1f refunds a second over %.1f s", load.design, done.size() / seconds, seconds));
         return figures;

@@ -16,7 +16,8 @@ import java.util.Optional;
 /** A running refund processor that the benchmark measures: one {@link Design} with its JVMs, database schema and Temporal server. */
 final class Contender {
     private static final List<String> JVM_OPTIONS = List.of(
-            // The heap starts at its maximum (the -Xmx that the class Instance passes), so it never grows during a measurement.
+            // The heap starts at its maximum (the -Xmx that the class Instance passes), so it never grows during a
+            // measurement.
             "-Xms512m",
             // Otherwise idle compiler threads end, and their CPU time can no longer be read from /proc.
             "-XX:-UseDynamicNumberOfCompilerThreads");

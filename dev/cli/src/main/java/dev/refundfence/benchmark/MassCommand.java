@@ -22,7 +22,8 @@ import picocli.CommandLine.ParentCommand;
         },
         footer = {"%nWith 100,000 waiting:", "  ./refunds bench mass --refunds 100000 --over-http 2000 --seconds 60"})
 final class MassCommand implements Callable<Integer> {
-    // The baseline, a naive Temporal workflow, gets a smaller burst: a minute's backlog already shows how it delays other refunds.
+    // The baseline, a naive Temporal workflow, gets a smaller burst: a minute's backlog already shows how it delays
+    // other refunds.
     private static final int NAIVE_REFUNDS = 1500;
     private static final int NAIVE_SECONDS = 10;
 

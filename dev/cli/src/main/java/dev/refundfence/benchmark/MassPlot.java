@@ -98,7 +98,9 @@ final class MassPlot {
     private void drawChartLabels(int left, String title, MeasuredPeriod period) {
         appendSvgElement("<text x='%d' y='%d' font-weight='bold'>%s</text>", left, bottomY - CHART_HEIGHT - 14, title);
         appendSvgElement("<text x='%d' y='%d'>0 s</text>", left, bottomY + 16);
-        appendSvgElement("<text x='%d' y='%d' text-anchor='end'>%d s</text>", left + CHART_WIDTH, bottomY + 16, period.seconds());
+        appendSvgElement(
+                "<text x='%d' y='%d' text-anchor='end'>%d s</text>",
+                left + CHART_WIDTH, bottomY + 16, period.seconds());
     }
 
     private void drawGridLine(int left, double share, String label, String colour) {
@@ -108,7 +110,8 @@ final class MassPlot {
     }
 
     private void drawDot(double x, double y, String colour, boolean filled) {
-        appendSvgElement("<circle cx='%.1f' cy='%.1f' r='3' stroke='%s' fill='%s'/>", x, y, colour, filled ? colour : "none");
+        appendSvgElement(
+                "<circle cx='%.1f' cy='%.1f' r='3' stroke='%s' fill='%s'/>", x, y, colour, filled ? colour : "none");
     }
 
     @SuppressWarnings("AnnotateFormatMethod")

@@ -95,7 +95,10 @@ final class MassReport {
     void addMeasuredPeriod(Design design, MeasuredPeriod period) {
         periods.put(design, period);
         putCell(design, Row.MEASURED_SECONDS, period.seconds());
-        putCell(design, Row.SHARE_OF_RATE_LIMIT, 100.0 * countCallsCappedAtRateLimit(period) / limitPerSecond / period.seconds());
+        putCell(
+                design,
+                Row.SHARE_OF_RATE_LIMIT,
+                100.0 * countCallsCappedAtRateLimit(period) / limitPerSecond / period.seconds());
         putCell(
                 design,
                 Row.BUSIEST_INTERVAL,
@@ -143,7 +146,8 @@ final class MassReport {
     }
 
     String text() {
-        StringBuilder text = new StringBuilder(formatTableRow("", design -> design.title)).append(formatTableRow("---", design -> "---:"));
+        StringBuilder text = new StringBuilder(formatTableRow("", design -> design.title))
+                .append(formatTableRow("---", design -> "---:"));
         for (Row row : Row.values()) {
             text.append(formatTableRow(row.title, design -> cellsOf(design).getOrDefault(row, "-")));
         }

@@ -112,7 +112,8 @@ final class MassRun {
         List<String> done =
                 burst.stream().map(Refund::key).filter(succeeded::contains).toList();
         if (!done.isEmpty()) {
-            Map<Metric, Double> histories = contender.temporal.orElseThrow().sampleHistories(done, WORKFLOW_HISTORIES_TO_SAMPLE);
+            Map<Metric, Double> histories =
+                    contender.temporal.orElseThrow().sampleHistories(done, WORKFLOW_HISTORIES_TO_SAMPLE);
             report.putCell(design, Row.BILLABLE_ACTIONS, histories.getOrDefault(Metric.BILLABLE_ACTIONS, Double.NaN));
         }
         instances.forEach(Instance::kill);
@@ -123,7 +124,8 @@ final class MassRun {
     private void runFirstBurst(boolean keepTemplate) throws Exception {
         progress.say(design + ": a first burst of " + firstBurst.size() + " refunds, to its end");
         addPayments(BenchHttp.CALLER, firstBurst);
-        // One refund goes first, so that the contender's JVM loads its classes. A burst would hold every database connection meanwhile.
+        // One refund goes first, so that the contender's JVM loads its classes. A burst would hold every database
+        // connection meanwhile.
         request(BenchHttp.CALLER, firstBurst.getFirst(), false);
         Wait.until("the first refund has succeeded", 100, () -> database.succeededCount(design) == 1);
         double before = database.statusCounter("Questions");
@@ -132,7 +134,8 @@ final class MassRun {
             database.saveRefundAsTemplate(firstBurst.getLast().key());
         }
         Wait.until("the first burst has succeeded", 100, () -> database.succeededCount(design) == firstBurst.size());
-        report.putCell(design, Row.SQL_STATEMENTS, (database.statusCounter("Questions") - before) / (firstBurst.size() - 1));
+        report.putCell(
+                design, Row.SQL_STATEMENTS, (database.statusCounter("Questions") - before) / (firstBurst.size() - 1));
     }
 
     private List<Refund> prepareLargeBurst(int size) {
@@ -334,6 +337,8 @@ final class MassRun {
 
     /** Returns the address of the next application instance, round robin, as a load balancer would. */
     private String nextUrl() {
-        return instances.get(roundRobinCounter.getAndIncrement() % instances.size()).url();
+        return instances
+                .get(roundRobinCounter.getAndIncrement() % instances.size())
+                .url();
     }
 }

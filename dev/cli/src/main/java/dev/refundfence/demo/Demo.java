@@ -116,12 +116,15 @@ final class Demo implements Callable<Integer> {
         StackPlan plan = temporaryStackPlan(Folders.home().resolve(".cache/demo/" + System.currentTimeMillis()));
         if (mass) {
             try (CancelledEvent event = new CancelledEvent(refundCount())) {
-                return runOnNewStack(event.addSettingsTo(plan), out, stack -> runMassDemo(event, stack, plan.folder(), out));
+                return runOnNewStack(
+                        event.addSettingsTo(plan), out, stack -> runMassDemo(event, stack, plan.folder(), out));
             }
         }
         try (DemoFakeProvider fake = provider.equals(LEDGER) ? null : new DemoFakeProvider(provider)) {
             return runOnNewStack(
-                    fake == null ? plan : fake.addSettingsTo(plan), out, stack -> runFaultDemo(stack, fake, leaveReviews, out));
+                    fake == null ? plan : fake.addSettingsTo(plan),
+                    out,
+                    stack -> runFaultDemo(stack, fake, leaveReviews, out));
         }
     }
 

@@ -74,10 +74,12 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
         // provider's refunded total for a payment as proof that its own refund was paid.
         return (hasIdempotencyKeys() ? plan : plan.with(contract + "ONLY_REFUNDER", "true"))
                 .with(fake.environment(name))
-                // The fault "hide" makes one look-up miss a paid refund, so the application may resend only after two "not found" answers.
+                // The fault "hide" makes one look-up miss a paid refund, so the application may resend only after two
+                // "not found" answers.
                 .with(contract + "NOT_FOUND_TIMES", "2")
                 .with(contract + "POLLING", "2s")
-                // How long the provider may still execute a request; a resend waits that long. With the default of one hour, Mollie
+                // How long the provider may still execute a request; a resend waits that long. With the default of one
+                // hour, Mollie
                 // would have forgotten the idempotency key by then, and interrupted refunds would need a manual review.
                 .with(contract + "MAX_IN_FLIGHT", "10s");
     }
@@ -180,7 +182,8 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
     }
 
     private synchronized void injectDueFaults(String payment) {
-        // Faults that hit every n-th request skip a payment that has faults of its own, because losing the reply could hide
+        // Faults that hit every n-th request skip a payment that has faults of its own, because losing the reply could
+        // hide
         // what its own faults are meant to show, such as a wrong amount.
         List<Fault> own = faults.stream().filter(fault -> fault.isFor(payment)).toList();
         if (own.isEmpty()) {
@@ -202,7 +205,8 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
             case "wrong_amount" -> fake.injectFaults(payment, WRONG_AMOUNT);
             case "delay_after" -> fake.onceBeforeNextReply(payment, () -> LockSupport.parkNanos(time.toNanos()));
             case "hide" -> fake.emptyNextRefundLists(payment, 1);
-            case "return" -> fake.onceBeforeNextReply(payment, () -> runAfter(time, () -> fake.failAllRefunds(payment)));
+            case "return" ->
+                fake.onceBeforeNextReply(payment, () -> runAfter(time, () -> fake.failAllRefunds(payment)));
             default -> throw new IllegalArgumentException("the fake cannot inject the fault " + fault.spec());
         }
     }

@@ -110,9 +110,7 @@ final class DemoLedger implements FaultyProvider {
         for (ShopPayment payment : payments) {
             // The first page is enough: it holds 100 refunds, and the demo makes at most three for a payment.
             RefundTotal sum =
-                    get(RefundPage.class, "/ledger/v1/debits/{debit}/refunds", payment.idAtProvider())
-                            .items()
-                            .stream()
+                    get(RefundPage.class, "/ledger/v1/debits/{debit}/refunds", payment.idAtProvider()).items().stream()
                             .filter(wanted)
                             .map(LedgerRefund::amountMinor)
                             .reduce(RefundTotal.ZERO, RefundTotal::plusRefund, RefundTotal::plus);

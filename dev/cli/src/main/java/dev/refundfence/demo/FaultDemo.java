@@ -103,7 +103,8 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
                 new ShopPayment("pay-9002", "ledger", "shopper-9002/order-9002", 6_450, "GBP"));
         payments.forEach(provider::capture);
         register(payments);
-        provider.setFaultScenarios(payments.stream().map(FaultScenario::causingReview).toList());
+        provider.setFaultScenarios(
+                payments.stream().map(FaultScenario::causingReview).toList());
         List<RefundRequest> requests = payments.stream()
                 .map(payment -> new RefundRequest(
                         stack.caller().caller(),
@@ -192,7 +193,8 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
         }
     }
 
-    private void printFaultsAndCallCounts(List<FaultScenario> scenarios, Iterator<Long> injectionCounts, ApplicationTables tables) {
+    private void printFaultsAndCallCounts(
+            List<FaultScenario> scenarios, Iterator<Long> injectionCounts, ApplicationTables tables) {
         out.printf("%nWhat went wrong, how often, and what became of it%n");
         for (FaultScenario scenario : scenarios) {
             long times = scenario.faults().stream()

@@ -35,7 +35,8 @@ class ArithmeticTest {
     void cell_shows_its_range_and_never_a_zero_for_what_was_not_measured() {
         assertThat(samples(21, 19.04, 20).format(Metric.THROUGHPUT)).isEqualTo("20.0 (19.0-21.0)");
         assertThat(samples(1000).format(Metric.DUPLICATES_PER_THOUSAND_CALLS)).isEqualTo("1,000");
-        assertThat(samples(Double.NaN).format(Metric.DUPLICATES_PER_THOUSAND_CALLS)).isEqualTo("-");
+        assertThat(samples(Double.NaN).format(Metric.DUPLICATES_PER_THOUSAND_CALLS))
+                .isEqualTo("-");
     }
 
     @Test

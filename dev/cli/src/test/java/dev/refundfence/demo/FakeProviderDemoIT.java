@@ -101,7 +101,9 @@ class FakeProviderDemoIT {
             String provider, @TempDir Path folder) throws Exception {
         try (var shop = new DemoFakeProvider(provider);
                 Stack stack = Stack.start(
-                        Progress.printingTo(System.out), shop.addSettingsTo(Demo.temporaryStackPlan(folder)), DatabaseStartup::migrate);
+                        Progress.printingTo(System.out),
+                        shop.addSettingsTo(Demo.temporaryStackPlan(folder)),
+                        DatabaseStartup::migrate);
                 var records = new ApplicationTables(stack.applicationSchema())) {
             if (!shop.hasLookUp()) {
                 shop.sendWebhooksTo(stack);

@@ -99,6 +99,9 @@ class MassDemoIT {
     }
 
     private Stack start(CancelledEvent event) {
-        return Stack.start(Progress.printingTo(System.out), event.addSettingsTo(Demo.temporaryStackPlan(folder)), DatabaseStartup::migrate);
+        return Stack.start(
+                Progress.printingTo(System.out),
+                event.addSettingsTo(Demo.temporaryStackPlan(folder)),
+                DatabaseStartup::migrate);
     }
 }

@@ -119,7 +119,8 @@ public final class DatabaseServer implements AutoCloseable {
 
     private static final class SharedServerHolder {
         static final DatabaseServer SERVER = start(
-                Progress.printingTo(System.out), DatabaseOptions.nonDurable(Folders.createTemporary("refunds-database")));
+                Progress.printingTo(System.out),
+                DatabaseOptions.nonDurable(Folders.createTemporary("refunds-database")));
     }
 
     /** A connection as the administrator, for tests that lock the server or change its accounts. */

@@ -16,8 +16,9 @@ final class InstalledDatabase {
     static DatabaseServer start(Progress progress, DatabaseOptions root, Path mysqld, ServerSource source) {
         DatabaseOptions options = root.inSubfolder("mysql");
         return MysqlProcess.start(options, source, () -> {
-            DatabaseOptions template = MysqlProcess.templateOptions(
-                    "mysql-" + Integer.toHexString(readVersionRejectingMariaDb(mysqld, options).hashCode()));
+            DatabaseOptions template = MysqlProcess.templateOptions("mysql-"
+                    + Integer.toHexString(
+                            readVersionRejectingMariaDb(mysqld, options).hashCode()));
             MysqlProcess.ensureDataFolder(options, template, () -> initialiseDataFolder(progress, mysqld, template));
             // mysqld accepts --no-defaults only as its first argument.
             return new MysqlProcess.Program(List.of("" + mysqld, "--no-defaults"), Map.of(), true);

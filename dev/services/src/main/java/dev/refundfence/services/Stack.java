@@ -83,7 +83,8 @@ public final class Stack implements AutoCloseable {
         Folders.createPrivate(plan.folder());
         boolean persistent = plan.temporalStorage() == TemporalOptions.Storage.FILE_WITH_UI;
         Optional<Compose> compose = persistent ? Compose.removeLeftoversAndPrepare(progress, plan) : Optional.empty();
-        // Fail if a port is taken, rather than use the server behind it. Example: port 7233 may be a tunnel to a production Temporal.
+        // Fail if a port is taken, rather than use the server behind it. Example: port 7233 may be a tunnel to a
+        // production Temporal.
         requireFreePorts(plan);
         Optional<Compose.Servers> containers = compose.flatMap(prepared -> prepared.up(progress));
         if (containers.isPresent()) {
@@ -100,7 +101,8 @@ public final class Stack implements AutoCloseable {
                 plan.port(StackPort.TEMPORAL),
                 plan.port(StackPort.TEMPORAL_UI),
                 plan.temporalStorage());
-        // Temporal and the database start in parallel. Closing the executor waits for Temporal's start, so that Temporal is in stopActions
+        // Temporal and the database start in parallel. Closing the executor waits for Temporal's start, so that
+        // Temporal is in stopActions
         // even if the database fails to start.
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             var temporal = CompletableFuture.supplyAsync(

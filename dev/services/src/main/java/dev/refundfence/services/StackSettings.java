@@ -51,7 +51,8 @@ final class StackSettings {
                 "REFUNDS_CALLERS_" + StackCaller.NAME.toUpperCase(Locale.ROOT) + "_BEARERKEYHASHES_0",
                 caller.bearerKeyHash());
         temporal.uiUrl().ifPresent(url -> environment.put("REFUNDS_DESK_TEMPORAL_UI", url));
-        // By default the application looks for plugins beside its jar. Here it runs from a copy, so name the build's plugin folder.
+        // By default the application looks for plugins beside its jar. Here it runs from a copy, so name the build's
+        // plugin folder.
         environment.put("REFUNDS_PLUGINS", "" + Folders.home().resolve("src/target/plugins"));
         environment.putAll(LISTEN_ON_LOOPBACK);
         environment.putAll(plan.settings());

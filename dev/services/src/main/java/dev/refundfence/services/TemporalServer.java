@@ -60,7 +60,9 @@ public final class TemporalServer implements AutoCloseable {
                     case PATH ->
                         Processes.findOnPath("temporal").map(tool -> TemporalProcess.start(tool, options, source));
                     case CONDA_FORGE ->
-                        CondaForge.TEMPORAL.findOrInstall(progress).map(tool -> TemporalProcess.start(tool, options, source));
+                        CondaForge.TEMPORAL
+                                .findOrInstall(progress)
+                                .map(tool -> TemporalProcess.start(tool, options, source));
                     case EMBEDDED -> Optional.of(inJvm(options.port()));
                 });
     }

@@ -29,7 +29,8 @@ public final class TestSession implements TestExecutionListener {
             announce("no test is run: " + stillThere.getMessage());
             System.exit(1);
         }
-        // Make Folders cache the project's root now, before any test changes the system property refunds.home from which it is read.
+        // Make Folders cache the project's root now, before any test changes the system property refunds.home from
+        // which it is read.
         Folders.home();
     }
 

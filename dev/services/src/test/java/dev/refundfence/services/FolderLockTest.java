@@ -12,7 +12,8 @@ class FolderLockTest {
     @Test
     void refused_second_lock_in_this_process_does_not_open_the_folder_to_others(@TempDir Path folder) throws Exception {
         try (FolderLock held = FolderLock.acquire(folder)) {
-            assertThatThrownBy(() -> FolderLock.acquire(held.folder())).isInstanceOf(FolderLock.FolderInUseException.class);
+            assertThatThrownBy(() -> FolderLock.acquire(held.folder()))
+                    .isInstanceOf(FolderLock.FolderInUseException.class);
 
             assertThat(lockInAnotherProcess(folder)).contains("another run uses");
         }
@@ -21,7 +22,12 @@ class FolderLockTest {
 
     private static String lockInAnotherProcess(Path folder) throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process other = new ProcessBuilder(java, "-cp", System.getProperty("java.class.path"), OtherProcess.class.getName(), folder.toString())
+        Process other = new ProcessBuilder(
+                        java,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        OtherProcess.class.getName(),
+                        folder.toString())
                 .redirectErrorStream(true)
                 .start();
         return new String(other.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -58,7 +58,8 @@ public final class Bookkeeper {
                 if (repeatResult.isPresent()) {
                     return repeatResult.get();
                 }
-                // The duplicate key was the debit's: this refund found no debit and tried to store it as cancelled, but the debit arrived
+                // The duplicate key was the debit's: this refund found no debit and tried to store it as cancelled, but
+                // the debit arrived
                 // first. Try the refund again.
                 if (tries == MAX_BOOKING_TRIES) {
                     throw duplicate;

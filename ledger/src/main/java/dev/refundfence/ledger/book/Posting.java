@@ -61,7 +61,8 @@ final class Posting {
         if (refusal.isPresent()) {
             return new BookingResult.Refused(refusal.get());
         }
-        // The wallet needs no check: it existed with this currency when the debit was stored, and wallets are never deleted.
+        // The wallet needs no check: it existed with this currency when the debit was stored, and wallets are never
+        // deleted.
         long balance = lockWallet().orElseThrow().balanceMinor();
         Status status = Rules.refundStatus(debit, movement.amountMinor());
         if (status != Status.OK) {

@@ -66,8 +66,8 @@ final class StateTable<S> {
     /** Throws if this change of state is not in the table. That is a bug, and the transaction rolls back. */
     void requireAllowed(@Nullable S from, Cause cause, S to) {
         if (!allowed.contains(new AllowedChange<>(from, cause, to))) {
-            throw new IllegalStateException("no transition of " + nameInMessages + " from " + (from == null ? "nothing" : from)
-                    + " by " + cause + " to " + to);
+            throw new IllegalStateException("no transition of " + nameInMessages + " from "
+                    + (from == null ? "nothing" : from) + " by " + cause + " to " + to);
         }
     }
 

@@ -40,7 +40,8 @@ class BookController {
 
     BookController(Bookkeeper book, ObjectProvider<Function<EntryRequest, RefundTiming>> refundTiming) {
         this.book = book;
-        // Only the fault injection jar, for tests and demos, supplies this bean, to leave refunds pending. Otherwise they complete at once.
+        // Only the fault injection jar, for tests and demos, supplies this bean, to leave refunds pending. Otherwise
+        // they complete at once.
         this.refundTiming = refundTiming.getIfAvailable(() -> request -> RefundTiming.AT_ONCE);
     }
 

@@ -42,7 +42,8 @@ public final class HeaderLimitFilter implements Filter {
                 return;
             }
         }
-        // With the context path /refunds, Tomcat also accepts //refunds, for which Spring would throw. Refuse such a path here.
+        // With the context path /refunds, Tomcat also accepts //refunds, for which Spring would throw. Refuse such a
+        // path here.
         String contextPath = request.getServletContext().getContextPath();
         if (!contextPath.isEmpty() && !request.getRequestURI().startsWith(contextPath)) {
             refuse(response, "the path must begin with " + contextPath);
@@ -75,7 +76,8 @@ public final class HeaderLimitFilter implements Filter {
                 && request.getHeader(name).startsWith("Bearer eyJ");
     }
 
-    // Cookie and Referer are exempt from the header length limit, because a browser's user cannot shorten them. Tomcat still limits all
+    // Cookie and Referer are exempt from the header length limit, because a browser's user cannot shorten them. Tomcat
+    // still limits all
     // headers together to 8 KiB.
     private static boolean isCookieOrReferer(String name) {
         return name.equalsIgnoreCase(HttpHeaders.COOKIE) || name.equalsIgnoreCase(HttpHeaders.REFERER);

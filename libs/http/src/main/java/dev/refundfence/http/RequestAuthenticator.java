@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * after authentication.
  */
 public record RequestAuthenticator(
-        SignatureVerifier verifier, Nonces nonces, CallerRequestLimits limits, Clock clock, BearerKeyResolver bearerKeys) {
+        SignatureVerifier verifier,
+        Nonces nonces,
+        CallerRequestLimits limits,
+        Clock clock,
+        BearerKeyResolver bearerKeys) {
 
     /** Identifies a caller by a bearer key, which it sends instead of a signature. */
     public interface BearerKeyResolver {
@@ -53,7 +57,8 @@ public record RequestAuthenticator(
                 // Check the limits before the nonce is written, so that one caller cannot overload the shared database.
                 limits.countOrRefuse(verified.keyId(), request);
                 Nonces seen = isReadOnly(request) ? nonces::tryRecordForRead : nonces;
-                yield new AuthenticatedCaller(verified.keyId(), new RequestNonce(verified.keyId(), path, verified.nonce(), seen));
+                yield new AuthenticatedCaller(
+                        verified.keyId(), new RequestNonce(verified.keyId(), path, verified.nonce(), seen));
             }
         };
     }

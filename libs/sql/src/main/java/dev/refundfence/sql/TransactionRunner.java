@@ -35,7 +35,8 @@ public abstract class TransactionRunner {
     // constraint, syntax or privilege.
     private static final Set<String> PERMANENT_SQLSTATE_CLASSES = Set.of("0A", "21", "22", "23", "42");
 
-    // Errors that a retry cannot fix, although their SQLSTATE is the generic HY000: mixed collations, a column without a value, a wrong
+    // Errors that a retry cannot fix, although their SQLSTATE is the generic HY000: mixed collations, a column without
+    // a value, a wrong
     // value, a violated CHECK.
     private static final Set<Integer> PERMANENT_ERRORS = Set.of(1267, 1364, 1366, 3819);
 
@@ -44,7 +45,8 @@ public abstract class TransactionRunner {
 
     private static final Logger LOG = LoggerFactory.getLogger(TransactionRunner.class);
 
-    // SQL warnings are not fetched, because after a failure the pool may have closed the connection. The driver would then throw a
+    // SQL warnings are not fetched, because after a failure the pool may have closed the connection. The driver would
+    // then throw a
     // NullPointerException, which would hide the real error.
     private static final Settings JOOQ_SETTINGS = new Settings()
             .withFetchWarnings(false)
@@ -178,7 +180,8 @@ public abstract class TransactionRunner {
         }
     }
 
-    // A failure to close the connection is only logged, because throwing would make a committed transaction look failed.
+    // A failure to close the connection is only logged, because throwing would make a committed transaction look
+    // failed.
     private static void release(Connection connection) {
         try {
             connection.close();

@@ -77,9 +77,12 @@ class ProviderContractTest {
 
     @Test
     void the_last_polling_delay_repeats() {
-        assertThat(ProviderContract.NO_GUARANTEES.timeLimits().pollDelayIgnoringWebhooks(0)).isEqualTo(Duration.ofMinutes(1));
-        assertThat(ProviderContract.NO_GUARANTEES.timeLimits().pollDelayIgnoringWebhooks(2)).isEqualTo(Duration.ofHours(1));
-        assertThat(ProviderContract.NO_GUARANTEES.timeLimits().pollDelayIgnoringWebhooks(99)).isEqualTo(Duration.ofHours(1));
+        assertThat(ProviderContract.NO_GUARANTEES.timeLimits().pollDelayIgnoringWebhooks(0))
+                .isEqualTo(Duration.ofMinutes(1));
+        assertThat(ProviderContract.NO_GUARANTEES.timeLimits().pollDelayIgnoringWebhooks(2))
+                .isEqualTo(Duration.ofHours(1));
+        assertThat(ProviderContract.NO_GUARANTEES.timeLimits().pollDelayIgnoringWebhooks(99))
+                .isEqualTo(Duration.ofHours(1));
     }
 
     @Test

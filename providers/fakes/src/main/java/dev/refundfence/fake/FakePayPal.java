@@ -107,7 +107,9 @@ public final class FakePayPal extends FakeProvider {
     public synchronized void captureInSameOrder(String first, String further, long captured) {
         capture(further, captured, payment(first).currency());
         firstCaptureByFurtherCapture.put(further, first);
-        furtherCapturesByFirstCapture.computeIfAbsent(first, any -> new ArrayList<>()).add(further);
+        furtherCapturesByFirstCapture
+                .computeIfAbsent(first, any -> new ArrayList<>())
+                .add(further);
     }
 
     /** From now on the capture's order is not found, as can happen to an old order at PayPal. */

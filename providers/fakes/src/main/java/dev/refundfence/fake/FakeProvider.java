@@ -244,7 +244,11 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     /** The balance covers this payment's refunds again. A provider that has queued one of them now pays it. */
     public synchronized void topUp(String payment) {
         paymentsLackingFunds.remove(payment);
-        replaceRefunds(payment, refund -> isQueuedForLackOfFunds(refund) ? changeStatusAndPublishEvent(refund, statusNames.paid()) : refund);
+        replaceRefunds(
+                payment,
+                refund -> isQueuedForLackOfFunds(refund)
+                        ? changeStatusAndPublishEvent(refund, statusNames.paid())
+                        : refund);
     }
 
     private Refund changeStatusAndPublishEvent(Refund refund, String status) {

@@ -94,7 +94,8 @@ public final class FakeStripe extends FakeProvider {
     }
 
     /** Adds a Connect destination charge, whose money went to a seller. {@code applicationFee} is the platform's share, or zero. */
-    public synchronized void captureDestinationCharge(String payment, long captured, String currency, long applicationFee) {
+    public synchronized void captureDestinationCharge(
+            String payment, long captured, String currency, long applicationFee) {
         capture(payment, captured, currency);
         applicationFees.put(payment, applicationFee);
     }
@@ -198,7 +199,8 @@ public final class FakeStripe extends FakeProvider {
             return error(400, "invalid_request_error", "\"code\":\"charge_already_refunded\"");
         }
         if (send.amount() > left) {
-            // Stripe refuses too large an amount without an error code. Only the message shows whether an earlier refund is the cause.
+            // Stripe refuses too large an amount without an error code. Only the message shows whether an earlier
+            // refund is the cause.
             String limit = paidOrPendingTotal(send.payment()) > 0 ? "unrefunded amount on charge" : "charge amount";
             return error(
                     400,

@@ -66,7 +66,8 @@ public final class NexusRefundClient implements RefundClient {
         return requests.register(payment, (request, parsed) -> registerUntilAnswered(request));
     }
 
-    // The service reports an unavailable provider as a normal result, and this loop retries. If the service threw instead, Nexus would
+    // The service reports an unavailable provider as a normal result, and this loop retries. If the service threw
+    // instead, Nexus would
     // retry for us, but would also open its circuit breaker for all other calls.
     private RegisterResult registerUntilAnswered(PaymentRequest request) {
         for (long seconds = 1; ; seconds = Math.min(2 * seconds, MAX_RETRY_PAUSE_SECONDS)) {

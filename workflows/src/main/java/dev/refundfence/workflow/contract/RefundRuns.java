@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RefundRuns {
 
-    // How often an update is tried if it keeps hitting a closing run. Closing takes milliseconds, so more failures have another cause.
+    // How often an update is tried if it keeps hitting a closing run. Closing takes milliseconds, so more failures have
+    // another cause.
     private static final int MAX_UPDATE_TRIES = 8;
     private static final Duration RETRY_BASE_PAUSE = Duration.ofMillis(10);
     private static final Duration PAUSE_AFTER_FAILED_WAIT = Duration.ofSeconds(1);

@@ -143,8 +143,9 @@ public final class FakeRefundClient implements RefundClient {
 
     @Override
     public Acceptance request(NewRefund request) {
-        return callWithInjectedFaults(
-                () -> request.payment() == null ? acceptUnlessKeyIsUsed(request) : registerAndAccept(request.payment(), request));
+        return callWithInjectedFaults(() -> request.payment() == null
+                ? acceptUnlessKeyIsUsed(request)
+                : registerAndAccept(request.payment(), request));
     }
 
     @Override

@@ -86,7 +86,8 @@ public final class ReportCells {
         if (!DIGITS_ONLY.matcher(row.text(column)).matches()) {
             throw invalid(row, column, "digits only, like 1250 for 12.50" + SPREADSHEET_ADVICE);
         }
-        return toPositiveMoney(row, column, new BigDecimal(row.text(column)).movePointLeft(2), currency(row, currencyColumn));
+        return toPositiveMoney(
+                row, column, new BigDecimal(row.text(column)).movePointLeft(2), currency(row, currencyColumn));
     }
 
     /** A time like {@code 2026-12-23 09:26:31}, at {@code offset} unless it ends with its own. */

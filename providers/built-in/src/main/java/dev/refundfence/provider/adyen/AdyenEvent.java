@@ -46,16 +46,21 @@ record AdyenEvent(Json item) {
             case "POSTPONED_REFUND" -> refundMessage(isSuccess ? Status.PENDING : Status.UNKNOWN);
             case "CANCEL_OR_REFUND", "REVERSAL" -> isSuccess ? cancelOrRefundMessage(code) : new Ignored();
             case "CANCELLATION", "TECHNICAL_CANCEL", "EXPIRE" ->
-                success.equals("false") ? new Ignored() : customerNotChargedMessage(code, AdyenAmounts.fromWire(item), true);
+                success.equals("false")
+                        ? new Ignored()
+                        : customerNotChargedMessage(code, AdyenAmounts.fromWire(item), true);
             // Pass no amount, so that the payment's refunds are stopped even if only one of its several captures has
             // failed.
             case "CAPTURE_FAILED" ->
-                success.equals("false") ? new Ignored() : customerNotChargedMessage(failedCaptureEventType(), null, true);
+                success.equals("false")
+                        ? new Ignored()
+                        : customerNotChargedMessage(failedCaptureEventType(), null, true);
             case "CAPTURE" ->
                 succeededOnRetry() && isPspReference(item.string("originalReference"))
                         ? new WebhookMessage.Collected(item.string("originalReference"), failedCaptureEventType())
                         : new Ignored();
-            case "AUTHORISATION" -> success.equals("false") ? customerNotChargedMessage(code, null, false) : new Ignored();
+            case "AUTHORISATION" ->
+                success.equals("false") ? customerNotChargedMessage(code, null, false) : new Ignored();
             case "OFFER_CLOSED" -> customerNotChargedMessage(code, null, false);
             // The customer has the money, and only Adyen's own settlement of the refund is open.
             case "REFUND_NOT_CLEARED" -> new Ignored();
@@ -115,7 +120,9 @@ record AdyenEvent(Json item) {
             case "refund" -> refundMessage(Status.SUCCEEDED);
             // A REVERSAL may have cancelled a refund instead of the payment, so operators must read it.
             case "cancel" ->
-                code.equals("REVERSAL") ? unreadable() : customerNotChargedMessage(code, AdyenAmounts.fromWire(item), true);
+                code.equals("REVERSAL")
+                        ? unreadable()
+                        : customerNotChargedMessage(code, AdyenAmounts.fromWire(item), true);
             default -> refundMessage(Status.UNKNOWN);
         };
     }
@@ -174,16 +181,18 @@ record AdyenEvent(Json item) {
         ParsedRefund refund = parseRefund(
                 item.string("pspReference") + (isPaidAfterFailure() ? PAID_AFTER_FAILURE_SUFFIX : ""), status);
         if (refund != null) {
-            // If our refund is refused as already refunded, disputed or too large, money may have left the payment unknown to us, so attach
-            // a hint. A refusal of somebody else's refund gets none, because our own earlier refund is its likely cause.
+            // If our refund is refused as already refunded, disputed or too large, money may have left the payment
+            // unknown to us, so attach
+            // a hint. A refusal of somebody else's refund gets none, because our own earlier refund is its likely
+            // cause.
             PaymentHint earlierRefundHint = status == Status.FAILED
                             && providerKey() != null
                             && refusal().suggestsEarlierRefundOrDispute()
                     ? new PaymentHint(List.of(refund.providerPaymentId()), null)
                     : null;
             // The refund existed at the event's date, so that is the latest time at which it can have been created.
-            ProviderEvent event =
-                    refund.toEvent(eventId(), excerptToStore(), status == Status.FAILED ? null : item.time("eventDate"));
+            ProviderEvent event = refund.toEvent(
+                    eventId(), excerptToStore(), status == Status.FAILED ? null : item.time("eventDate"));
             return new Authentic(status == Status.SUCCEEDED ? event : withReasonAndHint(event, earlierRefundHint));
         }
         // The event has no valid amount, but the customer may have been paid. So pass it on as a refund of unknown

@@ -80,7 +80,8 @@ final class EcPayGateway extends HttpGateway {
                 "CreditRefundId", trade.gwsr(),
                 "CreditAmount", Long.toString(WholeDollars.toDollars(registered)),
                 "CreditCheckCode", settings.get("credit-check-code"));
-        PaymentRead read = EcPayReplies.paymentQueryResult(trade, postSignedForm("/CreditDetail/QueryTrade/V2", fields));
+        PaymentRead read =
+                EcPayReplies.paymentQueryResult(trade, postSignedForm("/CreditDetail/QueryTrade/V2", fields));
         if (!(read instanceof PaymentRead.Described shown) || tradesWithVerifiedGwsr.contains(trade)) {
             return new PaymentResult(read);
         }

@@ -79,7 +79,10 @@ final class EcPayPayment {
         Capture capture =
                 captureStatus(captures.isEmpty() ? overall : captures.getLast().state(), overall);
         long amount = capture == Capture.DONE
-                ? captures.stream().filter(Row::isCompleted).mapToLong(Row::minor).sum()
+                ? captures.stream()
+                        .filter(Row::isCompleted)
+                        .mapToLong(Row::minor)
+                        .sum()
                 : authorised.minor();
         long refunded = refunds.stream()
                 .filter(row -> row.isCompleted() || row.isPending())

@@ -29,8 +29,8 @@ public final class LedgerContract {
 
     // The ledger stores its reply to each refund, refusals included, and replays it to a request with the same key and
     // body.
-    private static final KeyPromise KEY_PROMISE = new KeyPromise(
-            Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, KEY_LIFE, Resend.REPLAYS_EVERY_ANSWER);
+    private static final KeyPromise KEY_PROMISE =
+            new KeyPromise(Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, KEY_LIFE, Resend.REPLAYS_EVERY_ANSWER);
 
     // Our idempotency key is also the refund's id at the ledger, so a look-up is one request. The ledger reads its
     // primary database, so one "not found" is enough. Refunds that we did not send are found by their id, or by listing
@@ -42,7 +42,8 @@ public final class LedgerContract {
             Duration.ZERO,
             1);
 
-    // How long after we sent it the ledger may still execute a request. Normally seconds, but a suspended process may resume later.
+    // How long after we sent it the ledger may still execute a request. Normally seconds, but a suspended process may
+    // resume later.
     private static final Duration MAX_IN_FLIGHT = Duration.ofMinutes(10);
 
     // The delays between look-ups of a pending refund. It usually finishes within seconds, so the first delays are

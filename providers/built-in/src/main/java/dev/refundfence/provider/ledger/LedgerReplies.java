@@ -51,7 +51,8 @@ final class LedgerReplies {
     private static final Set<String> REFUSAL_STATUSES =
             Set.of("NOTHING_TO_REFUND", "EXCEEDS_REFUNDABLE", "ALREADY_SETTLED", "INSUFFICIENT_FUNDS");
 
-    private static final Set<String> MAYBE_REFUNDED_ELSEWHERE_STATUSES = Set.of("NOTHING_TO_REFUND", "EXCEEDS_REFUNDABLE");
+    private static final Set<String> MAYBE_REFUNDED_ELSEWHERE_STATUSES =
+            Set.of("NOTHING_TO_REFUND", "EXCEEDS_REFUNDABLE");
     private static final Set<String> INVALID_REQUEST_CODES = Set.of(
             "ref_tx_invalid",
             "currency_invalid",

@@ -46,7 +46,8 @@ final class LinePayPayment {
         requireReadable(found.size() == 1);
         Json payment = found.getFirst();
         requireReadable(payment.scalar("transactionId").equals(id));
-        // LINE Pay describes a refund like a payment, with a positive amount. Only a refund has an originalTransactionId.
+        // LINE Pay describes a refund like a payment, with a positive amount. Only a refund has an
+        // originalTransactionId.
         if (LinePayReplies.isTransactionId(payment.scalar("originalTransactionId"))) {
             throw new PaymentReadException(new NotSent(
                     StopReason.PAYMENT_NOT_FOUND, "at LINE Pay this is the id of a refund, not of a payment", null));
@@ -108,7 +109,8 @@ final class LinePayPayment {
         };
     }
 
-    // Our stored excerpt of the reply. It lists only the newest refunds: those with the highest ids, as an id begins with its date.
+    // Our stored excerpt of the reply. It lists only the newest refunds: those with the highest ids, as an id begins
+    // with its date.
     private static String evidenceJson(Json payment, long paid, long refunded, Map<String, Long> refunds) {
         String newest = refunds.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByKey().reversed())

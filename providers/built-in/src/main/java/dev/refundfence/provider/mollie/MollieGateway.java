@@ -114,7 +114,8 @@ final class MollieGateway extends HttpGateway {
     @Override
     public ProviderResult find(String providerRefundId) {
         return MollieRefund.ID_PATTERN.matcher(providerRefundId).matches()
-                ? MollieReplies.findInAccountResult(providerRefundId, get("/v2/refunds?limit=1&from=" + providerRefundId))
+                ? MollieReplies.findInAccountResult(
+                        providerRefundId, get("/v2/refunds?limit=1&from=" + providerRefundId))
                 : new ProviderResult(new NotFound("no id of Mollie's"), null);
     }
 
@@ -173,7 +174,8 @@ final class MollieGateway extends HttpGateway {
                 total = new PaymentHint(List.of(query.providerPaymentId()), refunded);
             }
             RefundCoverage listCoverage = RefundCoverage.assess(query, refunds, refunded.minor());
-            // Without an idempotency key, the caller may be about to pay the customer by manual bank transfer. Mollie refuses a refund
+            // Without an idempotency key, the caller may be about to pay the customer by manual bank transfer. Mollie
+            // refuses a refund
             // above the payment's amountRemaining, but cannot refuse a transfer, so we check that limit here.
             boolean stopsTransfer = query.key() == null
                     && isRemainingUnexpectedlyLow(

@@ -49,7 +49,8 @@ final class MollieWebhooks implements WebhookReader {
         if (signatures.isEmpty()) {
             return new Forged("it has no X-Mollie-Signature header: let every proxy pass that header on");
         }
-        // While a secret is rotated, Mollie sends the signature header twice, and a proxy may join the two values with a comma.
+        // While a secret is rotated, Mollie sends the signature header twice, and a proxy may join the two values with
+        // a comma.
         boolean signed = signatures.stream()
                 .flatMap(header -> Stream.of(header.split(",", 3)))
                 .limit(4)

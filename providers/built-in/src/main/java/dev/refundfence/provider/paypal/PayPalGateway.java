@@ -44,7 +44,8 @@ final class PayPalGateway extends HttpGateway {
         this.api = new PayPalApi(settings, http);
     }
 
-    // Only capital letters are accepted. Otherwise one capture could be registered in upper and in lower case, as two payments, each of
+    // Only capital letters are accepted. Otherwise one capture could be registered in upper and in lower case, as two
+    // payments, each of
     // which could be refunded in full.
     @Override
     public void requirePaymentId(String providerPaymentId) {

@@ -140,7 +140,8 @@ final class PayPalPayment {
         List<PayPalRefund> all = new ArrayList<>(Objects.requireNonNullElse(listed, List.of()));
         all.forEach(refund -> refunds.add(refund.toListEvent()));
         boolean foundAllKnown = fetchUnlistedRefundsInto(all);
-        // Add the refunds that were fetched by id only if there is no order list, because that list alone must add up to the refunded
+        // Add the refunds that were fetched by id only if there is no order list, because that list alone must add up
+        // to the refunded
         // total. A failed refund is always added, so that our records learn of the failure.
         all.stream()
                 .skip(listed == null ? 0 : listed.size())
@@ -165,8 +166,8 @@ final class PayPalPayment {
         // any refund.
         long minRefundedByStatus = minRefunded == 1 && listed != null && !listed.isEmpty() ? 0 : minRefunded;
         RefundCoverage verdict = RefundCoverage.assess(query, refunds, Math.max(minRefundedByStatus, total) - lost);
-        boolean mayLackARefund =
-                listed == null && !(foundAllKnown && all.stream().allMatch(PayPalPayment::showsRefundedTotalOrHasFailed));
+        boolean mayLackARefund = listed == null
+                && !(foundAllKnown && all.stream().allMatch(PayPalPayment::showsRefundedTotalOrHasFailed));
         if ((hasUnclearDispute || mayLackARefund) && verdict == RefundCoverage.EXPLAINED) {
             verdict = RefundCoverage.UNEXPLAINED;
         }

@@ -53,7 +53,8 @@ record PayPalRefund(
                 || !ID_PATTERN.matcher(json.string("id")).matches()) {
             return null;
         }
-        // Our refunds carry our idempotency key in these fields. A refund made without them shows the payment's values there, so only a
+        // Our refunds carry our idempotency key in these fields. A refund made without them shows the payment's values
+        // there, so only a
         // version 8 UUID, the form of our keys, is accepted.
         String key = Stream.of("custom_id", "invoice_id", "custom", "invoice_number")
                 .map(json::string)
@@ -172,7 +173,11 @@ record PayPalRefund(
 
     private ProviderEvent withHintOfOtherRefunds(ProviderEvent event) {
         return new ProviderEvent(
-                event.id(), event.refundRef(), event.outcomeFor(), withHintOfOtherRefunds(event.reply()), event.refund());
+                event.id(),
+                event.refundRef(),
+                event.outcomeFor(),
+                withHintOfOtherRefunds(event.reply()),
+                event.refund());
     }
 
     /** Adds the capture's refunded total to the reply if it exceeds this refund's amount, which shows that there are other refunds. */

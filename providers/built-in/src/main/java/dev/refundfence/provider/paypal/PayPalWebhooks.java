@@ -129,7 +129,8 @@ final class PayPalWebhooks implements WebhookReader {
         // Version 1 of the API calls a capture a sale. PayPal still uses that version for the webhooks of subscription
         // payments.
         if (type.matches("PAYMENT\\.((CAPTURE|SALE)\\.REFUNDED|REFUND\\..+)")) {
-            // If the refund names no capture, parse returns null and the event is stored as unreadable. Passed on as a refund of an unknown
+            // If the refund names no capture, parse returns null and the event is stored as unreadable. Passed on as a
+            // refund of an unknown
             // payment, it would hold up the refunds of every payment.
             PayPalRefund refund = PayPalRefund.parse(resource, "");
             if (refund != null) {

@@ -85,7 +85,8 @@ final class StripePayments {
         } catch (PaymentReadException missing) {
             read = new PaymentRead.NoAnswer(missing.notSent(), payment.refundedTotalHint);
         }
-        // Pass null for the PaymentHint of each listed refund, because a hint would make the application read this payment again.
+        // Pass null for the PaymentHint of each listed refund, because a hint would make the application read this
+        // payment again.
         List<ProviderEvent> refunds = payment.listedRefunds.stream()
                 .map(item -> Objects.requireNonNull(StripeReplies.toEvent(item.string("id"), item, null)))
                 .toList();
@@ -99,7 +100,8 @@ final class StripePayments {
         if (!payment.isChargeOfIntent(found)) {
             return new FoundPayment(id, payment.capturedAmount(found));
         }
-        // A later charge may have paid the same payment intent. But a client that sends the failed charge's id evidently does not know of
+        // A later charge may have paid the same payment intent. But a client that sends the failed charge's id
+        // evidently does not know of
         // that success, so refuse the id instead of replacing it by the intent's.
         if (found.string("status").equals("failed")) {
             throw new IllegalArgumentException("provider_payment_id is a charge that failed and took no money;"
@@ -133,7 +135,8 @@ final class StripePayments {
             case UNCAPTURED_RELEASE -> new ProviderResult(new Failed(id, UNCAPTURED_RELEASE_CATEGORY), null);
             case PRESUMED_RELEASE ->
                 new ProviderResult(new Declined(UNCAPTURED_RELEASE_CATEGORY), null, result.reports());
-            // The entry may be just the release of an uncaptured amount. As Unknown, it lowers the payment's refundable balance only until
+            // The entry may be just the release of an uncaptured amount. As Unknown, it lowers the payment's refundable
+            // balance only until
             // a later look-up decides that. As a real refund, it would lower the balance for good.
             case UNDETERMINED -> new ProviderResult(new Unknown("the refund's payment could not be read"), null);
         };
@@ -227,7 +230,8 @@ final class StripePayments {
      */
     private long readRefundedTotalAndSetHint(StripeBody charge, String currency) throws PaymentReadException {
         long refunded = requireField(charge.nonNegativeNumber("amount_refunded"));
-        requireReadable(charge.nonNegativeNumber("amount") != null && charge.nonNegativeNumber("amount_captured") != null);
+        requireReadable(
+                charge.nonNegativeNumber("amount") != null && charge.nonNegativeNumber("amount_captured") != null);
         Money total = StripeAmounts.fromWire(refunded, currency);
         // The refunded total of a disputed or partly captured charge is not trusted. Give the application zero instead,
         // which leaves the refundable balance alone and only makes it read the payment again.
@@ -272,7 +276,8 @@ final class StripePayments {
         }
         boolean mayHavePaidAlready = oldest == EntryKind.PRESUMED_RELEASE
                 && mayAlreadyHavePaidCustomer(entries.getLast().amount(), query);
-        // The list was fetched after the charge's refunded total, so its sum may be higher. Failed refunds are left out, because their
+        // The list was fetched after the charge's refunded total, so its sum may be higher. Failed refunds are left
+        // out, because their
         // amount could hide a refund that the list still lacks.
         long listedSum = entries.stream()
                 .filter(entry -> !hasFailed(entry))
@@ -303,7 +308,9 @@ final class StripePayments {
             }
             // The refunded total is also unchanged if a listed refund has since failed and a new one has its amount. So
             // list again.
-            return isListBelowTotal || refetchAndMergeChanges(entries) ? RefundCoverage.UNEXPLAINED : RefundCoverage.EXPLAINED;
+            return isListBelowTotal || refetchAndMergeChanges(entries)
+                    ? RefundCoverage.UNEXPLAINED
+                    : RefundCoverage.EXPLAINED;
         }
         return RefundCoverage.EXPLAINED;
     }
@@ -336,8 +343,10 @@ final class StripePayments {
         return listed < Objects.requireNonNullElse(query.knownRefundedMinor(), 0L);
     }
 
-    // Whether a listed refund of this amount may already have paid the customer what we are about to pay: true if the amounts are equal.
-    // Before a manual bank transfer (a query without an idempotency key), a larger refund counts too, because Stripe refuses an excessive
+    // Whether a listed refund of this amount may already have paid the customer what we are about to pay: true if the
+    // amounts are equal.
+    // Before a manual bank transfer (a query without an idempotency key), a larger refund counts too, because Stripe
+    // refuses an excessive
     // refund but cannot stop a transfer.
     private static boolean mayAlreadyHavePaidCustomer(@Nullable Money entry, PaymentQuery query) {
         return query.amount().equals(entry)
@@ -380,7 +389,9 @@ final class StripePayments {
                     : new PaymentHint(List.of(paymentId), disputed ? new Money(0, total.currency()) : total);
             return kindOf(refund, chargeOf(payment), knownAsOldest);
         } catch (PaymentReadException missing) {
-            return missing.notSent().reason() == StopReason.PAYMENT_NOT_FOUND ? EntryKind.REFUND : EntryKind.UNDETERMINED;
+            return missing.notSent().reason() == StopReason.PAYMENT_NOT_FOUND
+                    ? EntryKind.REFUND
+                    : EntryKind.UNDETERMINED;
         }
     }
 
@@ -398,7 +409,9 @@ final class StripePayments {
             return EntryKind.REFUND;
         }
         if (refund.balanceTransaction().isEmpty()) {
-            return refund.mappedStatus() == ReportedRefund.Status.PENDING ? EntryKind.REFUND : EntryKind.PRESUMED_RELEASE;
+            return refund.mappedStatus() == ReportedRefund.Status.PENDING
+                    ? EntryKind.REFUND
+                    : EntryKind.PRESUMED_RELEASE;
         }
         // Unless the balance transaction shows the release of an uncaptured amount, assume a refund. A wrong guess then
         // only lowers the refundable balance, whereas overlooking a refund could pay the customer twice.

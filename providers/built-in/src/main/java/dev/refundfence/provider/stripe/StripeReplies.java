@@ -81,8 +81,10 @@ final class StripeReplies {
         if (refund == null) {
             return null;
         }
-        // Stripe gives the creation time in whole seconds, and we do not round it up. So a refund that somebody else made in the same
-        // second as ours succeeded counts as made before ours, and operators are asked whether the customer was paid twice.
+        // Stripe gives the creation time in whole seconds, and we do not round it up. So a refund that somebody else
+        // made in the same
+        // second as ours succeeded counts as made before ours, and operators are asked whether the customer was paid
+        // twice.
         Instant createdNoLaterThan = refund.createdAt();
         return new ProviderEvent(
                 id,
@@ -229,7 +231,8 @@ final class StripeReplies {
         private static final Set<String> FINAL_REFUSAL_CODES = Set.of(
                 "refund_window_expired", "partial_refund_refused", "amount_too_small", "expired_card", "card_declined");
 
-        // Gives a code to an error that has none, by a part of its message; the first match wins. Stripe may reword a message, so a match
+        // Gives a code to an error that has none, by a part of its message; the first match wins. Stripe may reword a
+        // message, so a match
         // never decides whether Stripe refused, only the refusal's code and whether the refund goes to manual review.
         private static final List<Map.Entry<String, String>> CODES_BY_MESSAGE = List.of(
                 Map.entry("insufficient", "insufficient_balance"),
@@ -253,7 +256,9 @@ final class StripeReplies {
 
         static boolean saysAlreadyRefundedOrDisputed(StripeBody body) {
             return REFUNDED_OR_DISPUTED_CODES.contains(errorCode(body))
-                    || REFUNDED_OR_DISPUTED_WORDS.matcher(lowerCaseMessage(body)).find();
+                    || REFUNDED_OR_DISPUTED_WORDS
+                            .matcher(lowerCaseMessage(body))
+                            .find();
         }
 
         /** Stripe's error code; empty if there is none. */

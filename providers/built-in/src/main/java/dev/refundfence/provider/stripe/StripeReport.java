@@ -108,7 +108,8 @@ public final class StripeReport extends Report {
                             : "negative for a refund and positive for a refund_failure");
         }
         String id = ReportCells.id(row, "source_id");
-        // Reject a dispute row with a refund's id, or a refund row with any other id: it would be recorded as further money paid to the
+        // Reject a dispute row with a refund's id, or a refund row with any other id: it would be recorded as further
+        // money paid to the
         // customer, and no answer from Stripe would ever correct that.
         if (ofDispute == (id.startsWith("re_") || id.startsWith("pyr_"))) {
             throw ReportCells.invalid(

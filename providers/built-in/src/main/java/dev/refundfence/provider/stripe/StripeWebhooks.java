@@ -138,7 +138,8 @@ final class StripeWebhooks implements WebhookReader {
                     : new WebhookMessage.Hinted(new PaymentHint(object.paymentIds(), null));
         }
 
-        // A Stripe Connect endpoint also gets the events of sellers' accounts and of the other mode (test or live). Our API key cannot read
+        // A Stripe Connect endpoint also gets the events of sellers' accounts and of the other mode (test or live). Our
+        // API key cannot read
         // the objects in those events.
         private static boolean isOfAnotherAccount(StripeBody event, String account) {
             String named = event.string("account");

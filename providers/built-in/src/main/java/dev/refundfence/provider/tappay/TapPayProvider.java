@@ -48,7 +48,8 @@ public final class TapPayProvider extends BuiltInProvider {
     public List<String> validate(ProviderSettings settings) {
         List<String> errors = new ArrayList<>();
         String merchant = settings.get(MERCHANT_ID);
-        // The length limit rejects a partner key pasted here by mistake. Otherwise that secret would be stored with every payment.
+        // The length limit rejects a partner key pasted here by mistake. Otherwise that secret would be stored with
+        // every payment.
         if (!merchant.matches("[!-~]{1,50}")) {
             errors.add("merchant-id must be the Merchant ID that took the payments, from TapPay's portal");
         } else {

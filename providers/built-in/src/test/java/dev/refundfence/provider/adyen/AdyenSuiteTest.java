@@ -88,7 +88,8 @@ class AdyenSuiteTest extends ProviderSuite {
 
     @Override
     protected String event(RefundCase reported) {
-        return adyen.signedEventJson(fields(reported)).replace("\"reason\":\"\"", "\"reason\":\"" + PERSONAL_DATA + "\"");
+        return adyen.signedEventJson(fields(reported))
+                .replace("\"reason\":\"\"", "\"reason\":\"" + PERSONAL_DATA + "\"");
     }
 
     @Override

@@ -95,8 +95,9 @@ class AdyenTest {
         String body = "{\"errorCode\":\"%s\",\"errorType\":\"%s\"}".formatted(code, type);
         try (var server = new RawServer(answering(status, body, "transient-error: " + isTransient))) {
             var scripted = new TestAccount(new AdyenProvider(), server.address(), adyen.settings());
-            ProviderOutcome outcome =
-                    scripted.gateway().send(scripted.newSendRequest(PAYMENT, TEN)).outcome();
+            ProviderOutcome outcome = scripted.gateway()
+                    .send(scripted.newSendRequest(PAYMENT, TEN))
+                    .outcome();
 
             String review = outcome instanceof Declined declined && declined.reviewReason() != null
                     ? " " + declined.reviewReason().word()
@@ -121,8 +122,8 @@ class AdyenTest {
     void a_refusal_by_webhook_keeps_its_reason_which_decides_what_follows(
             String reason, String code, ReviewReason review, boolean saysMoneyLeft) {
         SendRequest send = account.newSendRequest(PAYMENT, TEN);
-        String body =
-                adyen.signedEventJson("R1", PAYMENT, "ShopECOM", send.providerKey().value(), "1000", "EUR", "REFUND", "false");
+        String body = adyen.signedEventJson(
+                "R1", PAYMENT, "ShopECOM", send.providerKey().value(), "1000", "EUR", "REFUND", "false");
 
         ProviderEvent event = event(body.replace("\"reason\":\"\"", "\"reason\":\"" + reason + "\""));
 

@@ -93,6 +93,8 @@ class EcPayFakeTest {
     }
 
     private static ProviderOutcome refund(TestAccount account, String payment, long minor) {
-        return account.gateway().send(account.newSendRequest(payment, twd(minor))).outcome();
+        return account.gateway()
+                .send(account.newSendRequest(payment, twd(minor)))
+                .outcome();
     }
 }

@@ -190,7 +190,8 @@ class EcPayOrderTest {
         try (var server = new RawServer(authorised, order, cardDetail)) {
             Map<String, String> settings =
                     Map.of("merchant-id", "2000132", "hash-key", KEY, "hash-iv", IV, "credit-check-code", "87654321");
-            return new TestAccount(new EcPayProvider(), server.address(), settings).readPayment(payment, twd(12_312_300));
+            return new TestAccount(new EcPayProvider(), server.address(), settings)
+                    .readPayment(payment, twd(12_312_300));
         }
     }
 }

@@ -242,7 +242,8 @@ class EcPayTest {
         assertThat(account.gateway().supportsCurrency("TWD")).isTrue();
         assertThat(account.gateway().supportsCurrency("USD")).isFalse();
         assertThatIllegalArgumentException().isThrownBy(() -> account.newSendRequest(PAYMENT, twd(150_050)));
-        assertThatIllegalArgumentException().isThrownBy(() -> account.readPayment(account.newSendRequest(PAYMENT, twd(100))));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> account.readPayment(account.newSendRequest(PAYMENT, twd(100))));
         for (String id : List.of("A1/2301011234567890", "A1/2/03", "A&Action=N/2/3")) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> account.gateway().requirePaymentId(id))

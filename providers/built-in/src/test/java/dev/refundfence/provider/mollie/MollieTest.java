@@ -184,7 +184,8 @@ class MollieTest {
         mollie.dispute("tr_1", "received");
         mollie.onceBeforeNextReply("/v2/payments/tr_1", () -> mollie.dispute("tr_1", "reversed"));
 
-        assertThat(account.readPayment(account.newSendRequest("tr_1", TEN)).read()).isInstanceOf(PaymentRead.NoAnswer.class);
+        assertThat(account.readPayment(account.newSendRequest("tr_1", TEN)).read())
+                .isInstanceOf(PaymentRead.NoAnswer.class);
     }
 
     @ParameterizedTest

@@ -61,7 +61,9 @@ class NewebPayFakeTest {
 
             newebPay.capture(id, 3_000, "TWD");
             newebPay.injectFaults(id, FakeProvider.Fault.WRONG_AMOUNT);
-            assertThat(account.gateway().send(account.newSendRequest(id, THIRTY)).outcome())
+            assertThat(account.gateway()
+                            .send(account.newSendRequest(id, THIRTY))
+                            .outcome())
                     .isInstanceOf(Mismatch.class);
 
             newebPay.violate(FakeProvider.ContractViolation.REFUSES_CREDENTIALS);

@@ -256,7 +256,8 @@ class NewebPayTest {
         assertThat(account.gateway().supportsCurrency("TWD")).isTrue();
         assertThat(account.gateway().supportsCurrency("USD")).isFalse();
         assertThatIllegalArgumentException().isThrownBy(() -> account.newSendRequest(PAYMENT, new Money(3_050, "TWD")));
-        assertThatIllegalArgumentException().isThrownBy(() -> account.readPayment(account.newSendRequest(PAYMENT, THIRTY)));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> account.readPayment(account.newSendRequest(PAYMENT, THIRTY)));
         for (String id : List.of("23092714215835071", "a/1/2", "a&Cancel=1/2")) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> account.gateway().requirePaymentId(id))

@@ -168,7 +168,9 @@ class PayPalTest {
 
         assertThat(hear(Map.of()))
                 .containsExactly(new WebhookMessage.Hinted(new PaymentHint(List.of(CAPTURE), null, "PP-" + CAPTURE)));
-        assertThat(account.readPayment(send).disputes()).extracting(Dispute::status).containsExactly(status);
+        assertThat(account.readPayment(send).disputes())
+                .extracting(Dispute::status)
+                .containsExactly(status);
         assertThat(shown().disputeOpen()).isEqualTo(status == Dispute.Status.OPEN);
     }
 

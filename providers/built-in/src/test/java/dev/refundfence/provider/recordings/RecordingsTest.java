@@ -106,7 +106,8 @@ class RecordingsTest {
             }
         } else if (exchange.call().startsWith("GET /v1/refunds/re_")) {
             playback.answer("/v1/refunds/" + id, exchange.status(), reply);
-            SendRequest send = account.newSendRequest(reply.path("payment_intent").asText(), stripeMoney(reply, "amount"));
+            SendRequest send =
+                    account.newSendRequest(reply.path("payment_intent").asText(), stripeMoney(reply, "amount"));
             var known = new SendRequest(
                     send.key(), "", send.providerKey(), send.providerPaymentId(), send.amount(), id, null, null);
             playback.judge(
@@ -341,7 +342,8 @@ class RecordingsTest {
                         .split(" "))
                 .map(field -> item.at("/" + field).asText(""))
                 .toArray(String[]::new);
-        JsonNode signature = json(((FakeAdyen) playback.fake).signedEventJson(signed)).findValue("hmacSignature");
+        JsonNode signature =
+                json(((FakeAdyen) playback.fake).signedEventJson(signed)).findValue("hmacSignature");
         item.withObjectProperty("additionalData").set("hmacSignature", signature);
 
         String id = item.path("pspReference").asText();

@@ -71,7 +71,8 @@ public abstract class ProviderSuite extends ProviderFixture {
     public final List<DynamicTest> keeps_its_contract() {
         Map<String, Executable> cases = new LinkedHashMap<>();
         cases.put("its settings are valid, and missing credentials are one", this::checkSettings);
-        cases.put("a request is rendered the same each time, without secrets", this::checkRequestIsStableWithoutSecrets);
+        cases.put(
+                "a request is rendered the same each time, without secrets", this::checkRequestIsStableWithoutSecrets);
         cases.put("a success can be proven", this::checkSuccessIsProvable);
         cases.put("it implements what its contract promises", this::checkPromisedMethodsAreOverridden);
         addSendTests(cases);
@@ -173,7 +174,8 @@ public abstract class ProviderSuite extends ProviderFixture {
         addAuthOrRateLimitTest(
                 cases, 429, "a rate limit keeps its wait", new NotSent("rate_limited", Duration.ofSeconds(12)));
         for (int status : List.of(401, 403)) {
-            addAuthOrRateLimitTest(cases, status, "the credentials are refused", new NotSent(StopReason.CREDENTIALS_REFUSED));
+            addAuthOrRateLimitTest(
+                    cases, status, "the credentials are refused", new NotSent(StopReason.CREDENTIALS_REFUSED));
         }
     }
 
@@ -190,8 +192,8 @@ public abstract class ProviderSuite extends ProviderFixture {
 
     private void addLookUpTests(Map<String, Executable> cases, LookupWay way) {
         String name = "a look-up by " + way;
-        GatewayCall lookUp = (gateway, send) ->
-                gateway.lookUp(way == LookupWay.PROVIDER_ID ? renderedRequest(gateway, sendAndGetRefundId()) : send, way);
+        GatewayCall lookUp = (gateway, send) -> gateway.lookUp(
+                way == LookupWay.PROVIDER_ID ? renderedRequest(gateway, sendAndGetRefundId()) : send, way);
         addReplyTests(cases, name, lookUp, reported -> found(way, reported));
         if (way == LookupWay.PROVIDER_ID) {
             cases.put("any refund is found by its id, and by no other", this::checkFindRefundById);
@@ -221,7 +223,10 @@ public abstract class ProviderSuite extends ProviderFixture {
     }
 
     private void addReplyTests(
-            Map<String, Executable> cases, String name, GatewayCall call, Function<RefundCase, @Nullable Reaction> replies) {
+            Map<String, Executable> cases,
+            String name,
+            GatewayCall call,
+            Function<RefundCase, @Nullable Reaction> replies) {
         for (RefundCase reported : RefundCase.values()) {
             Reaction reply = replies.apply(reported);
             if (reply != null) {
@@ -330,7 +335,8 @@ public abstract class ProviderSuite extends ProviderFixture {
             Map<String, List<String>> now = signed(body, Instant.now());
             assertThat(List.of(readWebhook(now, tampered(body)), readWebhook(Map.of(), body)))
                     .hasOnlyElementsOfType(WebhookMessage.Forged.class);
-            // A signature that is too old or from the future must be rejected. The filter skips providers that sign no timestamp.
+            // A signature that is too old or from the future must be rejected. The filter skips providers that sign no
+            // timestamp.
             Stream.of(expiredSignatureAge().negated(), Duration.ofMinutes(10))
                     .map(offset -> signed(body, Instant.now().plus(offset)))
                     .filter(then -> !then.equals(now))
