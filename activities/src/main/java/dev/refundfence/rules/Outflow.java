@@ -113,7 +113,7 @@ public record Outflow(
     }
 
     /** Whether it is a lost dispute that only the caller has reported. */
-    public boolean isCallerReportedLoss() {
+    public boolean isCallerReportedChargeback() {
         return kind == Kind.DISPUTE && source == Source.CALLER;
     }
 
@@ -202,14 +202,14 @@ public record Outflow(
     /** Whether operators have dismissed it although the provider last showed it as paid or on its way. */
     boolean isDismissedButShownPaid() {
         return !lowersBalance()
-                && !isCallerReportedLoss()
+                && !isCallerReportedChargeback()
                 && status.proven() != null
                 && status.proven() != ReportedRefund.Status.FAILED;
     }
 
     /** Whether the outflow must be looked up: it is pending, has an unchecked report, or is {@code watched}. */
     public boolean needsLookUp() {
-        boolean isDismissedUnproven = status.overruled() && status.proven() == null && !isCallerReportedLoss();
+        boolean isDismissedUnproven = status.overruled() && status.proven() == null && !isCallerReportedChargeback();
         return status.needsLookUp()
                 || (kind != Kind.TRANSFER
                         && watched

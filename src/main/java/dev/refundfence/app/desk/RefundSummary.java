@@ -29,8 +29,8 @@ record RefundSummary(RefundStatus status, String where, String when, String next
                         .replace(' ', '\u00a0'),
                 Labels.failureReason(refund.failureCode()));
         String cause = view.cause();
-        // The advice for a refund whose money came back is to pay it again. That is wrong if the customer was paid in
-        // another way, so for a returned refund the status decides the next step.
+        // The message advice.returned tells staff to pay again, which is wrong if the customer was paid in another way.
+        // Only the status takes that into account, so a returned refund shows the status's next step instead.
         boolean hasAdvice = cause != null && !cause.equals(WaitingRefunds.RETURNED);
         String nextStep = message(hasAdvice ? "advice." + cause : status.nextStep);
         // A review reason's advice, such as "end the refund as failed", ignores that this refund may be paid, so a

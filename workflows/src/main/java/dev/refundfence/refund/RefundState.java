@@ -11,7 +11,7 @@ public enum RefundState implements LowerCaseEnum {
     RUNNING,
     /** The provider has paid, as a worker or an operator found. Changes only if the money bounces back, or an operator corrects it. */
     SUCCEEDED,
-    /** The provider has not paid and never will, or the request was refused. Only operators can change this. */
+    /** The provider has not paid and never will, or we refused the caller's request. Only operators can change this state. */
     FAILED,
     /** An operator must decide what happens to it. Lasts until that decision, a new report from the provider, or a cancel. */
     MANUAL_REVIEW,

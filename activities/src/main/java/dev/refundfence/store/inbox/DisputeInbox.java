@@ -61,7 +61,7 @@ public final class DisputeInbox {
         return changePayment(caller, paymentId, payment -> {
             var lost = new Money(
                     Objects.requireNonNullElse(lostMinor, payment.row.getCapturedMinor()), payment.row.getCurrency());
-            if (Disputes.storeCallerReportedLoss(payment, disputeId, lost) || disputed) {
+            if (Disputes.storeCallerReportedChargeback(payment, disputeId, lost) || disputed) {
                 payment.row.setMarkedDisputed(disputed);
             }
         });
@@ -157,7 +157,7 @@ public final class DisputeInbox {
             boolean saved = EvidenceApplier.saveOutflow(sql, null, outflow, "failed");
             LockedPayment payment = outflow.payment();
             if ((saved || isReversal) && payment != null) {
-                Outflows.markCallerReportedLossesDoubtful(payment);
+                Outflows.markCallerReportedChargebacksDoubtful(payment);
                 // The file reverses a chargeback that does not lower our balance: we may have missed the loss, or the
                 // id is wrong. Fetch the payment from the provider to find out.
                 if (isReversal && !outflow.outflow().lowersBalance()) {

@@ -86,7 +86,7 @@ public final class OutflowLookUps {
             @Nullable Payment payment,
             @Nullable SendRequest send) {}
 
-    /** Claims the outflow's look-up. Empty if it is no longer due, or if the outflow pays an open refund whose workflow polls it anyway. */
+    /** Claims the outflow's look-up. Empty if it is no longer due, or if it belongs to an open refund, whose workflow polls it anyway. */
     public Optional<Claim> claim(long id, ProviderContract contract) {
         return transactions.run(sql -> {
             LockedOutflow locked = LockedOutflow.lock(sql, id);

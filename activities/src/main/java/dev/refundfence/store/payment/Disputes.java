@@ -115,7 +115,7 @@ public final class Disputes {
      * operators have dismissed the loss, a repeated report lowers the balance again, as unconfirmed: the same dispute may have been lost
      * again.
      */
-    public static boolean storeCallerReportedLoss(LockedPayment payment, String disputeId, Money lost) {
+    public static boolean storeCallerReportedChargeback(LockedPayment payment, String disputeId, Money lost) {
         PaymentsRecord row = payment.row;
         // A caller's dispute ids are unique only within a payment. The colon keeps them apart from providers' ids.
         String reference = "caller:" + disputeId + "@" + row.getCaller() + "/" + row.getPaymentId();
@@ -128,7 +128,7 @@ public final class Disputes {
             outflow.applyReport(loss, origin, null);
             outflow.save();
             if (hasWinOrLossFromProviderOrFile(payment.sql, row)) {
-                Outflows.markCallerReportedLossesDoubtful(payment);
+                Outflows.markCallerReportedChargebacksDoubtful(payment);
             }
             return true;
         }
@@ -255,7 +255,7 @@ public final class Disputes {
         boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !fromRead));
         if (isWin) {
             Cases.reopenAccepted(payment.sql, payment.row);
-            Outflows.markCallerReportedLossesDoubtful(payment);
+            Outflows.markCallerReportedChargebacksDoubtful(payment);
         }
         // If a win or a loss has changed, ask the provider again, because the order of reports is uncertain: webhooks
         // and our calls are dated by different clocks, and a slow reply can be older than a webhook.
@@ -358,7 +358,7 @@ public final class Disputes {
         boolean changed = outflow.save();
 
         if (!was.isConfirmed() && outflow.outflow().isConfirmed()) {
-            Outflows.markCallerReportedLossesDoubtful(locked);
+            Outflows.markCallerReportedChargebacksDoubtful(locked);
         }
         return changed;
     }

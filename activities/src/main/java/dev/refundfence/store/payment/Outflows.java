@@ -188,9 +188,9 @@ public final class Outflows {
      * Marks as doubtful the lost disputes that only the caller has reported. For example, the caller reports a loss of 40.00, and then so
      * does the provider. That may be one dispute or two. The provider cannot tell us, so operators end up being asked.
      */
-    public static void markCallerReportedLossesDoubtful(LockedPayment payment) {
+    public static void markCallerReportedChargebacksDoubtful(LockedPayment payment) {
         for (Outflow loss : payment.books().outflows()) {
-            if (loss.isCallerReportedLoss() && loss.lowersBalance()) {
+            if (loss.isCallerReportedChargeback() && loss.lowersBalance()) {
                 LockedOutflow outflow = LockedOutflow.lock(payment.sql, loss.id());
                 outflow.setStatusAfterHint(
                         outflow.outflow().status().afterHint(ReportedRefund.Status.FAILED, false, true, outflow.now()));

@@ -102,7 +102,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
             saveOutflowInDecidedState(loss, Outflow.State.CONFIRMED);
         }
         Disputes.closeByOperatorDecision(payment, disputeId);
-        Outflows.markCallerReportedLossesDoubtful(payment);
+        Outflows.markCallerReportedChargebacksDoubtful(payment);
         Holds.setOrLift(payment);
     }
 
