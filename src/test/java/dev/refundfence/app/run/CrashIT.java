@@ -2,6 +2,7 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.io.CleanupMode;
 import dev.refundfence.app.run.Cell.Kind;
 import dev.refundfence.app.run.Cell.Place;
 import dev.refundfence.app.run.CrashRunner.Outcome;
@@ -39,7 +40,7 @@ class CrashIT {
     private static final double REQUESTS_PER_SECOND = 100;
     private static final Pattern ONLY = Pattern.compile(System.getProperty("crash.only", ""));
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
     private PausePointServer observer;

@@ -11,9 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -22,6 +20,7 @@ import java.util.stream.Stream;
 final class CrashRunner {
 
     private static final long REACH_TIMEOUT_SECONDS = 180;
+    private static final List<String> WITHOUT_WEBHOOK = List.of("webhook_never");
     private static final String PAYMENT = "cells";
     private static final String SETTLED = "cells-settled";
 
@@ -67,7 +66,7 @@ final class CrashRunner {
                 return "go";
             });
             // A webhook in between could cause another claim.
-            refundRequest(route, key, "webhook_never");
+            var unused = refundRequest(route, key, WITHOUT_WEBHOOK);
             probe.awaitRest(key);
             // The last pause point comes after the final write.
             logs.awaitEnd(key, route.steps().getLast(), 0);
@@ -78,11 +77,28 @@ final class CrashRunner {
 
     /** Runs the cell. The outcome prints as one line that ends with {@code ok} or {@code WRONG}. */
     Outcome run(Cell cell) {
+        return run(cell, List.of());
+    }
+
+    private Outcome run(Cell cell, List<String> extraFaults) {
         String key = nextKey();
         Trap trap = new Trap(cell.place(), arrival -> isOf(key, arrival));
         pausePoints.respondWith(trap);
-        refundRequest(cell.place().route(), key);
-        PausePointServer.Arrival caught = await(trap.caught());
+        CompletableFuture<Void> request = refundRequest(cell.place().route(), key, extraFaults);
+        PausePointServer.Arrival caught = trap.caught()
+                .copy()
+                .completeOnTimeout(null, REACH_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .join();
+        if (caught == null) {
+            String state = probe.status(key).map(RefundProbe.Status::state).orElse("not stored");
+            String story = "%s did not reach %s; it is %s, and its request is %s".formatted(key, cell, state, request);
+            // After a lost reply, the ledger's webhook can complete the refund before its look-up has begun.
+            if (cell.place().route() == Route.REPLY_LOST && state.equals("succeeded") && extraFaults.isEmpty()) {
+                System.out.println(story + "; repeating the cell without a webhook");
+                return run(cell, WITHOUT_WEBHOOK);
+            }
+            throw new IllegalStateException(story);
+        }
         long since = System.nanoTime();
         faults.inject(cell.kind(), victim(caught), new FaultInjector.Held(key, cell.place(), trap::release));
         probe.awaitRest(key);
@@ -142,14 +158,14 @@ final class CrashRunner {
         return arrival.refund().endsWith("/" + key);
     }
 
-    private void refundRequest(Route route, String key, String... extraFaults) {
+    private CompletableFuture<Void> refundRequest(Route route, String key, List<String> extraFaults) {
         shop.ledger()
                 .inject(
                         key,
-                        Stream.concat(route.faults(), Stream.of(extraFaults)).toArray(String[]::new));
+                        Stream.concat(route.faults(), extraFaults.stream()).toArray(String[]::new));
         NewRefund request = new NewRefund(key, route == Route.REFUSED ? SETTLED : PAYMENT, new Money(100, "TWD"));
         // The request may never return, because the accept step is among those that are crashed.
-        var unused = CompletableFuture.runAsync(() -> shop.refunds().request(request));
+        return CompletableFuture.runAsync(() -> shop.refunds().request(request));
     }
 
     private Instance victim(PausePointServer.Arrival caught) {
@@ -157,14 +173,6 @@ final class CrashRunner {
                 .filter(instance -> instance.process().map(ProcessHandle::pid).orElse(0L) == caught.pid())
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private static <T> T await(CompletableFuture<T> future) {
-        try {
-            return future.get(REACH_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException | ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("the refund never reached the place", e);
-        }
     }
 
     /** Holds the first matching thread that reaches a place until it is released. All others pass. */
