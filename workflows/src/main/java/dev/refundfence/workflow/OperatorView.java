@@ -75,7 +75,7 @@ final class OperatorView {
     String showOutcome(CallReport report) {
         lastOutcome = report.outcome();
         setCurrentDetails();
-        return "attempt " + current.attempt() + " heard " + lastOutcome;
+        return "outcome of attempt " + current.attempt() + ": " + lastOutcome;
     }
 
     void showDecision(WriteAnswer written) {
@@ -135,8 +135,8 @@ final class OperatorView {
 
     /** The run's memo. Continue-as-new must pass it on, because Temporal carries over only search attributes. */
     Map<String, Object> memo() {
-        String line = current.state() + ", attempt " + current.attempt() + "; asked: " + lastCall + "; heard: "
-                + lastOutcome + "; decided: " + lastDecision + "; next: " + nextStepText;
+        String line = current.state() + ", attempt " + current.attempt() + "; last call: " + lastCall + "; outcome: "
+                + lastOutcome + "; decision: " + lastDecision + "; next: " + nextStepText;
         return RefundStarts.memo(
                 title, workflowCancelRefused ? RefundStarts.CANCEL_REFUSED_MESSAGE + " Now " + line : line);
     }
@@ -157,10 +157,10 @@ final class OperatorView {
                 "**" + current.state() + "**, attempt " + current.attempt()
                         + (refund == null ? "" : ", " + refund.provider()),
                 "",
-                "- asked: " + lastCall,
-                "- heard: " + lastOutcome,
-                "- decided: " + lastDecision,
-                "- why: " + (current.reason() == null ? "-" : OperatorText.oneLine(current.reason())),
+                "- last call: " + lastCall,
+                "- outcome: " + lastOutcome,
+                "- decision: " + lastDecision,
+                "- reason: " + (current.reason() == null ? "-" : OperatorText.oneLine(current.reason())),
                 "- next: " + nextStepText));
     }
 

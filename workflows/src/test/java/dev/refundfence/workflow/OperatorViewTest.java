@@ -46,8 +46,8 @@ class OperatorViewTest {
 
         assertThat(fixture.memo("refund")).isEqualTo("REFUND 12.50 EUR of pay-1001");
         assertThat(fixture.memo("now"))
-                .isEqualTo("manual_review, attempt 1; asked: send attempt 1 to ledger, 12.50 EUR; "
-                        + "heard: unknown: the connection was cut; decided: as the script says; "
+                .isEqualTo("manual_review, attempt 1; last call: send attempt 1 to ledger, 12.50 EUR; "
+                        + "outcome: unknown: the connection was cut; decision: as the script says; "
                         + "next: a person's resolution, or new evidence");
     }
 

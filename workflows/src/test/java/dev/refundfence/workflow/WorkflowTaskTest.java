@@ -121,7 +121,7 @@ class WorkflowTaskTest {
                         "accept 12.50 EUR of pay-1001",
                         "claim",
                         "send attempt 1 to ledger, 12.50 EUR",
-                        "attempt 1 heard unknown: the connection was cut",
+                        "outcome of attempt 1: unknown: the connection was cut",
                         "read the refund again in a day");
     }
 }
