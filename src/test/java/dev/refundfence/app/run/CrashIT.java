@@ -2,7 +2,6 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.io.CleanupMode;
 import dev.refundfence.app.run.Cell.Kind;
 import dev.refundfence.app.run.Cell.Place;
 import dev.refundfence.app.run.CrashRunner.Outcome;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**

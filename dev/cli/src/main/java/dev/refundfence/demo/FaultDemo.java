@@ -207,7 +207,8 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
             printRow(
                     1,
                     "kill of the application",
-                    tables.countCallsWithoutResult() + " calls that it had begun have no stored reply, and were looked up");
+                    tables.countCallsWithoutResult()
+                            + " calls that it had begun have no stored reply, and were looked up");
         }
         Map<String, Long> calls = tables.countProviderCallsByKind();
         out.printf(
