@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class CrashRunner {
 
     private static final long REACH_TIMEOUT_SECONDS = 180;
-    private static final List<String> WITHOUT_WEBHOOK = List.of("webhook_never");
+    private static final int MAX_TRIES = 5;
     private static final String PAYMENT = "cells";
     private static final String SETTLED = "cells-settled";
 
@@ -66,7 +66,7 @@ final class CrashRunner {
                 return "go";
             });
             // A webhook in between could cause another claim.
-            var unused = refundRequest(route, key, WITHOUT_WEBHOOK);
+            var unused = refundRequest(route, key, "webhook_never");
             probe.awaitRest(key);
             // The last pause point comes after the final write.
             logs.awaitEnd(key, route.steps().getLast(), 0);
@@ -77,14 +77,14 @@ final class CrashRunner {
 
     /** Runs the cell. The outcome prints as one line that ends with {@code ok} or {@code WRONG}. */
     Outcome run(Cell cell) {
-        return run(cell, List.of());
+        return run(cell, MAX_TRIES);
     }
 
-    private Outcome run(Cell cell, List<String> extraFaults) {
+    private Outcome run(Cell cell, int triesLeft) {
         String key = nextKey();
         Trap trap = new Trap(cell.place(), arrival -> isOf(key, arrival));
         pausePoints.respondWith(trap);
-        CompletableFuture<Void> request = refundRequest(cell.place().route(), key, extraFaults);
+        CompletableFuture<Void> request = refundRequest(cell.place().route(), key);
         PausePointServer.Arrival caught = trap.caught()
                 .copy()
                 .completeOnTimeout(null, REACH_TIMEOUT_SECONDS, TimeUnit.SECONDS)
@@ -92,10 +92,10 @@ final class CrashRunner {
         if (caught == null) {
             String state = probe.status(key).map(RefundProbe.Status::state).orElse("not stored");
             String story = "%s did not reach %s; it is %s, and its request is %s".formatted(key, cell, state, request);
-            // After a lost reply, the ledger's webhook can complete the refund before its look-up has begun.
-            if (cell.place().route() == Route.REPLY_LOST && state.equals("succeeded") && extraFaults.isEmpty()) {
-                System.out.println(story + "; repeating the cell without a webhook");
-                return run(cell, WITHOUT_WEBHOOK);
+            // After a lost reply, the ledger's webhook can complete the refund, so that no look-up is made.
+            if (cell.place().route() == Route.REPLY_LOST && state.equals("succeeded") && triesLeft > 1) {
+                System.out.println(story + "; repeating the cell");
+                return run(cell, triesLeft - 1);
             }
             throw new IllegalStateException(story);
         }
@@ -158,9 +158,9 @@ final class CrashRunner {
         return arrival.refund().endsWith("/" + key);
     }
 
-    private CompletableFuture<Void> refundRequest(Route route, String key, List<String> extraFaults) {
+    private CompletableFuture<Void> refundRequest(Route route, String key, String... extraFaults) {
         shop.ledger()
-                .inject(key, Stream.concat(route.faults(), extraFaults.stream()).toArray(String[]::new));
+                .inject(key, Stream.concat(route.faults(), Stream.of(extraFaults)).toArray(String[]::new));
         NewRefund request = new NewRefund(key, route == Route.REFUSED ? SETTLED : PAYMENT, new Money(100, "TWD"));
         // The request may never return, because the accept step is among those that are crashed.
         return CompletableFuture.runAsync(() -> shop.refunds().request(request));
