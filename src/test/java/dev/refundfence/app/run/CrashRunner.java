@@ -160,7 +160,9 @@ final class CrashRunner {
 
     private CompletableFuture<Void> refundRequest(Route route, String key, String... extraFaults) {
         shop.ledger()
-                .inject(key, Stream.concat(route.faults(), Stream.of(extraFaults)).toArray(String[]::new));
+                .inject(
+                        key,
+                        Stream.concat(route.faults(), Stream.of(extraFaults)).toArray(String[]::new));
         NewRefund request = new NewRefund(key, route == Route.REFUSED ? SETTLED : PAYMENT, new Money(100, "TWD"));
         // The request may never return, because the accept step is among those that are crashed.
         return CompletableFuture.runAsync(() -> shop.refunds().request(request));
