@@ -102,7 +102,9 @@ class StoredRefundTest {
     @Test
     void a_waiting_client_starts_another_run_after_one_was_stopped() throws Exception {
         script.stored(inReview());
-        var caller = BackgroundCall.start(fixture::await).isIn("awaitEnd").isIn("longPollHistory");
+        var caller = BackgroundCall.start(fixture::await)
+                .isIn("startIfMissingAndAwaitEnd")
+                .isIn("longPollHistory");
         fixture.awaitIdle();
 
         script.stored(succeeded(1));
@@ -115,7 +117,9 @@ class StoredRefundTest {
     void a_run_of_a_conflicting_request_says_nothing_of_the_stored_refund() throws Exception {
         script.stored(due()).on("accept", conflict()).block("accept");
         WorkflowStub run = fixture.start(fixture.refundRequest(999));
-        var caller = BackgroundCall.start(fixture::await).isIn("awaitEnd").isIn("longPollHistory");
+        var caller = BackgroundCall.start(fixture::await)
+                .isIn("startIfMissingAndAwaitEnd")
+                .isIn("longPollHistory");
         script.release("accept");
 
         assertThat(run.getResult(RefundResult.class))
