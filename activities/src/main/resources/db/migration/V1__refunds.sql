@@ -1,5 +1,5 @@
 -- All tables of the refund processor, for MySQL 8.4 or newer and MariaDB 11.4 or newer. Start with refund_jobs.
--- Until the first release, a change of the tables is made in this file.
+-- This file was released with version 0.1.0 and never changes. Change a table in a new migration (CONTRIBUTING.md).
 --
 -- Text is compared byte for byte (utf8mb4_bin), so A and a are two keys.
 -- Times are UTC and come from the database's own clock. Amounts are integer minor units, such as cents.

@@ -1,4 +1,5 @@
--- All tables of the ledger. Until the first release, a change of the tables is made in this file.
+-- All tables of the ledger.
+-- This file was released with version 0.1.0 and never changes. Change a table in a new migration (CONTRIBUTING.md).
 -- Text is compared byte by byte (utf8mb4_bin), so keys are case-sensitive. All times are in UTC.
 -- jOOQ's code generator also reads this file, so it avoids what the generator cannot parse: inline keys, unsigned
 -- numbers and COMMENT clauses.

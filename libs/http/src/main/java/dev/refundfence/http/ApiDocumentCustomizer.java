@@ -84,7 +84,7 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
     @Override
     public void customise(OpenAPI document) {
         document.info(
-                new Info().title(title).version("0.1.0-SNAPSHOT").description("Amounts are integers of minor units."));
+                new Info().title(title).version("0.1.0").description("Amounts are integers of minor units."));
         recordTypesBySchemaName.forEach((name, type) -> {
             Schema<?> schema = document.getComponents().getSchemas().get(name);
             if (schema != null) {
