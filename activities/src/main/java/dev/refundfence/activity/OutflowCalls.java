@@ -150,8 +150,7 @@ public final class OutflowCalls {
             return Duration.ZERO;
         }
         // If the provider has locked our account out for calling too often, the loop that schedules look-ups (the
-        // dispatcher) already waits
-        // until that lock-out ends, so Retry-After is not applied here too.
+        // dispatcher) already waits until that lock-out ends, so Retry-After is not applied here too.
         boolean isLockedOut = notSent.reason() == StopReason.LOCKED_OUT || notSent.lockOut() != null;
         return isLockedOut ? PAUSE_AFTER_REFUSAL : Backoff.atLeastRetryAfter(PAUSE_AFTER_REFUSAL, notSent);
     }

@@ -134,8 +134,7 @@ public final class ProviderCall {
         ProviderGateway gateway = providers.get(send.provider());
         PausePoint.CALL_BEGUN.reach();
         // If this worker has stalled since it recorded the call, another may have taken the refund over, so do not
-        // call. A stall
-        // just after this check cannot be detected.
+        // call. A stall just after this check cannot be detected.
         if (nanoClock.getAsLong() - started > ProviderContract.MAX_START_DELAY.toNanos()) {
             return new ProviderResult(
                     new NotSent(StopReason.STALLED, "the worker stalled after begin-call", null), null);
@@ -170,10 +169,8 @@ public final class ProviderCall {
                         .map(judged -> new ProviderResult(judged.outcome(), judged.reply()))
                         .orElse(superseded);
             // The payment could not be fetched. Some causes of that put a refund into manual review when they stop a
-            // send; for a look-up
-            // they only make the outcome unknown. The result omits any lock-out of our account, because PaymentReader
-            // has already stored
-            // it.
+            // send; for a look-up they only make the outcome unknown. The result omits any lock-out of our account,
+            // because PaymentReader has already stored it.
             case PaymentRead.NoAnswer(NotSent notSent, var hint) ->
                 new ProviderResult(
                         SendRules.consequence(notSent.reason()).effect() == SendRules.Effect.REVIEW
@@ -189,8 +186,7 @@ public final class ProviderCall {
         var result = new CallResult(send.key(), fence, kind, received.outcome(), received.reply());
         String provider = send.provider();
         // First store any other refunds of the payment that the reply lists. Once the outcome "not found" is stored,
-        // our
-        // refund may be sent again, and that decision must know whether one of them has paid the customer.
+        // our refund may be sent again, and that decision must know whether one of them has paid the customer.
         inbox.storeListedRefunds(
                 provider,
                 providers.get(provider).account(),

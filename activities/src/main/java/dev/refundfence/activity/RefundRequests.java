@@ -50,8 +50,8 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
             return accepted;
         }
         // If the request exceeds what is refundable, the cause may be that more was captured after the payment was
-        // registered. A refusal
-        // would be final for this operation key, so first ask the provider for the captured amount.
+        // registered. A refusal would be final for this operation key, so first ask the provider for the captured
+        // amount.
         StoredPayment stored =
                 payments.find(request.key().caller(), request.paymentId()).orElse(null);
         if (stored != null

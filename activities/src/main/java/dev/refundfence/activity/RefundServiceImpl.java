@@ -80,10 +80,8 @@ public record RefundServiceImpl(
             @Override
             public void cancel(OperationContext context, OperationCancelDetails details) {
                 // Cancelling is ignored, and the workflow that awaits the refund ends by itself within a day. A
-                // cancellation has no
-                // signature, and Temporal's handler would cancel whichever workflow its token names: another caller's
-                // wait, or a refund's
-                // run.
+                // cancellation has no signature, and Temporal's handler would cancel whichever workflow its token
+                // names: another caller's wait, or a refund's run.
             }
         };
     }

@@ -93,8 +93,7 @@ public final class Registrations {
         StoredPayment stored =
                 findStored(payments, request, request.providerRef().providerPaymentId(), matchByProviderId);
         // Answer a repeated request from the database. The exception is the public register() without an amount, which
-        // asks the provider
-        // again, because more may have been captured by now.
+        // asks the provider again, because more may have been captured by now.
         if (stored != null
                 && (matchByProviderId || request.captured() != null)
                 && addsNothingToStored(request, stored.payment())) {
@@ -275,9 +274,8 @@ public final class Registrations {
         return RegisterAnswer.catchingRefusal(() -> {
             ValidPaymentRequest.ProviderRef ref = request.providerRef();
             // For a registered payment whose provider allows only one capture, keep the registered amount. A higher
-            // amount at the provider
-            // then means a wrong registration (such as dollars for cents), which must block refunds until the caller
-            // corrects it.
+            // amount at the provider then means a wrong registration (such as dollars for cents), which must block
+            // refunds until the caller corrects it.
             Payment shown = findPaymentVisibleToOperator(new Payment.ProviderRef(
                             ref.provider(), requireGateway(ref).account(), ref.providerPaymentId()))
                     .filter(registered -> !mayHaveFurtherCapture(registered))

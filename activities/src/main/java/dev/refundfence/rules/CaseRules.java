@@ -221,8 +221,7 @@ record CaseRules(PaymentBooks books) {
             return declaredPaidMinor;
         }
         // The outflow has also paid the refund that it belongs to ("own"), so add that amount, unless operators have
-        // said that "own" and
-        // the other refunds that they declared paid by this outflow ask for the same money.
+        // said that "own" and the other refunds that they declared paid by this outflow ask for the same money.
         boolean isOwedSeparately =
                 (outflow.kind() == Kind.REFUND && !own.matchesWhatWeSent(outflow, books.countedMinor(outflow)))
                         || books.sameDebtAnswers().stream()

@@ -48,8 +48,7 @@ public record OutflowStatus(
                 return this;
             }
             // A hint of a success does not replace the earlier hint's status, such as "pending". If it did, a delayed,
-            // older proof of
-            // success would close the merged hint, and no look-up would ever check the earlier one.
+            // older proof of success would close the merged hint, and no look-up would ever check the earlier one.
             if (newStatus == Status.SUCCEEDED) {
                 return new OpenHint(reportedStatus, newIsRefutable && refutable, since, 0, overdue);
             }
@@ -176,10 +175,8 @@ public record OutflowStatus(
             return afterUnansweredLookUp(contract, now);
         }
         // Example: the provider answers "failed", and a look-up then shows "succeeded". When the provider's visibility
-        // delay has passed, so
-        // that the look-up cannot be showing old data, we treat the money as paid, although the provider has promised
-        // that its failures are
-        // final.
+        // delay has passed, so that the look-up cannot be showing old data, we treat the money as paid, although the
+        // provider has promised that its failures are final.
         if (failureIsFinal && proven == Status.FAILED && shown != Status.FAILED) {
             boolean mayBeStale = openHint == null
                     || now.isBefore(openHint.since().plus(contract.lookup().visibilityDelay()));
@@ -245,9 +242,8 @@ public record OutflowStatus(
             return this;
         }
         // Drop two kinds of hint that are nearly always just outdated. The first contradicts a final failure, and is
-        // from a person or a
-        // file, or the provider has no look-up. The second says "pending" after a success, and the provider has no
-        // look-up.
+        // from a person or a file, or the provider has no look-up. The second says "pending" after a success, and the
+        // provider has no look-up.
         boolean canLookUp = !contract.lookup().ways().isEmpty();
         boolean hasFailedForGood = state == State.REVERSED && proven == Status.FAILED && contract.isFailureFinal();
         if ((hasFailedForGood && (openHint.refutable() || !canLookUp))

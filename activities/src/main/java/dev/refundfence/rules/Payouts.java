@@ -113,8 +113,8 @@ record Payouts(PaymentBooks books) {
         Instant firstAsked = books.firstRequestedAt(sent);
         Outflow outflow = payout.outflow();
         // If we heard of the payout only after the request, still assume that the requester knew of it if the provider
-        // dates it before the
-        // request. The exception is a payout that would have stopped our refund as a possible duplicate, had we known.
+        // dates it before the request. The exception is a payout that would have stopped our refund as a possible
+        // duplicate, had we known.
         boolean isKnown = outflow.learntAt().isBefore(firstAsked)
                 || (outflow.predates(firstAsked)
                         && !books.suspects(sent).outflowsBlockingSend().contains(outflow));

@@ -269,8 +269,7 @@ public final class RefundPolicy {
         Wait before = facts.currentWait();
         Wait wait = before == null ? new Wait(reason, now) : before.afterCall(reason, now);
         // A stop for another cause than the wait's extends the time limit. Example: a refund waits for a capture, and
-        // at
-        // the limit the provider is unreachable. The capture may have come meanwhile, so we keep retrying.
+        // at the limit the provider is unreachable. The capture may have come meanwhile, so we keep retrying.
         Duration grace =
                 reason == wait.cause() ? Duration.ZERO : contract.timeLimits().unknownFor();
         // A refund that waits because a database failover may have lost webhooks never goes to review: operators accept
@@ -377,8 +376,7 @@ public final class RefundPolicy {
                     : review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
         // If a look-up needs the provider's refund id, resend under the same key instead: that gets the provider's
-        // stored
-        // reply, or pays the refund if the earlier send never arrived.
+        // stored reply, or pays the refund if the earlier send never arrived.
         return !contract.lookup().findsWithoutId() && isResendAllowedNow()
                 ? resendOrReview(text)
                 : lookUpAfter(lookUpBackoff(), text);

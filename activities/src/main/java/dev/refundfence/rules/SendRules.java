@@ -319,9 +319,8 @@ public final class SendRules {
     }
 
     // The second condition: a failover that loses webhooks can also lose an operation key. For example, a caller tells
-    // us
-    // of a refund of 30.00 by its old system, and later adds that refund's key. If the key is lost, a request under it
-    // would pay again.
+    // us of a refund of 30.00 by its old system, and later adds that refund's key. If the key is lost, a request under
+    // it would pay again.
     private boolean isBlockedByWebhookGap() {
         return trust.isBlockedByWebhookGap(contract())
                 || (trust.hasWebhookGap() && books.suspects(refund).mayRepeatDeclaredRefund());

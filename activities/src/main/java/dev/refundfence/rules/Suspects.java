@@ -163,8 +163,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
                 || !books.unreversedOutflowsOf(other).isEmpty();
         if (!refund.byOperator()) {
             // The caller requested this refund. An operator's refund that may be paid stops it if that is newer, has
-            // the
-            // same amount, or had not succeeded when the caller asked, so that the caller cannot have known of it.
+            // the same amount, or had not succeeded when the caller asked, so that the caller cannot have known of it.
             return other.byOperator()
                     && mayBePaid
                     && (other.id() > refund.id()
@@ -182,9 +181,8 @@ public record Suspects(PaymentBooks books, Refund refund) {
         }
         // An operator requested this refund. If its approver was not shown the other refund, that stops this send even
         // while it is unsent, because both sends could begin at once. The exception is an unsent other refund that
-        // waits
-        // for this one, because it is an operator's too or this refund stops it. Otherwise each would wait for the
-        // other.
+        // waits for this one, because it is an operator's too or this refund stops it. Otherwise each would wait for
+        // the other.
         boolean otherGivesWay = other.byOperator() || books.mayReplaceUnpaidRequest(refund) || refund.sent();
         return newestIdShown != null && newestIdShown < other.id() && (mayBePaid || !otherGivesWay);
     }

@@ -21,8 +21,7 @@ public record TokenBucket(double perSecond, double permits) {
     // The debt is capped, which bounds the wait after operators have raised a very low limit or the clock was set back.
     private static final double DEBT_CAP_SECONDS = 10;
     // The cap on the debt is at least this many permits. At 0.2 requests a second, ten seconds are only two permits,
-    // and
-    // one refund can need more.
+    // and one refund can need more.
     private static final double MIN_DEBT_CAP_PERMITS = 5;
 
     private static final double MICROS_PER_SECOND = 1e6;

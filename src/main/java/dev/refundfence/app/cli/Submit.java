@@ -234,8 +234,8 @@ final class Submit implements Callable<Integer> {
     }
 
     // If lines look like repeats of other refunds (same payment and amount), --yes also needs --pay-repeats. Nobody
-    // reads the preview when
-    // a script runs, so refunds that were exported again under new idempotency keys would be paid twice.
+    // reads the preview when a script runs, so refunds that were exported again under new idempotency keys would be
+    // paid twice.
     private boolean confirmByOptionOrPrompt(JsonNode batch) throws IOException {
         if (yes || !Ansi.AUTO.enabled() || file.equals("-")) {
             return yes && (payLikelyDuplicates || !hasLikelyDuplicates(batch));

@@ -161,8 +161,7 @@ class ApprovalController {
     /** Null unless the refund is held for an approval. */
     private @Nullable HeldRefund findRefundAwaitingApproval(RefundKey key) {
         // Read the proposal before the details that the page shows. If the refund changes in between, the form carries
-        // the outdated effect
-        // and the approval is refused, so nobody approves facts that the page did not show.
+        // the outdated effect and the approval is refused, so nobody approves facts that the page did not show.
         ReviewState reviewState = resolutions.reviewState(new Subject.OfRefund(key));
         RefundDetails details = refunds.details(key);
         if (reviewState == null

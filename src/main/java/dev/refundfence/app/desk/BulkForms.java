@@ -201,8 +201,8 @@ final class BulkForms {
                 .forEach(item -> reviewStates.put(
                         item.subject(), views.reviewState(RefundViews.parseKey(item.caller(), Labels.itemName(item)))));
         // The inbox entries are read a second time, after the refunds' versions. If a refund changes in between, its
-        // row carries the older
-        // version and the decision is refused, so nobody decides on facts that the page did not show.
+        // row carries the older version and the decision is refused, so nobody decides on facts that the page did not
+        // show.
         List<OpenReview> items = inboxEntries(cause, batch).stream()
                 .filter(item -> reviewStates.containsKey(item.subject()))
                 .toList();

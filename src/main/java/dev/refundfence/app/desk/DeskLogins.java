@@ -104,8 +104,7 @@ final class DeskLogins {
                         .failureHandler(DeskLogins::redirectAfterRefusedPassword))
                 .logout(logout -> logout.logoutUrl("/desk/logout")
                         // A site on another port may have planted a second session cookie, so every session that a
-                        // cookie of the request
-                        // names is deleted.
+                        // cookie of the request names is deleted.
                         .addLogoutHandler((request, response, operator) ->
                                 sessions.resolveSessionIds(request).forEach(sessions::deleteById))
                         .logoutSuccessUrl(LOGIN_PAGE + "?why=out"));
@@ -139,8 +138,7 @@ final class DeskLogins {
     }
 
     // Limits how often one IP address may begin a single sign-on, because it needs no login, yet each attempt stores a
-    // session and can make
-    // us call the identity provider.
+    // session and can make us call the identity provider.
     private void guardSingleSignOn(ServletRequest received, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) received;

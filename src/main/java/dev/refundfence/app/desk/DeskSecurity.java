@@ -136,8 +136,7 @@ class DeskSecurity {
         logins.configure(http);
         return http.securityMatcher("/desk/**")
                 // Spring's session management and request cache are not needed: DeskLogins starts a new session at each
-                // login, and the
-                // login's URL carries the page to return to.
+                // login, and the login's URL carries the page to return to.
                 .sessionManagement(AbstractHttpConfigurer::disable)
                 .requestCache(AbstractHttpConfigurer::disable)
                 .headers(headers -> headers.contentSecurityPolicy(

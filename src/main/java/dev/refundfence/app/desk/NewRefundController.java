@@ -174,8 +174,7 @@ class NewRefundController {
                         || stored.payment().caller().value().equals(form.caller()))
                 .toList();
         // The typed id may be the caller's id of one payment and the provider's id of another. If the form names a
-        // caller, the match by the
-        // caller's id wins, because the preview's form submits that id.
+        // caller, the match by the caller's id wins, because the preview's form submits that id.
         List<StoredPayment> own = found.stream()
                 .filter(stored -> stored.payment().paymentId().equals(form.payment()))
                 .toList();

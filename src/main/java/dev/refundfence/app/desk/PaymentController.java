@@ -98,8 +98,7 @@ class PaymentController {
 
     private ModelAndView page(Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form) {
         // The version is read before the details. If the payment changes in between, the form carries the older version
-        // and is
-        // refused, so nobody decides on facts that the page did not show.
+        // and is refused, so nobody decides on facts that the page did not show.
         ReviewState reviewState = resolutions.reviewState(payment);
         if (reviewState == null) {
             throw notFound();

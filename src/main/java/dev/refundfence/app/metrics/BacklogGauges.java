@@ -113,8 +113,7 @@ class BacklogGauges {
     }
 
     // By provider and currency, the sum of the refunds that wait because our balance there is too low. In major units
-    // (15.00, not 1500),
-    // because alerts print the value as it is.
+    // (15.00, not 1500), because alerts print the value as it is.
     private static Map<Tags, BigDecimal> missingBalances(List<LowBalance> balances) {
         return balances.stream()
                 .collect(Collectors.toMap(

@@ -117,8 +117,7 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
         Bucket byName;
         synchronized (this) {
             // Count a failure before comparing with verifiedPasswordDigests, and undo it on success. Otherwise an
-            // attacker could test
-            // guesses against that cache without limit.
+            // attacker could test guesses against that cache without limit.
             consumeOrThrow(byAddress);
             if (given.equals(verifiedPasswordDigests.getIfPresent(login)) && operator != null) {
                 byAddress.addTokens(1);

@@ -96,8 +96,7 @@ public final class ProviderService {
 
     // Runs before a resume. As the body asks, accepts a database that may have lost commits, or confirms that it was
     // not restored. If the database awaits one of these decisions and the body has neither, refuses the resume, because
-    // no refund could
-    // be sent anyway.
+    // no refund could be sent anyway.
     private void applyOrRequireDataLossDecision(
             ProviderControl before, ControlsBody body, ProviderControl.AuditInfo by) {
         Instant notRestoredSince = body.parseNotRestoredSince();

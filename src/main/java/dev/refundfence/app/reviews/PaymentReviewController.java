@@ -92,8 +92,7 @@ class PaymentReviewController {
     @GetMapping
     PaymentResponse getPayment(@PathVariable String caller, @PathVariable String paymentId) {
         // A decision is refused unless it quotes the current version. So read the version first: one that is newer than
-        // the details
-        // would let an operator decide on a change that they have not seen.
+        // the details would let an operator decide on a change that they have not seen.
         ReviewStateResponse reviewState =
                 ReviewStateResponse.of(service.reviewStateOrThrow(parsePaymentKey(caller, paymentId)));
         PaymentQueries.Details details =

@@ -86,8 +86,8 @@ class ReviewController {
         int pageSize = OperatorPage.parseLimit(limit);
         PageCursor after = OperatorPage.parseCursor(cursor);
         // A decision is refused unless it quotes the item's current version. So read the versions first and the list
-        // again afterwards:
-        // a version newer than the listed facts would let an operator decide on a change that they have not seen.
+        // again afterwards: a version newer than the listed facts would let an operator decide on a change that they
+        // have not seen.
         Map<Subject, String> versions = new HashMap<>();
         workList.awaitingDecision(reason, provider, after, pageSize)
                 .forEach(review -> versions.computeIfAbsent(review.subject(), this::currentVersion));
@@ -111,8 +111,7 @@ class ReviewController {
     RefundResponse getRefund(@PathVariable String caller, @PathVariable String operationKey) {
         RefundKey key = parseRefundKey(caller, operationKey);
         // A decision is refused unless it quotes the current version. So read the version first: one that is newer than
-        // the details
-        // would let an operator decide on a change that they have not seen.
+        // the details would let an operator decide on a change that they have not seen.
         ReviewStateResponse reviewState = ReviewStateResponse.of(service.reviewStateOrThrow(new Subject.OfRefund(key)));
         RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
         return new RefundResponse(details, reviewState);

@@ -53,8 +53,7 @@ public final class Settlements {
     private static final Duration UPLOAD_WAIT = Duration.ofSeconds(3);
 
     // A file with at least this many lines, none of which matches our records, probably belongs to another merchant
-    // account. A shorter one
-    // may just hold the refunds of other systems that share our account.
+    // account. A shorter one may just hold the refunds of other systems that share our account.
     private static final int MIN_LINES_FOR_ACCOUNT_WARNING = 20;
 
     private static final long MAX_BYTES = 1L << 30;

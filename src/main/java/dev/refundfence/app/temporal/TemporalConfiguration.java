@@ -50,8 +50,7 @@ import org.springframework.core.NestedExceptionUtils;
 class TemporalConfiguration {
 
     // Few pollers suffice, because nearly all workflow steps are local activities, which are not polled for. The main
-    // regular activity is
-    // the step that claims a refund after a client has requested it by a workflow update.
+    // regular activity is the step that claims a refund after a client has requested it by a workflow update.
     private static final int ACTIVITY_POLLERS = 4;
 
     // With the SDK's default of 5 pollers, the slowest requests of 32 concurrent clients take seconds.

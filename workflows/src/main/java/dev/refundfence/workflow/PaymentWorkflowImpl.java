@@ -22,8 +22,7 @@ public final class PaymentWorkflowImpl implements PaymentWorkflow {
         ActivityOptions.Builder options = RefundSteps.nonLocalStepOptions("register " + request.paymentId());
         // If the request has no amount, or declares refunds that were already made, the activity asks the provider,
         // which may be slow. Other registrations keep the short time-out, because Temporal retries a dead worker's
-        // activity only when it
-        // has timed out.
+        // activity only when it has timed out.
         if (request.capturedMinor() == null
                 || (request.earlierRefunds() != null
                         && !request.earlierRefunds().isEmpty())) {

@@ -57,8 +57,7 @@ final class RunMessages {
         }
         inputAcceptance.complete(runAcceptActivity(input));
         // Storing a request under this key sets woken. So even if the run's own request was refused, the run goes on if
-        // an update or an
-        // HTTP request has stored another one meanwhile.
+        // an update or an HTTP request has stored another one meanwhile.
         return awaitHandlersAndCheckNotWoken() || RefundRequestValidator.keyIfKeyOnly(keyOnlyRequest()) == null
                 ? ClientResults.resultWithoutProcessing(inputAcceptance.get())
                 : null;

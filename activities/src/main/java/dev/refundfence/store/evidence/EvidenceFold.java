@@ -134,8 +134,7 @@ public final class EvidenceFold {
 
     private ProviderOutcome fallbackOutcome() {
         // A decline with a review reason is temporary, and an operator may have had the refund sent again. If that new
-        // send never reached
-        // the provider, ignore the old decline, so that the send is tried again.
+        // send never reached the provider, ignore the old decline, so that the send is tried again.
         ProviderOutcome outcome = findProof(Declined.class)
                 .filter(refusal ->
                         !(current instanceof ProviderOutcome.NotSent) || ((Declined) refusal).reviewReason() == null)

@@ -88,8 +88,7 @@ public final class DisputeInbox {
                     : DisputeReports.paymentIds(sql, provider, account, event.id());
             LockedPayment.lock(sql, provider, account, ids);
             // To prevent deadlocks, a transaction may wait only for its first row lock. Saving the report locks the
-            // report's row, so count
-            // that as the first lock even if no payment was locked above.
+            // report's row, so count that as the first lock even if no payment was locked above.
             LockedPayment.noteLockAndMayWait(sql);
             if (!namesPayment) {
                 ids = DisputeReports.saveWithoutPayment(sql, provider, account, event);

@@ -226,10 +226,8 @@ public final class EvidenceInbox {
             stored |= Outflows.applyPaymentHint(payment, origin, hint);
         }
         // The payment is not registered yet. Usually it is fetched from the provider before its first refund is sent,
-        // which shows the money
-        // reported here. But that fetch may be skipped for a provider whose webhooks are trusted, and a dispute must
-        // never be missed. So
-        // have the payment fetched once it is registered.
+        // which shows the money reported here. But that fetch may be skipped for a provider whose webhooks are trusted,
+        // and a dispute must never be missed. So have the payment fetched once it is registered.
         if (payments.isEmpty() && (origin.isProof() || hint.disputeId() != null)) {
             hint.providerPaymentIds()
                     .forEach(id -> PaymentReads.requestOnceRegistered(
@@ -377,8 +375,8 @@ public final class EvidenceInbox {
         OutflowsRecord outflow = Outflows.findRefund(sql, origin.provider(), origin.account(), providerRefundId);
         if (outflow != null) {
             // A refund at the provider may be recorded as paying our refund although we did not send it: for example,
-            // the caller's old
-            // system paid the same request. Its failure must not be taken for the failure of our own send.
+            // the caller's old system paid the same request. Its failure must not be taken for the failure of our own
+            // send.
             boolean wasSentByAnotherSystem = outflow.getAssigned() && outflow.getBookedAt() == null;
             return Outflows.isRefundLinkTrusted(outflow) && !wasSentByAnotherSystem ? outflow.getJobId() : null;
         }

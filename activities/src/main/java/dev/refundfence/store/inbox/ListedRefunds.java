@@ -44,17 +44,14 @@ final class ListedRefunds {
         Cases.startPollingOutflows(payment, it -> it.kind() == Outflow.Kind.REFUND && !ids.contains(it.reference()));
         if (total == null || payment.books().isUnexplainedAmountDecided(total.refunded())) {
             // Operators may already have confirmed or dismissed this total. Recording it again each time the payment is
-            // fetched would block
-            // the payment's unsent refunds for ever.
+            // fetched would block the payment's unsent refunds for ever.
             return;
         }
         Money refunded = total.refunded();
         if (refunded != null && payment.books().unexplainedMinor(refunded.minor()) == 0) {
             // Our records explain the total, so only fetch the payment again in the background. The incomplete list
-            // already blocks the
-            // payment's unsent refunds, in a way that operators can overrule. A requested read would block them again
-            // after each fetch,
-            // whatever operators decide.
+            // already blocks the payment's unsent refunds, in a way that operators can overrule. A requested read would
+            // block them again after each fetch, whatever operators decide.
             PaymentReads.scheduleInBackground(payment);
         } else {
             Outflows.applyPaymentHint(payment, origin, total);
@@ -87,8 +84,7 @@ final class ListedRefunds {
                 .filter(event -> {
                     ReportedRefund reported = event.refund();
                     // Some providers also list the requests that they refused. A failure under the key of a send that
-                    // may have arrived
-                    // is kept, because it may arrive before the send's reply.
+                    // may have arrived is kept, because it may arrive before the send's reply.
                     if (reported == null) {
                         return true;
                     }

@@ -224,8 +224,8 @@ public final class OutflowLookUps {
                 return statusFromTotal(locked, Objects.requireNonNull(shown.total()), payment.books(), contract);
             }
             // An unexplained outflow is an amount that the provider reported without a refund or dispute. Once the read
-            // lists that refund
-            // or dispute, which gets its own outflow, reverse the unexplained one, or the money would count twice.
+            // lists that refund or dispute, which gets its own outflow, reverse the unexplained one, or the money would
+            // count twice.
             Optional<Status> found = outflow.kind() == Outflow.Kind.UNEXPLAINED
                     ? Optional.of(Status.FAILED)
                             .filter(reversed -> shown.coverage() == PaymentRead.RefundCoverage.EXPLAINED

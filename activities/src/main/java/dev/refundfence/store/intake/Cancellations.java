@@ -36,10 +36,8 @@ public final class Cancellations {
             if (!CancelRule.canCancel(refund)) {
                 CancelAnswer answer = answerWhenNotCancellable(refund);
                 // A repeated cancel commits although it changes nothing. Each commit raises a counter, which we
-                // remember in order to notice
-                // when a failover loses the commit. If the first cancel's COMMIT went unanswered, its counter was not
-                // remembered, so the
-                // repeat's counter must protect the cancel.
+                // remember in order to notice when a failover loses the commit. If the first cancel's COMMIT went
+                // unanswered, its counter was not remembered, so the repeat's counter must protect the cancel.
                 return answer instanceof Cancelled || CancelRule.requestCancelIfSendMayBeLost(refund)
                         ? TransactionResult.commit(answer)
                         : TransactionResult.rollBack(answer);

@@ -133,9 +133,8 @@ public final class RefundIntake {
             LOG.warn("daily_limit_exceeded: refund {} of {} is refused", request.key(), request.amount());
         }
         // After a refusal, somebody may pay the customer another way while the caller asks again, so the payment
-        // records the refusal for
-        // the check against double payments. That includes a caller's repeat of an operator's unpaid request, which may
-        // yet be rejected.
+        // records the refusal for the check against double payments. That includes a caller's repeat of an operator's
+        // unpaid request, which may yet be rejected.
         if (operator == null
                 && (answer instanceof Conflict
                         || answer instanceof Refused

@@ -295,9 +295,8 @@ public final class Admissions {
                             && (heldPermits >= reserve * 3 / 4 || !shared.allowsAnotherCall())
                     : heldPermits == 0;
             // TokenBucket caps the wait for an overdrawn rate limit at about ten seconds. At that cap, run admit to
-            // store the capped value:
-            // a stored wait of an hour would otherwise be read as ten seconds again and again, and block the provider
-            // for the whole hour.
+            // store the capped value: a stored wait of an hour would otherwise be read as ten seconds again and again,
+            // and block the provider for the whole hour.
             if (!heldPermitsNeedNoChange || !selection.queuesWithRoom().isEmpty() || shared.isAtDebtCap()) {
                 selection = transactions.run(sql -> admit(sql, shared, heldPermits, reserve));
             }

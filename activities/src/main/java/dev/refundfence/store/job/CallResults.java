@@ -86,8 +86,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
             storeAndApplyReply(refund, result, result.reply(), late);
         }
         // This call has paid nothing, so if we have attributed one of the provider's refunds to it, that refund may be
-        // somebody else's.
-        // Recompute the payment's balance.
+        // somebody else's. Recompute the payment's balance.
         if ((notSent != null || outcome instanceof ProviderOutcome.Declined)
                 && (late || !refund.outflows().isEmpty())) {
             refund.payment.markForRecount();
@@ -196,16 +195,15 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         if (late) {
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateReply());
             // A late reply (its worker no longer holds the refund) is flagged for the next worker to evaluate.
-            // FencedWrites evaluates a
-            // timely one before its worker lets go of the refund, and so before any other send.
+            // FencedWrites evaluates a timely one before its worker lets go of the refund, and so before any other
+            // send.
             EvidenceApplier.onNewObservation(refund, refund.history().observation(id));
         }
         PaymentHint hint = reply.hint();
         boolean succeeded = result.outcome() instanceof ProviderOutcome.Succeeded;
         // If a success arrives during its claim, FencedWrites records the money later, and until then the amount stays
-        // reserved. But a
-        // reply with a PaymentHint can make us fetch the payment from the provider before that write, so its money is
-        // recorded now.
+        // reserved. But a reply with a PaymentHint can make us fetch the payment from the provider before that write,
+        // so its money is recorded now.
         if (late || !succeeded || hint != null) {
             EvidenceApplier.applyReport(refund, result.outcome(), reply, origin);
         }

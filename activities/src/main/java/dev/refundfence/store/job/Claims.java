@@ -151,8 +151,7 @@ public final class Claims {
     }
 
     // A refund that is not in the state READY may have been sent by a worker whose claim has expired, so first ask the
-    // provider what
-    // happened (RECONCILE).
+    // provider what happened (RECONCILE).
     private static NextAction nextAction(LockedRefund refund) {
         return refund.state() == RefundState.READY ? NextAction.of(refund.row.getNextAction()) : NextAction.RECONCILE;
     }

@@ -156,10 +156,9 @@ public final class FencedWrites {
         }
         ProviderOutcome current = history.outcomeOfNewestClaim();
         // No send of this refund ever began, for example because a worker stalled, and the fence keeps that worker from
-        // sending later. So
-        // an unclear look-up counts as "not found", unless a report names a refund under our idempotency key. If the
-        // look-up saw a refund
-        // of the same amount from the provider's dashboard, the checks before the next send deal with it.
+        // sending later. So an unclear look-up counts as "not found", unless a report names a refund under our
+        // idempotency key. If the look-up saw a refund of the same amount from the provider's dashboard, the checks
+        // before the next send deal with it.
         if ((current instanceof Unknown || current instanceof Ambiguous)
                 && history.facts().isLookUpOfUnsentRefund()
                 && observations.stream()
@@ -296,8 +295,8 @@ public final class FencedWrites {
                     && reply.outcome() instanceof ProviderOutcome.Succeeded(String id)
                     && !decision.equals(new Decision.Complete(id))) {
                 // A success from an earlier claim was applied before, and the provider may since have proven that this
-                // refund failed. Treat
-                // failures as final then, so that applying the old success again does not overturn that failure.
+                // refund failed. Treat failures as final then, so that applying the old success again does not overturn
+                // that failure.
                 boolean earlier = reply.attempt() < refund.row.getAttempt();
                 applyToOutflow(
                         refund,

@@ -201,8 +201,7 @@ public final class LockedRefund {
         isLockedByItsWorkflow = true;
         row.setPermits(isAdmitted() ? row.getPermits() : 0);
         // If the refund is claimed, the claim may belong to an older workflow run that the reading run has replaced.
-        // Nothing tells the
-        // reading run if the older one closes the refund, so wake it when the claim's lease ends.
+        // Nothing tells the reading run if the older one closes the refund, so wake it when the claim's lease ends.
         row.setWakeAt(row.getLeaseUntil());
         row.setLane(Lane.forNextStep(this).word());
     }
@@ -222,9 +221,8 @@ public final class LockedRefund {
     }
 
     // Sets the lane (the dispatcher's queue) for the refund's next step, and wake_at if the workflow must learn of a
-    // change although no
-    // provider call is due. For example, after a cancel over HTTP the waiting workflow is woken, reads the row and
-    // ends.
+    // change although no provider call is due. For example, after a cancel over HTTP the waiting workflow is woken,
+    // reads the row and ends.
     private void requeue() {
         if (isAdmitted()) {
             return;

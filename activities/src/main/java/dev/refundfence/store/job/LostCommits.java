@@ -92,9 +92,8 @@ public record LostCommits(
     }
 
     // This instance may send only during a short lease that starts with each check of the database for lost commits.
-    // The lease is tested
-    // after the query has read the database's time, so if the test passes, the time that is recorded for the send lies
-    // within the lease.
+    // The lease is tested after the query has read the database's time, so if the test passes, the time that is
+    // recorded for the send lies within the lease.
     private static LossCheck readLossCheck(ResultSet row, Witnesses witnesses) throws SQLException {
         if (row.getBoolean("database_changed")) {
             return LossCheck.FAILED;
@@ -111,8 +110,7 @@ public record LostCommits(
      */
     DatabaseTrust trust(RefundJobsRecord job, Supplier<@Nullable Instant> keySentAt, Instant now) {
         // Until an operator adopts this database, instances that still use the old database server may be sending, so
-        // the doubt lasts to
-        // now.
+        // the doubt lasts to now.
         FailoverDoubt doubt = awaitsAdoption ? new FailoverDoubt(lostFrom, now, true) : findDoubt(job);
         if (lostUntil == null) {
             return new DatabaseTrust(check, false, doubt, null, null);
@@ -136,8 +134,8 @@ public record LostCommits(
     }
 
     // Null unless a send of the refund may be lost. That includes a refund that was accepted after the loss, because it
-    // may repeat a
-    // request that was lost together with its send, and every line of a batch that was uploaded before the loss.
+    // may repeat a request that was lost together with its send, and every line of a batch that was uploaded before the
+    // loss.
     private @Nullable FailoverDoubt findDoubt(RefundJobsRecord job) {
         if (lostUntil == null || epoch <= job.getDoubtClearedEpoch()) {
             return null;

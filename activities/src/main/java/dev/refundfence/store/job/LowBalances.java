@@ -37,8 +37,7 @@ public final class LowBalances {
             List.of(WaitingRefunds.TOP_UP, Waits.waitsForValue(ReviewReason.INSUFFICIENT_BALANCE));
 
     // A refund stays in review while an operator's decision on it awaits approval, because the decision may close the
-    // refund or record that
-    // it was paid in another way.
+    // refund or record that it was paid in another way.
     private static final Condition IS_REFUSED_AND_UNDECIDED = REFUND_JOBS
             .STATE
             .eq(RefundState.MANUAL_REVIEW.word())
@@ -49,8 +48,7 @@ public final class LowBalances {
                     .and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING)));
 
     // A refund that the provider has queued is polled right after a top-up. Otherwise operators would see it as waiting
-    // until its next
-    // regular poll, which may be hours away.
+    // until its next regular poll, which may be hours away.
     private static final Condition IS_QUEUED_AND_UNPOLLED_SINCE_TOP_UP = REFUND_JOBS
             .STATE
             .eq(RefundState.READY.word())

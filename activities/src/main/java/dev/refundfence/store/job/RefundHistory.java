@@ -398,8 +398,7 @@ public record RefundHistory(
         if (call.isUnsent()) {
             StopReason reason = Objects.requireNonNullElse(call.stopReason(), StopReason.STALLED);
             // Some reasons for not making the call require a query to the provider next. Unknown causes that query, as
-            // it does for a call
-            // that got no answer.
+            // it does for a call that got no answer.
             return SendRules.consequence(reason).effect() == SendRules.Effect.LOOK_UP
                     ? new ProviderOutcome.Unknown(why)
                     : new ProviderOutcome.NotSent(reason, why, claim.retryAfter());

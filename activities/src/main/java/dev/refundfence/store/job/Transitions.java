@@ -37,10 +37,8 @@ public final class Transitions {
     private static final int MAX_ACTOR_LENGTH = 128;
 
     // The class Witnesses detects commits that a database failover has lost. For these frequent causes it later looks
-    // for the row in
-    // refund_transitions, which costs no extra write. Any other transition, such as a cancel, may forbid a send, so its
-    // commit raises a
-    // counter that is checked before every send.
+    // for the row in refund_transitions, which costs no extra write. Any other transition, such as a cancel, may forbid
+    // a send, so its commit raises a counter that is checked before every send.
     private static final Set<TransitionCause> CAUSES_CHECKED_BY_HISTORY_ROW = Set.of(
             TransitionCause.ACCEPTED, TransitionCause.CLAIMED, TransitionCause.RESCHEDULED, TransitionCause.COMPLETED);
 
@@ -86,8 +84,7 @@ public final class Transitions {
             refund.row.setRefused(false);
         }
         // The provider's replies and webhooks count as evaluated once the refund leaves RUNNING or closes. If one still
-        // needs the
-        // provider's confirmation, the query for that stays scheduled in the table outflows.
+        // needs the provider's confirmation, the query for that stays scheduled in the table outflows.
         if (to.isClosed() || (transition.from() == RefundState.RUNNING && to != RefundState.RUNNING)) {
             EvidenceApplier.clearUnreadEvidence(refund);
         }

@@ -108,10 +108,8 @@ public record ConsistencyCheck(Transactions transactions) {
             }
         }
         // The flag "plain" says that only the caller's own, trouble-free refunds took money, so that most of the
-        // payment's refunds need not
-        // be loaded before a send. Wrongly set, it hides refunds from the checks for double payments. Wrongly unset, it
-        // only slows a send,
-        // and is not reported.
+        // payment's refunds need not be loaded before a send. Wrongly set, it hides refunds from the checks for double
+        // payments. Wrongly unset, it only slows a send, and is not reported.
         if (stored.getPlain() && !recomputed.getPlain()) {
             found.add(new Inconsistency("plain", where, 0, 1));
         }

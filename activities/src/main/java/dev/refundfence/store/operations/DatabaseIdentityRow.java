@@ -166,8 +166,7 @@ final class DatabaseIdentityRow {
     /** Stops all sends until an operator accepts the loss of commits. This replaces an open question about a heartbeat gap. */
     void recordLossAndStopSends(PossibleLoss loss, Duration lease) {
         // The lost period starts at the last surviving heartbeat of the instances whose commits are lost. Other
-        // instances' heartbeats are
-        // only a fallback, because they may have been written after the loss.
+        // instances' heartbeats are only a fallback, because they may have been written after the loss.
         Instant from = sql.fetchValue(DSL.select(DSL.coalesce(
                         DSL.min(DSL.when(HEARTBEATS.INSTANCE.in(loss.instances()), HEARTBEATS.CHECKED_AT)),
                         DSL.max(HEARTBEATS.CHECKED_AT)))

@@ -158,8 +158,7 @@ public final class FailoverMonitor {
             witnesses.renewLease(started, settings.lease());
         } else if (owner == null || owner.challenged() || owner.epoch() != ours.epoch()) {
             // If Temporal has lost its record of the database, we may be connected to an old primary. So sends wait for
-            // the next check,
-            // which gives the instances on the new primary time to write that record again.
+            // the next check, which gives the instances on the new primary time to write that record again.
             if (replaceBinding(entry, ours) && !temporalLostBinding) {
                 witnesses.renewLease(started, settings.lease());
             }

@@ -239,8 +239,8 @@ public record Standstills(
     }
 
     // Whether the provider has answered a call of this kind for the account since the given time; an answered send
-    // counts for look-ups too.
-    // Reads the observations from the newest, and stops at the first that is an answer or is too old.
+    // counts for look-ups too. Reads the observations from the newest, and stops at the first that is an answer or is
+    // too old.
     private static boolean hasProviderAnswered(DSLContext sql, Account account, NextAction kind, Instant since) {
         // Look-ups go on while sends are paused, so an answered look-up does not show that sends are working.
         List<String> kinds = kind == NextAction.SEND ? List.of("send") : List.of("send", "lookup");

@@ -343,8 +343,7 @@ public final class LockedOutflow {
         linkToRefund(job);
         row.setAssigned(true);
         // Operators may have decided (both_owed) that the customer is owed this outflow and the refund separately. Such
-        // a
-        // decision applies only to money that was counted before it, so a new counted_at cancels it.
+        // a decision applies only to money that was counted before it, so a new counted_at cancels it.
         row.setCountedAt(now);
     }
 

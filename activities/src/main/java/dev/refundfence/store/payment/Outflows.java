@@ -318,8 +318,7 @@ public final class Outflows {
             outflow.setAmount(unexplained);
         }
         // All reports with this reference share one row. Start from a fresh status if that row is reversed, so that
-        // this report
-        // lowers the balance even if operators dismissed an earlier one.
+        // this report lowers the balance even if operators dismissed an earlier one.
         OutflowStatus status = was.lowersBalance() ? was.status() : OutflowStatus.NONE;
         outflow.setStatusAfterHint(status.afterHint(Status.UNKNOWN, false, true, outflow.now()));
         outflow.save();

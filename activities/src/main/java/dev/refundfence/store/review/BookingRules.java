@@ -36,8 +36,7 @@ record BookingRules(DecisionFacts facts) {
                 // The provider has not confirmed the outflow, and only a settlement file or an operator reported it.
                 || (row.getProven() == null && Outflows.toOutflow(row).source().isSettlementFileOrOperator())
                 // We still poll the provider about this outflow (watched), for example because its success was only
-                // inferred
-                // from a refunded total, and operators have not set its state (overruled).
+                // inferred from a refunded total, and operators have not set its state (overruled).
                 || (row.getWatched() && !row.getOverruled())
                 || !moved.equals(Outflows.toOutflow(row).amount())
                 || facts.books().unreversedOutflowsOf(facts.refund()).stream()

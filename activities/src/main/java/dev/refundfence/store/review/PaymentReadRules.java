@@ -131,8 +131,7 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
             return WRONG_PAYMENT_ID;
         }
         // Refusing the approval is safe, because the transfer has lowered the balance since it was proposed. It stays
-        // on the
-        // operators' list until the payment's id is verified.
+        // on the operators' list until the payment's id is verified.
         if (resolution == Resolution.RECORD_TRANSFER) {
             return read instanceof PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent, var hint)
                     ? new Refused(

@@ -76,8 +76,7 @@ record ComparedRefund(
             boolean isUnproven =
                     unreversedOutflow != null && unreversedOutflow.status().proven() == null;
             // Also store a paid line if only our records show that the money came back: the file may predate the
-            // return,
-            // or the provider paid anyway.
+            // return, or the provider paid anyway.
             boolean lacksReturn = recorded != null
                     && recorded.inBooks().state().equals("returned")
                     && !showsFailureOrReturn(linesInAllFiles);

@@ -128,8 +128,8 @@ final class Delivery {
     }
 
     // The listeners get only what client.status() returns, never the result of client.request(). If the client uses
-    // Temporal, only status
-    // replies are signed, and a forged refusal of the request could make the application pay the customer again.
+    // Temporal, only status replies are signed, and a forged refusal of the request could make the application pay the
+    // customer again.
     private void sendRefundRequest(Claim claim, NewRefund request) {
         Acceptance answer = client.request(request);
         Optional<Refund> stored = readStatus(request.key());

@@ -3,16 +3,14 @@ package dev.refundfence.spring;
 /** The SQL that differs between the databases that can hold the outbox. */
 enum Dialect {
     // The location query must tell database servers apart, and a host name can repeat, such as mysql-0 in two
-    // Kubernetes
-    // namespaces. So it also selects the server's hardware address (the last 12 digits of UUID()) and server_uuid.
-    // MariaDB has no server_uuid, and skips the versioned comment around it.
+    // Kubernetes namespaces. So it also selects the server's hardware address (the last 12 digits of UUID()) and
+    // server_uuid. MariaDB has no server_uuid, and skips the versioned comment around it.
     MYSQL(
             "outbox-mysql.sql",
             "ON DUPLICATE KEY UPDATE name = name",
             "SELECT CONCAT_WS('', DATABASE()), CONCAT_WS(' ', @@hostname, @@port, RIGHT(UUID(), 12) /*!80000 , @@server_uuid */)"),
     // The location query selects the schema that holds refund_outbox, not the connection's current schema, so that
-    // tenants with
-    // schemas of their own can share one table in "public".
+    // tenants with schemas of their own can share one table in "public".
     POSTGRESQL("outbox-postgresql.sql", "ON CONFLICT DO NOTHING", """
             SELECT concat(current_database(), '.',
                     (SELECT relnamespace::regnamespace FROM pg_class WHERE oid = to_regclass('refund_outbox'))),

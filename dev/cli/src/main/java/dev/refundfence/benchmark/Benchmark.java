@@ -55,8 +55,7 @@ final class Benchmark {
             servers.progress.say("round " + (round + 1) + " of " + options.rounds);
             for (int turn = 0; turn < generators.size(); turn++) {
                 // A round runs the contenders in reverse order, so that the main baseline, the naive workflow, does not
-                // run straight after
-                // Refund Fence, whose leftover background work would slow it.
+                // run straight after Refund Fence, whose leftover background work would slow it.
                 measureRound(generators.get(Math.floorMod(round - turn, generators.size())), report);
             }
         }
@@ -106,8 +105,7 @@ final class Benchmark {
         long began = System.nanoTime();
         int batch = 2 * CLIENTS;
         // A single refund goes first, so that the contender's JVM loads its classes. A burst would hold every database
-        // connection during
-        // that loading, and requests would be rejected.
+        // connection during that loading, and requests would be rejected.
         for (LoadGenerator load : generators) {
             load.runClients(load.preparePayments(1), 1, Long.MAX_VALUE);
             load.awaitFinished();

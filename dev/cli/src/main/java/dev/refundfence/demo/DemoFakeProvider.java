@@ -79,8 +79,8 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
                 .with(contract + "NOT_FOUND_TIMES", "2")
                 .with(contract + "POLLING", "2s")
                 // How long the provider may still execute a request; a resend waits that long. With the default of one
-                // hour, Mollie
-                // would have forgotten the idempotency key by then, and interrupted refunds would need a manual review.
+                // hour, Mollie would have forgotten the idempotency key by then, and interrupted refunds would need a
+                // manual review.
                 .with(contract + "MAX_IN_FLIGHT", "10s");
     }
 
@@ -183,8 +183,7 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
 
     private synchronized void injectDueFaults(String payment) {
         // Faults that hit every n-th request skip a payment that has faults of its own, because losing the reply could
-        // hide
-        // what its own faults are meant to show, such as a wrong amount.
+        // hide what its own faults are meant to show, such as a wrong amount.
         List<Fault> own = faults.stream().filter(fault -> fault.isFor(payment)).toList();
         if (own.isEmpty()) {
             requestCount++;

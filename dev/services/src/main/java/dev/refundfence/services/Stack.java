@@ -102,8 +102,7 @@ public final class Stack implements AutoCloseable {
                 plan.port(StackPort.TEMPORAL_UI),
                 plan.temporalStorage());
         // Temporal and the database start in parallel. Closing the executor waits for Temporal's start, so that
-        // Temporal is in stopActions
-        // even if the database fails to start.
+        // Temporal is in stopActions even if the database fails to start.
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             var temporal = CompletableFuture.supplyAsync(
                     () -> {

@@ -59,8 +59,7 @@ public final class Bookkeeper {
                     return repeatResult.get();
                 }
                 // The duplicate key was the debit's: this refund found no debit and tried to store it as cancelled, but
-                // the debit arrived
-                // first. Try the refund again.
+                // the debit arrived first. Try the refund again.
                 if (tries == MAX_BOOKING_TRIES) {
                     throw duplicate;
                 }

@@ -24,8 +24,7 @@ public record Money(long minor, String currency) {
             .collect(Collectors.toUnmodifiableSet());
 
     // Each country's current currency. The JDK's full list would include withdrawn currencies, metals, funds and test
-    // codes.
-    // VES is added by hand, because Venezuela has two valid codes and the JDK names only one.
+    // codes. VES is added by hand, because Venezuela has two valid codes and the JDK names only one.
     private static final Set<String> CURRENCIES_IN_USE = Stream.concat(
                     Stream.of("VES"),
                     Stream.of(Locale.getISOCountries())

@@ -77,8 +77,7 @@ public final class HeaderLimitFilter implements Filter {
     }
 
     // Cookie and Referer are exempt from the header length limit, because a browser's user cannot shorten them. Tomcat
-    // still limits all
-    // headers together to 8 KiB.
+    // still limits all headers together to 8 KiB.
     private static boolean isCookieOrReferer(String name) {
         return name.equalsIgnoreCase(HttpHeaders.COOKIE) || name.equalsIgnoreCase(HttpHeaders.REFERER);
     }

@@ -36,8 +36,7 @@ public abstract class TransactionRunner {
     private static final Set<String> PERMANENT_SQLSTATE_CLASSES = Set.of("0A", "21", "22", "23", "42");
 
     // Errors that a retry cannot fix, although their SQLSTATE is the generic HY000: mixed collations, a column without
-    // a value, a wrong
-    // value, a violated CHECK.
+    // a value, a wrong value, a violated CHECK.
     private static final Set<Integer> PERMANENT_ERRORS = Set.of(1267, 1364, 1366, 3819);
 
     // Temporary, although in SQLSTATE class 42: too many connections, queries per hour or prepared statements.
@@ -46,8 +45,7 @@ public abstract class TransactionRunner {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionRunner.class);
 
     // SQL warnings are not fetched, because after a failure the pool may have closed the connection. The driver would
-    // then throw a
-    // NullPointerException, which would hide the real error.
+    // then throw a NullPointerException, which would hide the real error.
     private static final Settings JOOQ_SETTINGS = new Settings()
             .withFetchWarnings(false)
             .withExecuteLogging(false)

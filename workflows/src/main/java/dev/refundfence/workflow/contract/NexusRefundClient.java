@@ -67,8 +67,7 @@ public final class NexusRefundClient implements RefundClient {
     }
 
     // The service reports an unavailable provider as a normal result, and this loop retries. If the service threw
-    // instead, Nexus would
-    // retry for us, but would also open its circuit breaker for all other calls.
+    // instead, Nexus would retry for us, but would also open its circuit breaker for all other calls.
     private RegisterResult registerUntilAnswered(PaymentRequest request) {
         for (long seconds = 1; ; seconds = Math.min(2 * seconds, MAX_RETRY_PAUSE_SECONDS)) {
             RegisterResult result = callService(() -> service.register(request));

@@ -182,9 +182,8 @@ record AdyenEvent(Json item) {
                 item.string("pspReference") + (isPaidAfterFailure() ? PAID_AFTER_FAILURE_SUFFIX : ""), status);
         if (refund != null) {
             // If our refund is refused as already refunded, disputed or too large, money may have left the payment
-            // unknown to us, so attach
-            // a hint. A refusal of somebody else's refund gets none, because our own earlier refund is its likely
-            // cause.
+            // unknown to us, so attach a hint. A refusal of somebody else's refund gets none, because our own earlier
+            // refund is its likely cause.
             PaymentHint earlierRefundHint = status == Status.FAILED
                             && providerKey() != null
                             && refusal().suggestsEarlierRefundOrDispute()

@@ -175,8 +175,8 @@ final class MollieGateway extends HttpGateway {
             }
             RefundCoverage listCoverage = RefundCoverage.assess(query, refunds, refunded.minor());
             // Without an idempotency key, the caller may be about to pay the customer by manual bank transfer. Mollie
-            // refuses a refund
-            // above the payment's amountRemaining, but cannot refuse a transfer, so we check that limit here.
+            // refuses a refund above the payment's amountRemaining, but cannot refuse a transfer, so we check that
+            // limit here.
             boolean stopsTransfer = query.key() == null
                     && isRemainingUnexpectedlyLow(
                             payment, query.amount(), captured.minor() - refunded.minor() - chargedBack);

@@ -25,8 +25,7 @@ import java.util.regex.Pattern;
 public final class MollieProvider extends BuiltInProvider {
 
     // Mollie keeps an idempotency key for an hour, and a request may be in flight that long. So a resend could arrive
-    // after its key has
-    // expired and refund twice: none is safe.
+    // after its key has expired and refund twice: none is safe.
     private static final ProviderContract CONTRACT = ProviderContract.NO_GUARANTEES
             .with(new KeyPromise(Alphabet.UUID, ProviderKey.UUID_LENGTH, Duration.ofHours(1), Resend.REPLAYS_ACCEPTED))
             .with(new LookupPromise(

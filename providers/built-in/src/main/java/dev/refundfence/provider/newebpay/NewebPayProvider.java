@@ -27,8 +27,7 @@ public final class NewebPayProvider extends BuiltInProvider {
     private static final String STAGING_HOST = "ccore.newebpay.com";
 
     // Keep Capabilities before LookupPromise in this chain: the contract rejects LookupWay.DIFFERENCE (finding a refund
-    // by the rise of the
-    // payment's refunded amount) unless the capabilities already say that payments are queried.
+    // by the rise of the payment's refunded amount) unless the capabilities already say that payments are queried.
     private static final ProviderContract CONTRACT = ProviderContract.NO_GUARANTEES
             // No partial refunds: NewebPay has one status field (BackStatus) for all refunds of a payment, and we do
             // not know what it shows during a second refund.

@@ -45,8 +45,7 @@ final class PayPalGateway extends HttpGateway {
     }
 
     // Only capital letters are accepted. Otherwise one capture could be registered in upper and in lower case, as two
-    // payments, each of
-    // which could be refunded in full.
+    // payments, each of which could be refunded in full.
     @Override
     public void requirePaymentId(String providerPaymentId) {
         if (!providerPaymentId.matches("[A-Z0-9]{10,36}")) {

@@ -141,8 +141,7 @@ final class PayPalPayment {
         all.forEach(refund -> refunds.add(refund.toListEvent()));
         boolean foundAllKnown = fetchUnlistedRefundsInto(all);
         // Add the refunds that were fetched by id only if there is no order list, because that list alone must add up
-        // to the refunded
-        // total. A failed refund is always added, so that our records learn of the failure.
+        // to the refunded total. A failed refund is always added, so that our records learn of the failure.
         all.stream()
                 .skip(listed == null ? 0 : listed.size())
                 .filter(refund -> listed == null || refund.parsed().status() == Status.FAILED)

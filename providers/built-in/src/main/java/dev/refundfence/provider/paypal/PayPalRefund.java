@@ -54,8 +54,7 @@ record PayPalRefund(
             return null;
         }
         // Our refunds carry our idempotency key in these fields. A refund made without them shows the payment's values
-        // there, so only a
-        // version 8 UUID, the form of our keys, is accepted.
+        // there, so only a version 8 UUID, the form of our keys, is accepted.
         String key = Stream.of("custom_id", "invoice_id", "custom", "invoice_number")
                 .map(json::string)
                 .filter(ProviderKey::isVersion8Uuid)

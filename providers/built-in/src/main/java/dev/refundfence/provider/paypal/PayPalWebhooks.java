@@ -130,8 +130,7 @@ final class PayPalWebhooks implements WebhookReader {
         // payments.
         if (type.matches("PAYMENT\\.((CAPTURE|SALE)\\.REFUNDED|REFUND\\..+)")) {
             // If the refund names no capture, parse returns null and the event is stored as unreadable. Passed on as a
-            // refund of an unknown
-            // payment, it would hold up the refunds of every payment.
+            // refund of an unknown payment, it would hold up the refunds of every payment.
             PayPalRefund refund = PayPalRefund.parse(resource, "");
             if (refund != null) {
                 return new Authentic(refund.toWebhookEvent(id));

@@ -240,10 +240,8 @@ record StripeBody(Json json, String text) {
         BigDecimal taken = BigDecimal.ZERO;
         BigDecimal netTaken = BigDecimal.ZERO;
         // How often Stripe took money from the merchant, minus how often it gave money back; above zero, the whole
-        // amount is lost.
-        // Comparing the sums instead would mislead, because a second chargeback of the whole amount may have another
-        // exchange rate than the
-        // first.
+        // amount is lost. Comparing the sums instead would mislead, because a second chargeback of the whole amount may
+        // have another exchange rate than the first.
         int unreversedWithdrawals = 0;
         for (StripeBody move : elements("balance_transactions")) {
             Long minor = move.json.number("amount");
@@ -272,10 +270,8 @@ record StripeBody(Json json, String text) {
     }
 
     // Stripe's status "prevented" means that the dispute was blocked (WON), or was settled by paying the cardholder
-    // (LOST). Old API
-    // versions say charge_refunded when a refund has ended an inquiry. An unknown status is taken as open, which stops
-    // the payment's
-    // refunds.
+    // (LOST). Old API versions say charge_refunded when a refund has ended an inquiry. An unknown status is taken as
+    // open, which stops the payment's refunds.
     private Dispute.Status disputeStatus() {
         return switch (string("status")) {
             case "won", "charge_refunded" -> Dispute.Status.WON;

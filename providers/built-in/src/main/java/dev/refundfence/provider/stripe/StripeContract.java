@@ -49,8 +49,8 @@ public final class StripeContract {
     private static final HttpLimits HTTP_LIMITS = new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(8), 12);
 
     // The three booleans, in order: a webhook is no proof, because they arrive late, twice and in any order. Partial
-    // refunds are possible.
-    // The payment is read before each send, to check its currency, which a refund request does not state.
+    // refunds are possible. The payment is read before each send, to check its currency, which a refund request does
+    // not state.
     private static final Capabilities CAPABILITIES =
             new Capabilities(false, true, StripeAmounts.REDUCED_DECIMALS, true);
 

@@ -101,8 +101,7 @@ final class StripePayments {
             return new FoundPayment(id, payment.capturedAmount(found));
         }
         // A later charge may have paid the same payment intent. But a client that sends the failed charge's id
-        // evidently does not know of
-        // that success, so refuse the id instead of replacing it by the intent's.
+        // evidently does not know of that success, so refuse the id instead of replacing it by the intent's.
         if (found.string("status").equals("failed")) {
             throw new IllegalArgumentException("provider_payment_id is a charge that failed and took no money;"
                     + " give the charge that succeeded, or its payment intent (pi_…)");
@@ -136,8 +135,7 @@ final class StripePayments {
             case PRESUMED_RELEASE ->
                 new ProviderResult(new Declined(UNCAPTURED_RELEASE_CATEGORY), null, result.reports());
             // The entry may be just the release of an uncaptured amount. As Unknown, it lowers the payment's refundable
-            // balance only until
-            // a later look-up decides that. As a real refund, it would lower the balance for good.
+            // balance only until a later look-up decides that. As a real refund, it would lower the balance for good.
             case UNDETERMINED -> new ProviderResult(new Unknown("the refund's payment could not be read"), null);
         };
     }
@@ -277,8 +275,7 @@ final class StripePayments {
         boolean mayHavePaidAlready = oldest == EntryKind.PRESUMED_RELEASE
                 && mayAlreadyHavePaidCustomer(entries.getLast().amount(), query);
         // The list was fetched after the charge's refunded total, so its sum may be higher. Failed refunds are left
-        // out, because their
-        // amount could hide a refund that the list still lacks.
+        // out, because their amount could hide a refund that the list still lacks.
         long listedSum = entries.stream()
                 .filter(entry -> !hasFailed(entry))
                 .mapToLong(StripeRefund::wireAmount)
@@ -344,10 +341,8 @@ final class StripePayments {
     }
 
     // Whether a listed refund of this amount may already have paid the customer what we are about to pay: true if the
-    // amounts are equal.
-    // Before a manual bank transfer (a query without an idempotency key), a larger refund counts too, because Stripe
-    // refuses an excessive
-    // refund but cannot stop a transfer.
+    // amounts are equal. Before a manual bank transfer (a query without an idempotency key), a larger refund counts
+    // too, because Stripe refuses an excessive refund but cannot stop a transfer.
     private static boolean mayAlreadyHavePaidCustomer(@Nullable Money entry, PaymentQuery query) {
         return query.amount().equals(entry)
                 || (query.key() == null

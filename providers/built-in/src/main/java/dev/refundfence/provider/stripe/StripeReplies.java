@@ -82,9 +82,8 @@ final class StripeReplies {
             return null;
         }
         // Stripe gives the creation time in whole seconds, and we do not round it up. So a refund that somebody else
-        // made in the same
-        // second as ours succeeded counts as made before ours, and operators are asked whether the customer was paid
-        // twice.
+        // made in the same second as ours succeeded counts as made before ours, and operators are asked whether the
+        // customer was paid twice.
         Instant createdNoLaterThan = refund.createdAt();
         return new ProviderEvent(
                 id,
@@ -232,8 +231,8 @@ final class StripeReplies {
                 "refund_window_expired", "partial_refund_refused", "amount_too_small", "expired_card", "card_declined");
 
         // Gives a code to an error that has none, by a part of its message; the first match wins. Stripe may reword a
-        // message, so a match
-        // never decides whether Stripe refused, only the refusal's code and whether the refund goes to manual review.
+        // message, so a match never decides whether Stripe refused, only the refusal's code and whether the refund goes
+        // to manual review.
         private static final List<Map.Entry<String, String>> CODES_BY_MESSAGE = List.of(
                 Map.entry("insufficient", "insufficient_balance"),
                 Map.entry("api version", "parameter_invalid"),

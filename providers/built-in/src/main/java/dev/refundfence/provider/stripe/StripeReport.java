@@ -109,8 +109,7 @@ public final class StripeReport extends Report {
         }
         String id = ReportCells.id(row, "source_id");
         // Reject a dispute row with a refund's id, or a refund row with any other id: it would be recorded as further
-        // money paid to the
-        // customer, and no answer from Stripe would ever correct that.
+        // money paid to the customer, and no answer from Stripe would ever correct that.
         if (ofDispute == (id.startsWith("re_") || id.startsWith("pyr_"))) {
             throw ReportCells.invalid(
                     row,

@@ -139,8 +139,7 @@ final class StripeWebhooks implements WebhookReader {
         }
 
         // A Stripe Connect endpoint also gets the events of sellers' accounts and of the other mode (test or live). Our
-        // API key cannot read
-        // the objects in those events.
+        // API key cannot read the objects in those events.
         private static boolean isOfAnotherAccount(StripeBody event, String account) {
             String named = event.string("account");
             Boolean live = event.booleanField("livemode");
