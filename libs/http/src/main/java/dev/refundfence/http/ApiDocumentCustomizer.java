@@ -33,6 +33,9 @@ import org.springframework.web.method.HandlerMethod;
  */
 public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApiCustomizer {
 
+    /** Written by {@code ./refunds release --begin}. */
+    private static final String VERSION = "0.1.0";
+
     private final String title;
     private final List<ProblemCode> codes;
     private final Consumer<OpenAPI> finalCustomizer;
@@ -83,8 +86,7 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
 
     @Override
     public void customise(OpenAPI document) {
-        document.info(
-                new Info().title(title).version("0.1.0").description("Amounts are integers of minor units."));
+        document.info(new Info().title(title).version(VERSION).description("Amounts are integers of minor units."));
         recordTypesBySchemaName.forEach((name, type) -> {
             Schema<?> schema = document.getComponents().getSchemas().get(name);
             if (schema != null) {
