@@ -119,6 +119,21 @@ class ConsistencyCheckTest {
     }
 
     @Test
+    void outdated_case_is_named_although_the_number_of_cases_is_right() {
+        long job = store.closedAsFailed().jobId();
+        String payment = store.rows.job(job).getPaymentId();
+        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), true);
+        String reverseDigest = "UPDATE cases SET digest = REVERSE(digest) WHERE payment_id = '" + payment + "'";
+        store.asOwner(reverseDigest);
+
+        // The stored case is outdated, and the one that should replace it is missing.
+        assertThat(books.findInconsistencies())
+                .containsExactly(
+                        new Inconsistency("number of missing or outdated cases", "payment shop/" + payment, 0, 2));
+        store.asOwner(reverseDigest);
+    }
+
+    @Test
     void payment_is_registered_once_and_a_late_repeat_does_not_lower_it() {
         Payment payment = payment("pay-books", 10_000);
         assertThat(store.paymentIntake.register(payment)).isInstanceOf(RegisterAnswer.Registered.class);
