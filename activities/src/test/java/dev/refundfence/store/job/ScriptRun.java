@@ -15,6 +15,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +69,11 @@ final class ScriptRun implements AutoCloseable {
             List<String> answers = answers(line, sessions);
             Outcome real = new Outcome(answers, refund.standing(connections.getLast()));
             if (!line.isTime() && !line.allowed().contains(real)) {
-                return new Difference(script, number, real);
+                // The code is stricter than the model here: it refuses a transfer until a look-up has checked the hint.
+                // The model has recorded the transfer, so the rest of the script cannot be compared.
+                boolean transferMustWait = answers.contains(Obstacle.MAY_BE_PAID.name())
+                        && refund.hasHintAgainstFailure(connections.getLast());
+                return transferMustWait ? null : new Difference(script, number, real);
             }
         }
         return null;

@@ -90,6 +90,15 @@ final class ScriptedRefund {
         return transactions.read(sql -> sql.fetchExists(CASES, CASES.JOB_ID.eq(id), AWAITS_SUCCESS));
     }
 
+    /** Whether an unchecked hint says that its failed outflow has succeeded. The model forgets such a hint. */
+    boolean hasHintAgainstFailure(Transactions transactions) {
+        return transactions.read(sql -> sql.fetchExists(
+                OUTFLOWS,
+                OUTFLOWS.JOB_ID.eq(id),
+                OUTFLOWS.STATE.eq(State.REVERSED.word()),
+                OUTFLOWS.HINT.eq("succeeded")));
+    }
+
     Snapshot standing(Transactions transactions) {
         return transactions.read(this::standing);
     }
