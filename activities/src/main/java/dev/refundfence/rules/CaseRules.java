@@ -187,7 +187,7 @@ record CaseRules(PaymentBooks books) {
         return booked.status().proven() == null
                 && booked.source().isSettlementFileOrOperator()
                 && books.outflows().stream()
-                        .anyMatch(other -> other.kind() == Kind.REFUND
+                        .anyMatch(other -> other.hasProviderRefundId()
                                 && Objects.equals(other.paysRefundId(), booked.paysRefundId())
                                 && !other.source().isSettlementFileOrOperator());
     }

@@ -2,6 +2,7 @@ package dev.refundfence.rules;
 
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.ReportedRefund;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,6 +111,11 @@ public record Outflow(
      */
     public boolean isHistory() {
         return source == Source.HISTORY;
+    }
+
+    /** Whether {@code reference} is the provider's id of this refund, and not a name that we made up because we were given none. */
+    public boolean hasProviderRefundId() {
+        return kind == Kind.REFUND && source != Source.TOTAL && !reference.startsWith(ParsedRefund.LOCAL_ID_PREFIX);
     }
 
     /** Whether it is a lost dispute that only the caller has reported. */

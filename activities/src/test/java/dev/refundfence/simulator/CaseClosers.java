@@ -126,8 +126,7 @@ final class CaseClosers {
     /** A provider without keys may show a refund only as a rise of its total. The refund's page then offers the product's name for it. */
     private String nameOnPage(Page page, Payout payout) {
         return page.outflows().stream()
-                .filter(outflow -> page.request().heard.isUnpaid()
-                        && page.request().key.equals(outflow.key())
+                .filter(outflow -> page.request().key.equals(outflow.key())
                         && operators.payoutsOf(page.payment(), outflow).contains(payout))
                 .map(Listed::reference)
                 .findFirst()

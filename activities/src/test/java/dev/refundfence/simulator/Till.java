@@ -221,6 +221,20 @@ final class Till {
                 });
     }
 
+    ResolutionAnswer book(String name, String providerRefundId) {
+        tick();
+        return decide(
+                new Subject.OfRefund(key(name)),
+                Resolution.CONFIRM_SUCCEEDED,
+                Proposal.Details.forConfirmSucceeded(providerRefundId, null));
+    }
+
+    ResolutionAnswer dismiss(long outflowId) {
+        tick();
+        return decide(
+                new Subject.OfPayment(SHOP, PAYMENT), Resolution.DISMISS_OUTFLOW, ProposalDetails.ofOutflow(outflowId));
+    }
+
     /** Ann proposes it together with others. */
     ResolutionAnswer proposeInBulk(String name, Resolution resolution) {
         var subject = new Subject.OfRefund(key(name));

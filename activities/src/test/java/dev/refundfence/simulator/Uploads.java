@@ -85,8 +85,8 @@ record Uploads(Truth truth, Story story, Desk desk) {
         }
         truth.say("An operator uploads the provider's true settlement file.");
         for (Payout payout : settled) {
-            // Anybody can write a file, and at Adyen nothing can confirm a line.
-            if (story.isAt(Brand.ADYEN) && !payout.statusIsTold) {
+            // Anybody can write a file, and without a look-up, as at Adyen, nothing can confirm a line.
+            if (story.contract().lookup().ways().isEmpty() && !payout.statusIsTold) {
                 truth.doubt(payout.payment(), payout.way == Way.SENT ? Doubt.MISSING_RESULT : Doubt.OTHER_MONEY);
             }
             if (payout.isLive()) {

@@ -1,11 +1,13 @@
 package dev.refundfence.simulator;
 
+import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static java.time.Duration.ofHours;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.intake.RegisterAnswer;
+import dev.refundfence.store.review.ResolutionAnswer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +36,22 @@ class WithoutKeysHistoryTest extends OnePaymentWithoutKeys {
         refund("new", 300, ofHours(3));
 
         assertThat(till.state("new")).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_rise_of_the_total_is_no_other_id_for_a_refund_that_operators_have_booked() {
+        at("tappay", false);
+        till.refundByHand(300);
+        refund("old", 300, ofHours(3));
+        declare(300, "old");
+        till.pass(ofHours(3));
+        assertThat(till.state("old")).contains("refunded_outside");
+        long rise = till.transactions.read(sql -> sql.fetchSingle(OUTFLOWS).getId());
+
+        assertThat(till.book("old", "id-in-the-dashboard")).isInstanceOf(ResolutionAnswer.Applied.class);
+        assertThat(till.dismiss(rise)).isInstanceOf(ResolutionAnswer.Applied.class);
+
+        assertThat(till.rows.openCases(Till.PAYMENT)).isEmpty();
     }
 
     @Test

@@ -117,8 +117,7 @@ final class EarlierRefundImporter {
                         outflow.reference(),
                         new KnownRefund(
                                 outflow.reference(),
-                                outflow.source() != Outflow.Source.TOTAL
-                                        && !outflow.reference().startsWith(ParsedRefund.LOCAL_ID_PREFIX),
+                                outflow.hasProviderRefundId(),
                                 outflow.amount(),
                                 outflow.lowersBalance(),
                                 outflow.createdNoLaterThan(),
