@@ -339,12 +339,13 @@ public final class SendRules {
 
     private @Nullable String lostCommitsNote() {
         Instant repeatsSince = trust.lostRequestsSince();
-        // The search for a replacement is skipped if the row possibleDuplicateNote will cause a review anyway, so that
+        // The search for a duplicate is skipped if the row possibleDuplicateNote will cause a review anyway, so that
         // operators need to decide only once.
         if (repeatsSince != null && !isOverruledByOperators(LOST_COMMITS) && possibleDuplicateNote() == null) {
-            PaymentBooks.Refund other = books.suspects(refund).possibleReplacementSince(repeatsSince);
+            PaymentBooks.Refund other = books.suspects(refund).possibleDuplicateAfterFailover(repeatsSince);
             if (other != null) {
-                return "its refusal may be lost, and refund " + other.operationKey() + " may have replaced it";
+                return "a refusal or a failure may be lost, so refund " + other.operationKey()
+                        + " may be for the same debt";
             }
         }
         if (trust.mayLostKeyHaveExpired(contract(), facts.now())) {

@@ -127,34 +127,36 @@ public record Suspects(PaymentBooks books, Refund refund) {
     }
 
     /**
-     * The refund with which the caller may have replaced this one, if a database failover has lost our refusal of this one; null if there
-     * is none. Needs all refunds loaded.
+     * Another refund that may be for the same debt, if a database failover has lost that we told the caller one of the two is unpaid; null
+     * if there is none. Needs all refunds loaded.
      *
      * <p>For example, a request for 30.00 is refused, and the caller asks again under a new key. A failover loses both, and the caller
-     * repeats both. Nothing shows that the first was refused. So of two refunds of the same amount, only one is sent without a review: the
-     * one that is already sent, or else the later one. A refund paid without a recorded send may be a replacement whatever its amount.
+     * repeats both. Nothing shows that the first was refused. Or an older refund of 30.00 fails, the caller asks again, the failover loses
+     * the failure, and the provider pays the older refund after all. So of two refunds of the same amount, only one is sent without a
+     * review: the one that is already sent, or else the later one.
      *
-     * @param since the start of the period whose commits may be lost. An older refund is no replacement, because the refusal before it
-     *     would have survived too
+     * @param since the start of the period whose commits may be lost. A refund that was accepted since then and is paid without a
+     *     recorded send may have replaced this one, whatever its amount
      */
-    PaymentBooks.@Nullable Refund possibleReplacementSince(Instant since) {
+    PaymentBooks.@Nullable Refund possibleDuplicateAfterFailover(Instant since) {
         return refund.sent() || refund.byOperator()
                 ? null
                 : books.refunds().stream()
-                        .filter(other ->
-                                other.id() != refund.id() && !other.acceptedAt().isBefore(since))
-                        .filter(other -> mayReplaceThisRefund(other) && !isOwedInAdditionTo(other))
+                        .filter(other -> other.id() != refund.id())
+                        .filter(other -> mayBeForSameDebt(other, since) && !isOwedInAdditionTo(other))
                         .filter(other ->
                                 books.unreversedOutflowsOf(other).stream().noneMatch(this::isOwedInAdditionTo))
                         .findFirst()
                         .orElse(null);
     }
 
-    private boolean mayReplaceThisRefund(Refund other) {
+    private boolean mayBeForSameDebt(Refund other, Instant since) {
         boolean isPaid = other.isReportedToCallerAsPaid()
                 || !books.unreversedOutflowsOf(other).isEmpty();
         boolean goesFirst = !other.state().isClosed() && (other.sent() || other.id() > refund.id());
-        return other.amountMinor() == refund.amountMinor() ? isPaid || goesFirst : isPaid && !other.sent();
+        return other.amountMinor() == refund.amountMinor()
+                ? isPaid || goesFirst
+                : isPaid && !other.sent() && !other.acceptedAt().isBefore(since);
     }
 
     private boolean blocksThisSend(Refund other) {

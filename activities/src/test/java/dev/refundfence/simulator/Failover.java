@@ -26,6 +26,7 @@ final class Failover {
     private final Registrar registrar;
     private final ChangeOver changeOver;
     private final Map<Payout, Known> knownToReplica = new HashMap<>();
+    private List<Request> openOrPaidAtReplica = List.of();
     private boolean replicaIsBehind;
     private int replicasLastLine;
     private int replicasWebhooks;
@@ -72,6 +73,7 @@ final class Failover {
         workers.product.stopReplica();
         replicaIsBehind = true;
         replicasWebhooks = workers.delivered.size();
+        openOrPaidAtReplica = truth.requests(request -> !request.heard.isUnpaid());
         truth.payouts.forEach(payout -> knownToReplica.put(
                 payout, new Known(payout.toldAt, payout.statusIsTold ? payout.status : null, payout.revivals)));
         truth.fault("The replica stops, and gets no further commit.");
@@ -109,6 +111,7 @@ final class Failover {
      * the product is held to all that it was told: it knows that it has lost something, and must not go on as if it had not.
      */
     private void forgetWhatWasLost() {
+        openOrPaidAtReplica.forEach(request -> request.unpaidEndIsLost = request.heard.isUnpaid());
         for (Payout payout : truth.payouts) {
             Known known = knownToReplica.get(payout);
             boolean isSame = known != null && known.revivals() == payout.revivals;

@@ -158,6 +158,11 @@ final class MoneyJudge {
         if (payout.isHistory && payout.keyedAt == 0) {
             return true;
         }
+        // The provider has taken a failure back, and the product has lost that failure. Only an equal amount links
+        // them.
+        if (payout.revivals > 0 && payout.request != null && payout.request.unpaidEndIsLost) {
+            return payout.request.cents != request.cents;
+        }
         if (payout.cents == request.cents
                 || !(payout.way == Way.DASHBOARD || (payout.way == Way.DISPUTE && payout.status == Status.PAID))) {
             return false;

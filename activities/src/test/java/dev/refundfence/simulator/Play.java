@@ -208,6 +208,7 @@ final class Play implements Workers.Surroundings {
         pauses.resume();
         rest();
         failover.coverGap();
+        shop.readLostReturnsAgain();
         settle();
         if (truth.booksAreMisled) {
             product.audit().forEach(money::miscounted);

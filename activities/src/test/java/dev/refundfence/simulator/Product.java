@@ -404,6 +404,11 @@ class Product {
                 refund.string("operation_key"), heard, Objects.requireNonNullElse(refund.number("moved_minor"), 0L));
     }
 
+    boolean isSucceeded(Request request) {
+        String query = "SELECT operation_key FROM refund_jobs WHERE state = 'succeeded'";
+        return stage.observe(query, row -> row.getString(1)).contains(request.key);
+    }
+
     Books books(int payment) {
         return payments.find(SHOP, paymentId(payment))
                 .map(stored -> new Books(stored.refundedMinor() + stored.outsideMinor(), stored.reservedMinor()))

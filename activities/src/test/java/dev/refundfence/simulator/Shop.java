@@ -163,6 +163,16 @@ final class Shop {
         }
     }
 
+    /** As the restore guide says, reads again each refund that was reported as returned by commits that are now lost. */
+    void readLostReturnsAgain() {
+        for (Request request : truth.requests(any -> any.unpaidEndIsLost && any.heard == Heard.RETURNED)) {
+            if (product.isSucceeded(request)) {
+                request.heard = Heard.SUCCEEDED;
+                truth.say("The shop reads " + request.key + " again, which is paid.");
+            }
+        }
+    }
+
     boolean submit(Request request) {
         int payment = request.payment();
         truth.hasTrouble |= !truth.payoutsOf(payment, old -> old.oldKey != null && !old.isHistory)

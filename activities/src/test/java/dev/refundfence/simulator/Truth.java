@@ -170,6 +170,9 @@ final class Truth {
         /** Whether it is an old system's refund, which the product has from a declaration. */
         boolean isHistory;
 
+        /** Whether its caller heard that it is unpaid, and a failover has then lost that end. */
+        boolean unpaidEndIsLost;
+
         boolean inKronur;
         boolean wasRefused;
         boolean approved;

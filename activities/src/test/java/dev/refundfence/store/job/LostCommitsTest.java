@@ -332,6 +332,30 @@ class LostCommitsTest {
         assertThat(tryToSend(refused)).satisfies(AnswerWord.stoppedBy(StopReason.LOST_COMMITS));
     }
 
+    /** The loss may include that the older refund came back, and its provider may have paid it again since. */
+    @ParameterizedTest
+    @CsvSource({"1500, false", "2000, true"})
+    void new_refund_beside_one_that_was_paid_before_the_loss_is_sent_only_for_another_amount(
+            long minor, boolean isSent) {
+        Fence older = store.sending();
+        store.write(older, new Decision.Complete("pr-" + older.jobId()));
+        failOver();
+        passes("11 MINUTE");
+        store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL 1 DAY");
+        var request = StoreFixture.request(store.rows.job(older.jobId()).getPaymentId(), minor);
+        store.acceptances.accept(request);
+        long job = store.rows.jobId(request.key());
+
+        tryToSend(job);
+        confirmAbsence(job);
+
+        if (isSent) {
+            assertThat(tryToSend(job)).isInstanceOf(Begun.class);
+        } else {
+            assertThat(tryToSend(job)).satisfies(AnswerWord.stoppedBy(StopReason.LOST_COMMITS));
+        }
+    }
+
     @Test
     void cancel_while_the_lease_has_lapsed_stops_a_claim_that_was_given_before() {
         Fence held = store.held();
