@@ -115,7 +115,9 @@ public record Outflow(
 
     /** Whether {@code reference} is the provider's id of this refund, and not a name that we made up because we were given none. */
     public boolean hasProviderRefundId() {
-        return kind == Kind.REFUND && source != Source.TOTAL && !reference.startsWith(ParsedRefund.LOCAL_ID_PREFIX);
+        return kind == Kind.REFUND
+                && !reference.startsWith(RISE_PREFIX)
+                && !reference.startsWith(ParsedRefund.LOCAL_ID_PREFIX);
     }
 
     /** Whether it is a lost dispute that only the caller has reported. */
@@ -127,6 +129,9 @@ public record Outflow(
     boolean mayIncludeRefundOf(long minor) {
         return source == Source.TOTAL && amount != null && amount.minor() > minor;
     }
+
+    /** The start of the {@code reference} of a refund that we first knew only as a rise of the provider's refunded total. */
+    public static final String RISE_PREFIX = "difference-";
 
     /** The start of the {@code reference} of every bank transfer. */
     public static final String TRANSFER_PREFIX = "resolution-";

@@ -56,7 +56,7 @@ public final class RefundedTotals {
             if (listExplainsRise) {
                 named.forEach((id, minor) -> addOutsideRefund(payment, Outflow.Source.LOOKUP, id, minor, total));
             } else {
-                String name = "difference-" + UUID.randomUUID().toString().substring(0, RANDOM_SUFFIX_LENGTH);
+                String name = Outflow.RISE_PREFIX + UUID.randomUUID().toString().substring(0, RANDOM_SUFFIX_LENGTH);
                 addOutsideRefund(payment, Outflow.Source.TOTAL, name, rise, total);
             }
             return TransactionResult.commit(true);
