@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param hasWebhookGap whether the provider's webhooks may have been lost, and operators have not accepted that yet
  * @param doubt null unless a send of the refund may have been lost
  * @param lostKeys null unless the refund was sent, and a lost send may have used one of its idempotency keys
- * @param lostRequestsSince null unless this refund may be the caller's repeat of a request that the database lost; else the earliest time
- *     of such a lost request
+ * @param lostRequestsSince null unless this refund may repeat a request that the database lost, or replace a refund whose failure it
+ *     lost; else the earliest time of such a loss
  */
 public record DatabaseTrust(
         LossCheck check,

@@ -127,8 +127,8 @@ public record Suspects(PaymentBooks books, Refund refund) {
     }
 
     /**
-     * Another refund that may be for the same debt, if a database failover has lost that we told the caller one of the two is unpaid; null
-     * if there is none. Needs all refunds loaded.
+     * Another refund that may be for the same debt, because a database failover may have lost the refusal or the failure of one of the
+     * two; null if there is none. Needs all refunds loaded.
      *
      * <p>For example, a request for 30.00 is refused, and the caller asks again under a new key. A failover loses both, and the caller
      * repeats both. Nothing shows that the first was refused. Or an older refund of 30.00 fails, the caller asks again, the failover loses
@@ -142,7 +142,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
         return refund.sent() || refund.byOperator()
                 ? null
                 : books.refunds().stream()
-                        .filter(other -> other.id() != refund.id())
+                        .filter(other -> other.id() != refund.id() && !refund.isOfSameBatchAs(other))
                         .filter(other -> mayBeForSameDebt(other, since) && !isOwedInAdditionTo(other))
                         .filter(other ->
                                 books.unreversedOutflowsOf(other).stream().noneMatch(this::isOwedInAdditionTo))

@@ -3,6 +3,7 @@ package dev.refundfence.activity;
 import static dev.refundfence.activity.BatchFixture.ANN;
 import static dev.refundfence.activity.BatchFixture.BOB;
 import static dev.refundfence.activity.BatchFixture.CALLER;
+import static dev.refundfence.activity.BatchFixture.carrying;
 import static dev.refundfence.activity.BatchFixture.key;
 import static dev.refundfence.activity.BatchFixture.line;
 import static dev.refundfence.activity.BatchFixture.tickets;
@@ -326,6 +327,24 @@ class BatchRunTest {
         shop.batches.resume(id, ANN);
         shop.runAndSend();
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1));
+    }
+
+    @Test
+    void equal_lines_of_one_file_need_no_person_after_a_failover() {
+        failOverAfterPayingFirstLine();
+        shop.store.rows.execute("UPDATE database_identity SET doubt_until = lost_until + INTERVAL 30 DAY");
+        long id = shop.checked(
+                CALLER, List.of(carrying("a", "order-2", "debit-2", 1_500L), line("b", "order-2", 1_500L)));
+        shop.start(id, CALLER);
+
+        // Look-ups at different times must first confirm that no lost send has paid a line.
+        for (int hour = 0; hour < 3; hour++) {
+            runAndLookUp(id);
+            shop.store.rows.execute("UPDATE refund_attempts SET claimed_at = claimed_at - INTERVAL 1 HOUR,"
+                    + " called_at = called_at - INTERVAL 1 HOUR");
+        }
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 2));
     }
 
     /** The old primary has paid k-1, and the new one knows of no accepted line. */

@@ -158,8 +158,8 @@ final class MoneyJudge {
         if (payout.isHistory && payout.keyedAt == 0) {
             return true;
         }
-        // The provider has taken a failure back, and the product has lost that failure. Only an equal amount links
-        // them.
+        // The provider has paid a failed refund after all, and a failover has lost the failure. Only an equal amount
+        // then links the two requests.
         if (payout.revivals > 0 && payout.request != null && payout.request.unpaidEndIsLost) {
             return payout.request.cents != request.cents;
         }

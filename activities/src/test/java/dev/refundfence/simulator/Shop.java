@@ -235,6 +235,7 @@ final class Shop {
                 request.heard = event.heard();
                 request.heardCents = event.cents();
                 request.events.add(event.heard());
+                request.unpaidEndIsLost &= !event.heard().isUnpaid();
                 String amount = event.heard() == Heard.SUCCEEDED ? ": " + euros(event.cents()) : "";
                 truth.say("  (" + request.key + " " + event.heard().words + amount + ".)");
                 if (event.heard() == Heard.SUCCEEDED) {

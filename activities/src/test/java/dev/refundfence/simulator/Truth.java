@@ -170,7 +170,7 @@ final class Truth {
         /** Whether it is an old system's refund, which the product has from a declaration. */
         boolean isHistory;
 
-        /** Whether its caller heard that it is unpaid, and a failover has then lost that end. */
+        /** Whether its caller was told that it is unpaid by commits that a failover has lost, and has not been told so again. */
         boolean unpaidEndIsLost;
 
         boolean inKronur;

@@ -2,6 +2,7 @@ package dev.refundfence.store.job;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.model.Contract;
+import dev.refundfence.model.Operation;
 import dev.refundfence.model.Script;
 import dev.refundfence.model.Script.Line;
 import dev.refundfence.model.Script.Outcome;
@@ -15,6 +16,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,7 +73,9 @@ final class ScriptRun implements AutoCloseable {
             if (!line.isTime() && !line.allowed().contains(real)) {
                 // The code is stricter than the model here: it refuses a transfer until a look-up has checked the hint.
                 // The model has recorded the transfer, so the rest of the script cannot be compared.
-                boolean transferMustWait = answers.contains(Obstacle.MAY_BE_PAID.name())
+                boolean transferMustWait = answers.equals(List.of(Obstacle.MAY_BE_PAID.name()))
+                        && line.requests().getFirst().operation() instanceof Operation.Resolve resolving
+                        && resolving.resolution() == Resolution.PAID_ANOTHER_WAY
                         && refund.hasHintAgainstFailure(connections.getLast());
                 return transferMustWait ? null : new Difference(script, number, real);
             }
