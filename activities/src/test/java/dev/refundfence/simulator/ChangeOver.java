@@ -34,6 +34,9 @@ final class ChangeOver {
     private final Shop shop;
     private final Violations violations;
 
+    /** A lost declaration has told the product of its refund, but has left no record that a later one could be matched with. */
+    private final List<Payout> declarationIsLost = new ArrayList<>();
+
     ChangeOver(
             Truth truth,
             Story story,
@@ -108,7 +111,7 @@ final class ChangeOver {
             registrar.catchUp();
         }
         List<Optional<Long>> before = refundable();
-        List<Payout> told = truth.payouts(payout -> payout.toldAt > 0);
+        List<Payout> told = truth.payouts(payout -> payout.toldAt > 0 && !declarationIsLost.contains(payout));
         String refusal = registrar.declare(payment, history);
         truth.say("The shop declares " + history + (refusal == null ? "." : ", and is refused: " + refusal));
         requireNotRaised(payment, before, refusal);
@@ -275,6 +278,7 @@ final class ChangeOver {
     /** Forgets the declarations after that line of the story, and returns their payments. */
     List<Integer> loseDeclarationsAfter(int line) {
         List<Payout> lost = truth.payouts(payout -> payout.declaredAt > line || payout.keyedAt > line);
+        lost.stream().filter(payout -> payout.declaredAt > line).forEach(declarationIsLost::add);
         for (Payout payout : lost) {
             if (payout.keyedAt > line) {
                 truth.requests.removeIf(request -> request.isHistory && request == payout.request);
