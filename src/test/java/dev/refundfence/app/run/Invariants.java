@@ -64,6 +64,13 @@ final class Invariants {
 
     /** Prints one line per check and returns the violations. */
     List<Finding> violations(PrintStream out) {
+        List<Finding> all = new ArrayList<>(violationsWithoutVerify(out));
+        all.addAll(report(out, "I4", "our records agree with themselves", differences()));
+        return all;
+    }
+
+    /** Leaves out the product's own check, {@code verify}, which cannot run inside an open transaction. */
+    List<Finding> violationsWithoutVerify(PrintStream out) {
         List<Finding> all = new ArrayList<>();
         for (InvariantQuery query : InvariantQuery.ALL) {
             all.addAll(report(
@@ -80,8 +87,6 @@ final class Invariants {
         all.addAll(report(out, "I7", "no more refund requests arrived than sends were begun", uncountedRequests()));
         all.addAll(report(out, "I8", "the ledger was not called faster than agreed", tooFast()));
         all.addAll(report(out, "I11", "the application cannot change its records", changeable()));
-        // Must be last, because it ends with a rollback.
-        all.addAll(report(out, "I4", "our records agree with themselves", differences()));
         return all;
     }
 

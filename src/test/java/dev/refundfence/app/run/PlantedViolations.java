@@ -112,7 +112,7 @@ final class PlantedViolations implements AutoCloseable {
                 throw new IllegalStateException("nothing was planted by " + statement);
             }
         }
-        Set<String> found = invariants.violations(NOWHERE).stream()
+        Set<String> found = invariants.violationsWithoutVerify(NOWHERE).stream()
                 .map(Invariants.Finding::invariant)
                 .collect(Collectors.toSet());
         rollBack();
