@@ -13,15 +13,21 @@ import org.jspecify.annotations.Nullable;
  * @param hasWebhookGap whether the provider's webhooks may have been lost, and operators have not accepted that yet
  * @param doubt null unless a send of the refund may have been lost
  * @param lostKeys null unless the refund was sent, and a lost send may have used one of its idempotency keys
- * @param lostRequestsSince null unless this refund may repeat a request that the database lost, or replace a refund whose failure it
- *     lost; else the earliest time of such a loss
+ * @param loss null if the database has never lost commits
  */
 public record DatabaseTrust(
         LossCheck check,
         boolean hasWebhookGap,
         @Nullable FailoverDoubt doubt,
         @Nullable LostKeys lostKeys,
-        @Nullable Instant lostRequestsSince) {
+        @Nullable Loss loss) {
+
+    /**
+     * The latest period whose commits may be lost.
+     *
+     * @param mayIncludeThisRequest whether the refund was accepted so soon after the loss that it may repeat a lost request
+     */
+    public record Loss(Instant from, Instant until, boolean mayIncludeThisRequest) {}
 
     /** The state of the checks for lost commits. Nothing is sent or cancelled unless it is {@link #PASSED}. */
     public enum LossCheck {
@@ -44,18 +50,27 @@ public record DatabaseTrust(
         return mayLackCommits() || doubt != null;
     }
 
+    /** Whether the checks before a send need each refund of the payment, so that none may be loaded as {@link PaymentBooks.SummedRefunds}. */
+    public boolean needsAllRefundsLoaded() {
+        return loss != null && (loss.mayIncludeThisRequest() || hasWebhookGap);
+    }
+
     /** Whether a refund without a recorded send may be cancelled: no lost send can have paid it. */
     public boolean allowsCancel() {
         return check == LossCheck.PASSED && doubt == null;
     }
 
     /**
-     * Whether refunds and bank transfers must wait, because a lost webhook may have reported a refund or chargeback that fetching the
-     * payment would not show. That is so at providers that cannot be asked for a payment, and at those without idempotency keys, which show
-     * refunds but no chargebacks.
+     * Whether a send or a bank transfer must wait, because a lost report may have shown something that fetching the payment would not.
+     * Every refund waits at providers that cannot be asked for a payment, and at those without idempotency keys, which show refunds but no
+     * chargebacks. No provider shows the key of a declared refund, or that a paid refund had failed in between.
      */
-    public boolean isBlockedByWebhookGap(ProviderContract contract) {
-        return hasWebhookGap && (!contract.capabilities().readsPayment() || contract.looksUpByDifference());
+    public boolean isBlockedByWebhookGap(ProviderContract contract, Suspects suspects) {
+        return hasWebhookGap
+                && (!contract.capabilities().readsPayment()
+                        || contract.looksUpByDifference()
+                        || suspects.mayRepeatDeclaredRefund()
+                        || suspects.mayReplaceRefundWhoseFailureIsLost());
     }
 
     /**

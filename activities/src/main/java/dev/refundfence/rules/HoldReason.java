@@ -11,7 +11,7 @@ public enum HoldReason implements LowerCaseEnum {
     APPROVAL("it is sent when an operator has approved it"),
     /** Another refund of the payment is in flight, and the provider has no idempotency keys to tell two refunds apart. */
     TURN("it is sent when the payment's other refund has ended, because this provider cannot tell two apart"),
-    /** A database failover may have lost webhooks about chargebacks or refunds that fetching the payment would not show. */
+    /** A database failover may have lost reports of a chargeback, a refund or a failure that fetching the payment would not show. */
     WEBHOOK_GAP("reports about its payment may have been lost; it goes on when two operators have accepted that gap");
 
     private final String explanation;

@@ -173,6 +173,18 @@ public record Outflow(
                 || (kind == Kind.REFUND && isBefore(createdNoLaterThan, request.minus(PROVIDER_DATE_MARGIN)));
     }
 
+    /**
+     * Whether it looks like a refund by somebody else, but may be one that we sent, and whose every record the database has lost: we heard
+     * of it only after the loss began, and the provider dates it within a day of the lost period. The lost records may have shown that it
+     * failed before it was paid, so that a request of any amount may be its replacement.
+     */
+    boolean mayBeLostSend(DatabaseTrust.Loss loss) {
+        return kind == Kind.REFUND
+                && paysRefundId == null
+                && !predates(loss.from())
+                && isBefore(createdNoLaterThan, loss.until().plus(PROVIDER_DATE_MARGIN));
+    }
+
     /** Whether we had heard of this money, or the provider had paid it, before that time. */
     public boolean wasPaidOrKnownBefore(Instant time) {
         return isBefore(countedAt, time) || isBefore(createdNoLaterThan, time);

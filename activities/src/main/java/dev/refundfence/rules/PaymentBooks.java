@@ -560,9 +560,9 @@ public final class PaymentBooks {
                 .toList();
     }
 
-    /** The payment's other outflows and refunds that may have paid the customer what this refund asks for, or may be about to. */
+    /** The payment's other outflows and refunds that may have paid the customer what this refund asks for, or may be about to. Ignores database failovers. */
     public Suspects suspects(Refund refund) {
-        return new Suspects(this, refund);
+        return new Suspects(this, refund, null);
     }
 
     /** The payment's cases: all that operators must decide about it, except for refunds in manual review. */

@@ -44,7 +44,6 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.BeginAnswer.Refused;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -218,6 +217,7 @@ public final class SendRules {
     private final DatabaseTrust trust;
     private final PaymentBooks books;
     private final PaymentBooks.Refund refund;
+    private final Suspects suspects;
 
     private SendRules(SendFacts facts) {
         this.facts = facts;
@@ -225,6 +225,7 @@ public final class SendRules {
         this.trust = history.trust();
         this.books = facts.payment().books();
         this.refund = books.refund(facts.refund().id());
+        this.suspects = new Suspects(books, refund, trust.loss());
     }
 
     public static @Nullable Refused findReasonToStop(SendFacts facts) {
@@ -318,12 +319,8 @@ public final class SendRules {
         return trust.check() != DatabaseTrust.LossCheck.PASSED;
     }
 
-    // The second condition: a failover that loses webhooks can also lose an operation key. For example, a caller tells
-    // us of a refund of 30.00 by its old system, and later adds that refund's key. If the key is lost, a request under
-    // it would pay again.
     private boolean isBlockedByWebhookGap() {
-        return trust.isBlockedByWebhookGap(contract())
-                || (trust.hasWebhookGap() && books.suspects(refund).mayRepeatDeclaredRefund());
+        return trust.isBlockedByWebhookGap(contract(), suspects);
     }
 
     private boolean mustLookUpLostSend() {
@@ -338,15 +335,12 @@ public final class SendRules {
     }
 
     private @Nullable String lostCommitsNote() {
-        Instant repeatsSince = trust.lostRequestsSince();
-        // The search for a duplicate is skipped if the row possibleDuplicateNote will cause a review anyway, so that
-        // operators need to decide only once.
-        if (repeatsSince != null && !isOverruledByOperators(LOST_COMMITS) && possibleDuplicateNote() == null) {
-            PaymentBooks.Refund other = books.suspects(refund).possibleDuplicateAfterFailover(repeatsSince);
-            if (other != null) {
-                return "a refusal or a failure may be lost, so refund " + other.operationKey()
-                        + " may be for the same debt";
-            }
+        PaymentBooks.Refund other = suspects.possibleDuplicateAfterFailover();
+        // Skipped if the row possibleDuplicateNote will cause a review anyway, so that operators need to decide only
+        // once.
+        if (other != null && !isOverruledByOperators(LOST_COMMITS) && possibleDuplicateNote() == null) {
+            return "a refusal or a failure may be lost, so refund " + other.operationKey()
+                    + " may be for the same debt";
         }
         if (trust.mayLostKeyHaveExpired(contract(), facts.now())) {
             return "the key of a lost send may have expired";
@@ -388,7 +382,7 @@ public final class SendRules {
     // A dispute that was lost after we accepted the refund stops it even if the rest of the payment would cover it,
     // because a customer who waits for a refund often disputes that very amount.
     private boolean hasLostDispute() {
-        return books.suspects(refund).hasLostDisputeSinceAcceptance();
+        return suspects.hasLostDisputeSinceAcceptance();
     }
 
     private boolean lacksApproval() {
@@ -434,9 +428,9 @@ public final class SendRules {
     // In short (Suspects has the exact rule): confirmed money that reached the customer in another way stops this
     // refund if it has the same amount, or if we learnt of it only after the request. Goodwill of 5.00 does not stop a
     // refund of 25.00 if we knew of it before, or if the provider dates it more than a day before the request. A lost
-    // dispute stops the refund at any age, and so does all such money once a refund of the payment has ended unpaid.
+    // dispute stops the refund at any age, and so does all such money once a refund of the payment has ended unpaid, or
+    // may have done so in lost commits.
     private @Nullable String possibleDuplicateNote() {
-        Suspects suspects = books.suspects(refund);
         return Stream.concat(
                         suspects.outflowsBlockingSend().reversed().stream().map(Outflow::describe),
                         suspects.refundsBlockingSend().reversed().stream()
@@ -447,7 +441,7 @@ public final class SendRules {
     }
 
     private @Nullable String openReplacementNote() {
-        return books.suspects(refund).replacementsToWaitFor().stream()
+        return suspects.replacementsToWaitFor().stream()
                 .findFirst()
                 .map(other ->
                         "an operator has asked for refund " + other.operationKey() + ", which may pay the same debt")

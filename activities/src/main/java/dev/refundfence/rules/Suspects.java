@@ -11,8 +11,10 @@ import org.jspecify.annotations.Nullable;
  * Finds a payment's other refunds and outflows (money that went back to the customer) that may be for the same thing as one refund, so that
  * paying this refund would pay the customer twice (docs/explanation/outflows.md). For example, support has refunded 30.00 in the provider's
  * dashboard, and the caller of our API asks for 30.00 too. Pure and immutable.
+ *
+ * @param loss the commits that a database failover may have lost; null if there are none to consider
  */
-public record Suspects(PaymentBooks books, Refund refund) {
+public record Suspects(PaymentBooks books, Refund refund, DatabaseTrust.@Nullable Loss loss) {
 
     /** The outflows that may already have paid what this refund asks for, so that an operator must review it before it is sent. */
     public List<Outflow> outflowsBlockingSend() {
@@ -27,6 +29,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
                 .filter(outflow -> outflow.lowersBalance() || !Objects.equals(outflow.paysRefundId(), refund.id()))
                 .filter(outflow -> !paysOtherLineOfSameBatch(outflow))
                 .filter(outflow -> mayRetryUnpaidRefund
+                        || (loss != null && outflow.mayBeLostSend(loss))
                         || outflow.kind() == Outflow.Kind.DISPUTE
                         || (books.isPayoutReportedToCaller(outflow) && outflow.isPending())
                         || books.countedMinor(outflow) == refund.amountMinor()
@@ -66,6 +69,21 @@ public record Suspects(PaymentBooks books, Refund refund) {
                 .anyMatch(outflow -> outflow.isHistory()
                         && outflow.paysRefundId() == null
                         && books.countedMinor(outflow) == refund.amountMinor());
+    }
+
+    /**
+     * Whether this refund may be meant to replace an older one, whose failure a database failover has lost. Needs all refunds loaded.
+     *
+     * <p>For example, a refund of 30.00 comes back, and the caller is told. The failover loses that, and the provider pays the 30.00 after
+     * all. The caller then asks for 25.00 in their place. Only the caller and the provider's webhooks can show the failure again.
+     */
+    boolean mayReplaceRefundWhoseFailureIsLost() {
+        return loss != null
+                && !refund.requestedAt().isBefore(loss.from())
+                && books.refunds().stream()
+                        .filter(other -> other.id() < refund.id() && !refund.isOfSameBatchAs(other))
+                        .anyMatch(other ->
+                                other.acceptedAt().isBefore(loss.until()) && !other.endedUnpaid() && !other.refused());
     }
 
     /** Whether a dispute was lost after the refund was accepted. */
@@ -131,19 +149,15 @@ public record Suspects(PaymentBooks books, Refund refund) {
      * two; null if there is none. Needs all refunds loaded.
      *
      * <p>For example, a request for 30.00 is refused, and the caller asks again under a new key. A failover loses both, and the caller
-     * repeats both. Nothing shows that the first was refused. Or an older refund of 30.00 fails, the caller asks again, the failover loses
-     * the failure, and the provider pays the older refund after all. So of two refunds of the same amount, only one is sent without a
-     * review: the one that is already sent, or else the later one.
-     *
-     * @param since the start of the period whose commits may be lost. A refund that was accepted since then and is paid without a
-     *     recorded send may have replaced this one, whatever its amount
+     * repeats both. Nothing shows that the first was refused. So of two refunds of the same amount, only one is sent without a review: the
+     * one that is already sent, or else the later one. A refund that a lost send has paid counts whatever its amount.
      */
-    PaymentBooks.@Nullable Refund possibleDuplicateAfterFailover(Instant since) {
-        return refund.sent() || refund.byOperator()
+    PaymentBooks.@Nullable Refund possibleDuplicateAfterFailover() {
+        return loss == null || !loss.mayIncludeThisRequest() || refund.sent() || refund.byOperator()
                 ? null
                 : books.refunds().stream()
                         .filter(other -> other.id() != refund.id() && !refund.isOfSameBatchAs(other))
-                        .filter(other -> mayBeForSameDebt(other, since) && !isOwedInAdditionTo(other))
+                        .filter(other -> mayBeForSameDebt(other, loss.from()) && !isOwedInAdditionTo(other))
                         .filter(other ->
                                 books.unreversedOutflowsOf(other).stream().noneMatch(this::isOwedInAdditionTo))
                         .findFirst()

@@ -26,7 +26,6 @@ final class Failover {
     private final Registrar registrar;
     private final ChangeOver changeOver;
     private final Map<Payout, Known> knownToReplica = new HashMap<>();
-    private List<Request> openOrPaidAtReplica = List.of();
     private boolean replicaIsBehind;
     private int replicasLastLine;
     private int replicasWebhooks;
@@ -73,7 +72,7 @@ final class Failover {
         workers.product.stopReplica();
         replicaIsBehind = true;
         replicasWebhooks = workers.delivered.size();
-        openOrPaidAtReplica = truth.requests(request -> !request.heard.isUnpaid());
+        truth.requests.forEach(request -> request.isOnReplica = !request.heard.isUnpaid());
         truth.payouts.forEach(payout -> knownToReplica.put(
                 payout, new Known(payout.toldAt, payout.statusIsTold ? payout.status : null, payout.revivals)));
         truth.fault("The replica stops, and gets no further commit.");
@@ -111,7 +110,7 @@ final class Failover {
      * the product is held to all that it was told: it knows that it has lost something, and must not go on as if it had not.
      */
     private void forgetWhatWasLost() {
-        openOrPaidAtReplica.forEach(request -> request.unpaidEndIsLost = request.heard.isUnpaid());
+        truth.requests.forEach(request -> request.unpaidEndIsLost = request.isOnReplica && request.heard.isUnpaid());
         for (Payout payout : truth.payouts) {
             Known known = knownToReplica.get(payout);
             boolean isSame = known != null && known.revivals() == payout.revivals;
@@ -124,11 +123,12 @@ final class Failover {
     }
 
     /**
-     * If the product asks for it, operators have the provider repeat the lost webhooks and the shop its lost declarations, and then accept
-     * the gap. Until then the shop replays its old keys as it likes.
+     * If the product asks for it, operators have the provider repeat the lost webhooks and the shop its lost declarations, have the
+     * shop read its failed refunds again, and then accept the gap. Until then the shop replays its old keys as it likes.
      */
     boolean coverGap() {
-        boolean hasPast = !truth.payouts(payout -> payout.oldKey != null).isEmpty();
+        boolean hasPast = !truth.payouts(payout -> payout.oldKey != null).isEmpty()
+                || !truth.requests(request -> request.isOnReplica).isEmpty();
         if (!truth.hasGap || !(story.gapHoldsAllSends() || hasPast)) {
             return false;
         }
@@ -136,6 +136,7 @@ final class Failover {
         provider.prompt.addAll(lostWebhooks);
         workers.work();
         lostDeclarations.forEach(changeOver::declareAgain);
+        shop.readLostFailuresAgain();
         if (desk.hasGap()) {
             truth.say("Two operators accept the gap.");
             truth.decisions.add(new Decision(0, Desk.Verb.ACCEPT_GAP, "gap"));

@@ -158,11 +158,6 @@ final class MoneyJudge {
         if (payout.isHistory && payout.keyedAt == 0) {
             return true;
         }
-        // The provider has paid a failed refund after all, and a failover has lost the failure. Only an equal amount
-        // then links the two requests.
-        if (payout.revivals > 0 && payout.request != null && payout.request.unpaidEndIsLost) {
-            return payout.request.cents != request.cents;
-        }
         if (payout.cents == request.cents
                 || !(payout.way == Way.DASHBOARD || (payout.way == Way.DISPUTE && payout.status == Status.PAID))) {
             return false;

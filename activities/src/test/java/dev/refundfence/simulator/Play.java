@@ -208,7 +208,6 @@ final class Play implements Workers.Surroundings {
         pauses.resume();
         rest();
         failover.coverGap();
-        shop.readLostReturnsAgain();
         settle();
         if (truth.booksAreMisled) {
             product.audit().forEach(money::miscounted);

@@ -404,9 +404,12 @@ class Product {
                 refund.string("operation_key"), heard, Objects.requireNonNullElse(refund.number("moved_minor"), 0L));
     }
 
-    boolean isSucceeded(Request request) {
-        String query = "SELECT operation_key FROM refund_jobs WHERE state = 'succeeded'";
-        return stage.observe(query, row -> row.getString(1)).contains(request.key);
+    /** Whether the refund is shown as paid or as open; null if it is neither. */
+    Heard read(Request request) {
+        String query = "SELECT state FROM refund_jobs WHERE operation_key = '" + request.key + "'";
+        RefundState state =
+                RefundState.of(stage.observe(query, row -> row.getString(1)).getFirst());
+        return state == RefundState.SUCCEEDED ? Heard.SUCCEEDED : state.isClosed() ? null : Heard.ACCEPTED;
     }
 
     Books books(int payment) {

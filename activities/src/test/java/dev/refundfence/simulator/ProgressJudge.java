@@ -173,7 +173,10 @@ final class ProgressJudge {
                         payment,
                         payout -> payout.declaredAt > 0 && payout.keyedAt == 0 && payout.cents == request.cents)
                 .isEmpty();
-        if (truth.silent || truth.workerIsStalled || (truth.hasGap && (story.gapHoldsAllSends() || mayBeOldRefund))) {
+        boolean mayBeReplacement =
+                truth.requestsOf(payment).stream().anyMatch(other -> other != request && other.isOnReplica);
+        boolean waitsForGap = truth.hasGap && (story.gapHoldsAllSends() || mayBeOldRefund || mayBeReplacement);
+        if (truth.silent || truth.workerIsStalled || waitsForGap) {
             return true;
         }
         if (request.sends > 0) {

@@ -163,12 +163,19 @@ final class Shop {
         }
     }
 
-    /** As the restore guide says, reads again each refund that was reported as returned by commits that are now lost. */
-    void readLostReturnsAgain() {
-        for (Request request : truth.requests(any -> any.unpaidEndIsLost && any.heard == Heard.RETURNED)) {
-            if (product.isSucceeded(request)) {
-                request.heard = Heard.SUCCEEDED;
-                truth.say("The shop reads " + request.key + " again, which is paid.");
+    /**
+     * As the restore guide says, reads again each refund that was reported as unpaid by commits that are now lost. If it is open or paid,
+     * the shop cancels what it has asked for in its place.
+     */
+    void readLostFailuresAgain() {
+        listen();
+        for (Request request : truth.requests(any -> any.unpaidEndIsLost && any.heard != Heard.CANCELLED)) {
+            Heard shown = product.read(request);
+            if (shown != null) {
+                request.heard = shown;
+                truth.say("The shop reads " + request.key + " again, which " + shown.words + ".");
+                truth.requests(other -> other != request && other.debt == request.debt && isCancellable(other))
+                        .forEach(this::cancel);
             }
         }
     }
@@ -211,9 +218,16 @@ final class Shop {
     }
 
     boolean cancel(Move move) {
-        Request request = move.pick(truth.requests(
-                any -> any.asker == Asker.SHOP && any.heard == Heard.ACCEPTED && !any.cancelIsRemembered));
-        Cancellation answer = request == null ? Cancellation.TOO_LATE : product.cancel(request);
+        Request request = move.pick(truth.requests(Shop::isCancellable));
+        return request != null && cancel(request);
+    }
+
+    private static boolean isCancellable(Request request) {
+        return request.asker == Asker.SHOP && request.heard == Heard.ACCEPTED && !request.cancelIsRemembered;
+    }
+
+    private boolean cancel(Request request) {
+        Cancellation answer = product.cancel(request);
         if (answer == Cancellation.CANCELLED) {
             request.heard = Heard.CANCELLED;
             return truth.say("The shop cancels " + request.key + ".");

@@ -170,6 +170,9 @@ final class Truth {
         /** Whether it is an old system's refund, which the product has from a declaration. */
         boolean isHistory;
 
+        /** Whether it was open or paid when the replica stopped. */
+        boolean isOnReplica;
+
         /** Whether its caller was told that it is unpaid by commits that a failover has lost, and has not been told so again. */
         boolean unpaidEndIsLost;
 

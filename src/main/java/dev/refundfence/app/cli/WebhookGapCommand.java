@@ -41,8 +41,7 @@ final class WebhookGapCommand extends PrintingCommand {
     @Command(
             name = "accept",
             mixinStandardHelpOptions = true,
-            description =
-                    "Proposes to accept a gap. First have the provider and the callers repeat what they reported then.")
+            description = "Proposes to accept a gap. First follow docs/how-to/restore.md, steps 6 and 7.")
     int accept(
             @Parameters(paramLabel = "PROVIDER", description = "The provider's configured name.") String provider,
             @Option(

@@ -125,12 +125,9 @@ public record LostCommits(
                     lostFrom, lostUntil, firstSentAt, hasEarlierLoss ? firstSentAt : keySentAt.get());
         }
         boolean mayRepeatLostRequest = job.getCreatedAt().isBefore(doubtUntil) && !wasAcceptedBeforeLoss(job);
-        return new DatabaseTrust(
-                check,
-                epoch > webhookGapClosedEpoch,
-                doubt,
-                keys,
-                mayRepeatLostRequest ? Objects.requireNonNullElse(lostFrom, Instant.EPOCH) : null);
+        var loss = new DatabaseTrust.Loss(
+                Objects.requireNonNullElse(lostFrom, Instant.EPOCH), lostUntil, mayRepeatLostRequest);
+        return new DatabaseTrust(check, epoch > webhookGapClosedEpoch, doubt, keys, loss);
     }
 
     // Null unless a send of the refund may be lost. That includes a refund that was accepted after the loss, because it

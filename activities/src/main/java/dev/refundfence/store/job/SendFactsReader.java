@@ -66,9 +66,7 @@ final class SendFactsReader {
                         facts.isDeclineUnexplained()
                                 && history.reviewReasonOfLastRefusal() == ReviewReason.REFUSAL_UNCLEAR),
                 new SendFacts.Payment(
-                        isSend && facts.trust().lostRequestsSince() != null
-                                ? refund.payment.allBooks()
-                                : refund.books(),
+                        isSend && facts.trust().needsAllRefundsLoaded() ? refund.payment.allBooks() : refund.books(),
                         Disputes.isDisputed(refund.payment.row),
                         isSend && contract != null
                                 ? RefundsWithoutPayment.checkBeforeSend(refund, contract, claim.claimedAt())

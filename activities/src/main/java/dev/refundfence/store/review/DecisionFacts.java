@@ -132,7 +132,7 @@ record DecisionFacts(
     }
 
     Suspects suspects() {
-        return books.suspects(refund());
+        return new Suspects(books, refund(), history().facts().trust().loss());
     }
 
     /** Null unless the payment has an outflow with this id. */
