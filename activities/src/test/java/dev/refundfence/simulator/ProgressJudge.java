@@ -231,7 +231,15 @@ final class ProgressJudge {
                 && !contract.looksUpByDifference()
                 && EnumSet.of(Doubt.DISPUTE).containsAll(truth.doubts(payment))
                 && truth.payoutsOf(payment, payout -> !payout.statusIsTold).isEmpty()
+                && truth.requestsOf(payment).stream().noneMatch(this::hasAmbiguousReturn)
                 && plan.cases().stream().noneMatch(open -> open.payment() == payment);
+    }
+
+    /** Adyen's report need not say which of a key's two payouts has come back (docs/explanation/limits.md). */
+    private boolean hasAmbiguousReturn(Request request) {
+        return story.isAt(Brand.ADYEN)
+                && truth.gone(payout -> request.key.equals(payout.oldKey)) > 0
+                && truth.payouts.stream().anyMatch(payout -> payout.request == request && payout.cameBack);
     }
 
     void afterFileWithoutNews(List<Integer> upToDate, List<Case> cases) {
