@@ -21,7 +21,8 @@ import java.util.concurrent.locks.LockSupport;
 /** The example order service in a process of its own. {@code -Dshop.java} names another JVM for it, such as that of Java 17. */
 final class ExampleShop implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    /** Longer than the five minutes that the shop's outbox may wait before it polls an old, open refund again. */
+    private static final Duration PATIENCE = Duration.ofMinutes(12);
 
     /** With no items, the shop's own insert fails after the refund was requested. */
     record Return(String id, String order, long cents, int items) {}
