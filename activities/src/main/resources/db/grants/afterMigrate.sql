@@ -28,6 +28,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.outbox_events TO ${accounts}
 GRANT SELECT, INSERT, UPDATE (version, status, approved_by, approved_at, applied_at, newest_id_shown_to_approver) ON `${schema}`.review_resolutions TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_controls TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.database_identity TO ${accounts};
+GRANT SELECT, INSERT ON `${schema}`.lost_periods TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.closed_webhook_gaps TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.heartbeats TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.request_nonces TO ${accounts};

@@ -879,6 +879,15 @@ CREATE TABLE database_identity (
     CONSTRAINT ck_database_identity_one_row CHECK (id = 1)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
+-- Append-only: lost_from and lost_until of database_identity at each adoption. That row keeps only the latest period, but a
+-- refund whose every record was lost can be taken for a dashboard refund years later.
+CREATE TABLE lost_periods (
+    epoch      BIGINT      NOT NULL,
+    lost_from  DATETIME(6) NULL,
+    lost_until DATETIME(6) NOT NULL,
+    CONSTRAINT pk_lost_periods PRIMARY KEY (epoch)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
 -- Each adoption opens a gap in every provider's webhooks (WebhookGaps). A provider without a row has closed none.
 CREATE TABLE closed_webhook_gaps (
     provider          VARCHAR(32) NOT NULL,

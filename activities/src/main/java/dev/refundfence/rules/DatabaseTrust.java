@@ -25,6 +25,7 @@ public record DatabaseTrust(
     /**
      * The latest period whose commits may be lost.
      *
+     * @param from {@link Instant#EPOCH} if the start is unknown, or if the webhook gap of an earlier loss is still open
      * @param mayIncludeThisRequest whether the refund was accepted so soon after the loss that it may repeat a lost request
      */
     public record Loss(Instant from, Instant until, boolean mayIncludeThisRequest) {}

@@ -178,7 +178,7 @@ public record Outflow(
      * of it only after the loss began, and the provider dates it within a day of the lost period. The lost records may have shown that it
      * failed before it was paid, so that a request of any amount may be its replacement.
      */
-    boolean mayBeLostSend(DatabaseTrust.Loss loss) {
+    boolean mayBeLostSend(LostPeriod loss) {
         return kind == Kind.REFUND
                 && paysRefundId == null
                 && !predates(loss.from())

@@ -198,6 +198,7 @@ public final class PaymentBooks {
     private final Map<Long, Refund> refunds = new LinkedHashMap<>();
     private final List<Outflow> outflows;
     private final List<SameDebtAnswer> sameDebtAnswers;
+    private final List<LostPeriod> lostPeriods;
     private final SummedRefunds summedRefunds;
     private final Map<Long, List<Outflow>> unreversedOutflowsByRefundId = new HashMap<>();
 
@@ -206,6 +207,7 @@ public final class PaymentBooks {
      *
      * @param firstRefusedAt when we first refused one of the caller's requests for this payment, even one that we did not store; null if we
      *     have refused none
+     * @param lostPeriods every period whose commits the database may have lost, however old
      */
     public PaymentBooks(
             Money captured,
@@ -213,6 +215,7 @@ public final class PaymentBooks {
             Collection<Refund> refunds,
             List<Outflow> outflows,
             List<SameDebtAnswer> answers,
+            List<LostPeriod> lostPeriods,
             SummedRefunds summed,
             ReadState read) {
         this.readState = read;
@@ -221,6 +224,7 @@ public final class PaymentBooks {
         this.firstRefusedAt = firstRefusedAt;
         this.outflows = List.copyOf(outflows);
         this.sameDebtAnswers = List.copyOf(answers);
+        this.lostPeriods = List.copyOf(lostPeriods);
         refunds.forEach(refund -> this.refunds.put(refund.id(), refund));
         for (Outflow outflow : outflows) {
             if (outflow.lowersBalance() && outflow.paysRefundId() != null) {
@@ -235,7 +239,14 @@ public final class PaymentBooks {
         Map<Long, Refund> changed = new LinkedHashMap<>(refunds);
         changed.put(refund.id(), refund);
         return new PaymentBooks(
-                captured, firstRefusedAt, changed.values(), outflows, sameDebtAnswers, summedRefunds, readState);
+                captured,
+                firstRefusedAt,
+                changed.values(),
+                outflows,
+                sameDebtAnswers,
+                lostPeriods,
+                summedRefunds,
+                readState);
     }
 
     public PaymentBooks with(Outflow outflow) {
@@ -244,14 +255,15 @@ public final class PaymentBooks {
                 .sorted(Comparator.comparingLong(Outflow::id))
                 .toList();
         return new PaymentBooks(
-                captured, firstRefusedAt, refunds(), changed, sameDebtAnswers, summedRefunds, readState);
+                captured, firstRefusedAt, refunds(), changed, sameDebtAnswers, lostPeriods, summedRefunds, readState);
     }
 
     /** A copy whose {@link SummedRefunds} are the payment row's {@code reserved} and {@code refunded}, less the refunds that are loaded. */
     public PaymentBooks withStoredBalance(long reserved, long refunded) {
         BalanceBreakdown own = balance();
         var rest = new SummedRefunds(reserved - own.reserved(), refunded - own.refunded());
-        return new PaymentBooks(captured, firstRefusedAt, refunds(), outflows, sameDebtAnswers, rest, readState);
+        return new PaymentBooks(
+                captured, firstRefusedAt, refunds(), outflows, sameDebtAnswers, lostPeriods, rest, readState);
     }
 
     public ReadState readState() {
@@ -291,6 +303,11 @@ public final class PaymentBooks {
                                 .filter(other -> other.mayBeReplacedByNewRequest() || other.refused())
                                 .map(Refund::acceptedAt))
                 .reduce(refund.requestedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
+    }
+
+    /** The lost periods in which we may have sent what now looks like a refund by somebody else. */
+    List<LostPeriod> lostPeriodsThatMayExplain(Outflow outflow) {
+        return lostPeriods.stream().filter(outflow::mayBeLostSend).toList();
     }
 
     /** Whether two operators have said that this refund is owed in addition to the money that {@code about} selects. */

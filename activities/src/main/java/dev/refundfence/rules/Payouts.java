@@ -117,12 +117,20 @@ record Payouts(PaymentBooks books) {
         // duplicate, had we known.
         boolean isKnown = outflow.learntAt().isBefore(firstAsked)
                 || (outflow.predates(firstAsked)
-                        && !books.suspects(sent).outflowsBlockingSend().contains(outflow));
+                        && !books.suspects(sent).outflowsBlockingSend().contains(outflow)
+                        && !mayBeLostSendLearntAfterLoss(outflow));
         return isKnown
                 && payout.refunds().stream()
                         .filter(refund -> refund.mayBeRepeatedBy(sent))
                         .map(Refund::booking)
                         .allMatch(booking -> booking != null && booking.at().isBefore(sent.acceptedAt()));
+    }
+
+    // A loss that ends after we learnt of the outflow does not count, because recording a loss does not recompute the
+    // stored cases.
+    private boolean mayBeLostSendLearntAfterLoss(Outflow outflow) {
+        return books.lostPeriodsThatMayExplain(outflow).stream()
+                .anyMatch(period -> outflow.learntAt().isAfter(period.until()));
     }
 
     /** Whether {@code payout} was made after our own refund ({@code send}) had succeeded, so that whoever made it could see that refund. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * paying this refund would pay the customer twice (docs/explanation/outflows.md). For example, support has refunded 30.00 in the provider's
  * dashboard, and the caller of our API asks for 30.00 too. Pure and immutable.
  *
- * @param loss the commits that a database failover may have lost; null if there are none to consider
+ * @param loss the commits that the latest database failover may have lost; null if there are none to consider
  */
 public record Suspects(PaymentBooks books, Refund refund, DatabaseTrust.@Nullable Loss loss) {
 
@@ -29,7 +29,8 @@ public record Suspects(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
                 .filter(outflow -> outflow.lowersBalance() || !Objects.equals(outflow.paysRefundId(), refund.id()))
                 .filter(outflow -> !paysOtherLineOfSameBatch(outflow))
                 .filter(outflow -> mayRetryUnpaidRefund
-                        || (loss != null && outflow.mayBeLostSend(loss))
+                        || (loss != null
+                                && !books.lostPeriodsThatMayExplain(outflow).isEmpty())
                         || outflow.kind() == Outflow.Kind.DISPUTE
                         || (books.isPayoutReportedToCaller(outflow) && outflow.isPending())
                         || books.countedMinor(outflow) == refund.amountMinor()

@@ -56,6 +56,7 @@ public final class ClaimFacts {
                 List.of(unsent(1, 1, now)),
                 List.of(),
                 List.of(),
+                List.of(),
                 new PaymentBooks.SummedRefunds(0, bookedMinor),
                 PaymentBooks.ReadState.NOT_NEEDED);
         var history = new RefundFacts(

@@ -40,6 +40,7 @@ class PaymentBooksTest {
                 List.of(),
                 Collections.nCopies(10_000, line),
                 List.of(),
+                List.of(),
                 PaymentBooks.SummedRefunds.NONE,
                 PaymentBooks.ReadState.NOT_NEEDED);
 
@@ -134,6 +135,7 @@ class PaymentBooksTest {
                 List.of(refund),
                 List.of(ours, theirs),
                 List.of(),
+                List.of(),
                 PaymentBooks.SummedRefunds.NONE,
                 PaymentBooks.ReadState.NOT_NEEDED);
 
@@ -180,6 +182,7 @@ class PaymentBooksTest {
                         null,
                         List.of(refund),
                         List.of(outflow),
+                        List.of(),
                         List.of(),
                         PaymentBooks.SummedRefunds.NONE,
                         PaymentBooks.ReadState.NOT_NEEDED)

@@ -210,6 +210,7 @@ class SendRulesTest {
                 facts.contains("both owed")
                         ? List.of(new PaymentBooks.SameDebtAnswer(REFUND, 1L, null, false, ACCEPTED))
                         : List.of(),
+                List.of(),
                 PaymentBooks.SummedRefunds.NONE,
                 PaymentBooks.ReadState.NOT_NEEDED);
     }

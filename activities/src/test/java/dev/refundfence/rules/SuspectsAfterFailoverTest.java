@@ -22,27 +22,31 @@ class SuspectsAfterFailoverTest {
     @CsvSource({"-1000, SUCCEEDED, true", "-1, READY, true", "-1, FAILED, false", "2, SUCCEEDED, false"})
     void only_a_refund_from_before_the_loss_can_have_a_failure_that_we_no_longer_know(
             int acceptedAt, RefundState state, boolean mayBeReplaced) {
-        boolean endedUnpaid = state == RefundState.FAILED;
-        var other = new PaymentBooks.Refund(
-                1,
-                "other",
-                30,
-                hour(acceptedAt),
-                null,
-                state,
-                false,
-                true,
-                false,
-                false,
-                null,
-                false,
-                endedUnpaid,
-                false,
-                null,
-                null);
+        var other = refund(1, hour(acceptedAt), state, false, true, null);
 
         assertThat(suspects(List.of(other, REFUND), List.of()).mayReplaceRefundWhoseFailureIsLost())
                 .isEqualTo(mayBeReplaced);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, true"})
+    void a_refund_may_be_a_replacement_also_if_an_operator_requested_it_or_it_was_sent_before(
+            boolean byOperator, boolean sent) {
+        var older = refund(1, hour(-1), RefundState.SUCCEEDED, false, true, null);
+        var newer = refund(2, hour(2), RefundState.RUNNING, byOperator, sent, null);
+
+        assertThat(suspects(List.of(older, newer), List.of()).mayReplaceRefundWhoseFailureIsLost())
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, true"})
+    void a_line_of_a_file_replaces_no_line_of_the_same_file(long batch, boolean mayReplace) {
+        var older = refund(1, hour(0), RefundState.SUCCEEDED, true, true, new PaymentBooks.InBatch(1, hour(0)));
+        var newer = refund(2, hour(0), RefundState.RUNNING, true, false, new PaymentBooks.InBatch(batch, hour(0)));
+
+        assertThat(suspects(List.of(older, newer), List.of()).mayReplaceRefundWhoseFailureIsLost())
+                .isEqualTo(mayReplace);
     }
 
     @ParameterizedTest
@@ -69,6 +73,34 @@ class SuspectsAfterFailoverTest {
                 .hasSize(isSuspect ? 1 : 0);
     }
 
+    private static PaymentBooks.Refund refund(
+            long id,
+            Instant acceptedAt,
+            RefundState state,
+            boolean byOperator,
+            boolean sent,
+            PaymentBooks.InBatch batch) {
+        boolean endedUnpaid = state == RefundState.FAILED;
+        return new PaymentBooks.Refund(
+                id,
+                "key-" + id,
+                30,
+                acceptedAt,
+                null,
+                state,
+                byOperator,
+                sent,
+                false,
+                false,
+                null,
+                false,
+                endedUnpaid,
+                false,
+                null,
+                batch);
+    }
+
+    /** The suspects of the last of these refunds. */
     private static Suspects suspects(List<PaymentBooks.Refund> refunds, List<Outflow> outflows) {
         var books = new PaymentBooks(
                 new Money(100, "EUR"),
@@ -76,9 +108,10 @@ class SuspectsAfterFailoverTest {
                 refunds,
                 outflows,
                 List.of(),
+                List.of(new LostPeriod(LOSS.from(), LOSS.until())),
                 PaymentBooks.SummedRefunds.NONE,
                 PaymentBooks.ReadState.NOT_NEEDED);
-        return new Suspects(books, REFUND, LOSS);
+        return new Suspects(books, refunds.getLast(), LOSS);
     }
 
     private static Instant hour(int hours) {

@@ -33,11 +33,12 @@ class ProvidersApiTest {
     }
 
     @AfterAll
-    static void removeControls() {
+    static void removeControlsAndLosses() {
         SchemaAccess access = fixture.access;
-        JdbcClient.create(new DriverManagerDataSource(access.url(), access.migrationUser(), access.migrationPassword()))
-                .sql("DELETE FROM provider_controls")
-                .update();
+        var owner = JdbcClient.create(
+                new DriverManagerDataSource(access.url(), access.migrationUser(), access.migrationPassword()));
+        owner.sql("DELETE FROM provider_controls").update();
+        owner.sql("DELETE FROM lost_periods").update();
     }
 
     @AfterEach

@@ -59,8 +59,9 @@ record LostCommits(SchemaAccess schema) {
 
     /** Ends the doubt about all refunds. */
     void endDoubt() {
-        JdbcClient.create(Invariants.asOwner(schema))
-                .sql("UPDATE database_identity SET lost_until = NULL, doubt_until = NULL")
+        var owner = JdbcClient.create(Invariants.asOwner(schema));
+        owner.sql("UPDATE database_identity SET lost_until = NULL, doubt_until = NULL")
                 .update();
+        owner.sql("DELETE FROM lost_periods").update();
     }
 }

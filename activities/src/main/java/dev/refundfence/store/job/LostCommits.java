@@ -12,7 +12,6 @@ import dev.refundfence.store.database.Witnesses;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.function.Supplier;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -32,6 +31,7 @@ public record LostCommits(
         LossCheck check,
         boolean awaitsAdoption,
         long epoch,
+        long epochBeforeLoss,
         long webhookGapClosedEpoch,
 
         @Nullable Instant lostFrom,
@@ -44,7 +44,7 @@ public record LostCommits(
     static final String COLUMNS =
             "(i.unadopted OR i.server <> " + Witnesses.SERVER_NAME_SQL + " OR NOT " + Witnesses.NO_COMMIT_LOST_SQL
                     + ") AS database_changed, " + Witnesses.SERVER_START_SQL
-                    + " AS server_start, i.unadopted, i.epoch, g.closed_epoch,"
+                    + " AS server_start, i.unadopted, i.epoch, i.epoch_before_loss, g.closed_epoch,"
                     + " i.lost_from, i.lost_until, i.cancels_lost_until, i.doubt_until, p.id_corrected_at,\n";
 
     /** Selects the refunds whose send may be among the commits that were lost in the last failover or restore. */
@@ -83,6 +83,7 @@ public record LostCommits(
                 readLossCheck(row, witnesses),
                 row.getBoolean("unadopted"),
                 row.getLong("epoch"),
+                row.getLong("epoch_before_loss"),
                 row.getLong("closed_epoch"),
                 RefundHistory.timeOrNull(row, "lost_from"),
                 RefundHistory.timeOrNull(row, "lost_until"),
@@ -125,8 +126,10 @@ public record LostCommits(
                     lostFrom, lostUntil, firstSentAt, hasEarlierLoss ? firstSentAt : keySentAt.get());
         }
         boolean mayRepeatLostRequest = job.getCreatedAt().isBefore(doubtUntil) && !wasAcceptedBeforeLoss(job);
-        var loss = new DatabaseTrust.Loss(
-                Objects.requireNonNullElse(lostFrom, Instant.EPOCH), lostUntil, mayRepeatLostRequest);
+        // While the webhook gap of an earlier loss is still open, the refunds that wait for that gap must go on
+        // waiting.
+        boolean isStartKnown = lostFrom != null && webhookGapClosedEpoch >= epochBeforeLoss;
+        var loss = new DatabaseTrust.Loss(isStartKnown ? lostFrom : Instant.EPOCH, lostUntil, mayRepeatLostRequest);
         return new DatabaseTrust(check, epoch > webhookGapClosedEpoch, doubt, keys, loss);
     }
 

@@ -3,6 +3,7 @@ package dev.refundfence.store.operations;
 import static dev.refundfence.schema.Tables.DATABASE_ID;
 import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.HEARTBEATS;
+import static dev.refundfence.schema.Tables.LOST_PERIODS;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 
 import dev.refundfence.provider.ProviderContract;
@@ -232,6 +233,9 @@ final class DatabaseIdentityRow {
         row.setEpoch(epoch);
         row.setLostUntil(lostUntil);
         row.setDoubtUntil(lostUntil.plus(settings.postFailoverWindow()));
+        sql.insertInto(LOST_PERIODS, LOST_PERIODS.EPOCH, LOST_PERIODS.LOST_FROM, LOST_PERIODS.LOST_UNTIL)
+                .values(epoch, row.getLostFrom(), lostUntil)
+                .execute();
         recordPresentServer();
     }
 

@@ -1,5 +1,6 @@
 package dev.refundfence.store.payment;
 
+import static dev.refundfence.schema.Tables.LOST_PERIODS;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
@@ -9,6 +10,7 @@ import static dev.refundfence.schema.Tables.SUSPECT_ANSWERS;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.LostPeriod;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.rules.TransitionCause;
@@ -209,11 +211,12 @@ public final class PaymentTables {
         return booksWithMostRefundsAsSum(payment, refunds, outflows);
     }
 
-    // Omits operators' decisions on possible double payments (suspect_answers): a payment with only ordinary refunds
-    // needs none.
+    // Omits operators' decisions on possible double payments (suspect_answers) and the lost periods: a payment with
+    // only
+    // ordinary refunds needs neither.
     static PaymentBooks booksWithMostRefundsAsSum(
             PaymentsRecord payment, List<PaymentBooks.Refund> refunds, List<Outflow> outflows) {
-        return toBooks(payment, refunds, outflows, List.of(), PaymentBooks.ReadState.NOT_NEEDED)
+        return toBooks(payment, refunds, outflows, List.of(), List.of(), PaymentBooks.ReadState.NOT_NEEDED)
                 .withStoredBalance(payment.getReservedMinor(), payment.getRefundedMinor());
     }
 
@@ -222,6 +225,7 @@ public final class PaymentTables {
             List<PaymentBooks.Refund> refunds,
             List<Outflow> outflows,
             List<PaymentBooks.SameDebtAnswer> answers,
+            List<LostPeriod> lostPeriods,
             PaymentBooks.ReadState read) {
         return new PaymentBooks(
                 new Money(payment.getCapturedMinor(), payment.getCurrency()),
@@ -229,6 +233,7 @@ public final class PaymentTables {
                 refunds,
                 outflows,
                 answers,
+                lostPeriods,
                 PaymentBooks.SummedRefunds.NONE,
                 read);
     }
@@ -258,6 +263,9 @@ public final class PaymentTables {
                         SUSPECT_ANSWERS.PAYMENT_ID,
                         row -> new PaymentBooks.SameDebtAnswer(
                                 row.getJobId(), row.getOutflowId(), row.getOtherJobId(), row.getPaid(), row.getAt()));
+        List<LostPeriod> lostPeriods = sql.fetch(LOST_PERIODS)
+                .map(row -> new LostPeriod(
+                        Objects.requireNonNullElse(row.getLostFrom(), Instant.EPOCH), row.getLostUntil()));
         return payments.stream()
                 .collect(Collectors.toMap(
                         PaymentsRecord::getPaymentId,
@@ -266,6 +274,7 @@ public final class PaymentTables {
                                 refunds.getOrDefault(payment.getPaymentId(), List.of()),
                                 outflows.getOrDefault(payment.getPaymentId(), List.of()),
                                 answers.getOrDefault(payment.getPaymentId(), List.of()),
+                                lostPeriods,
                                 PaymentReads.readRequestState(sql, payment))));
     }
 

@@ -22,6 +22,7 @@ import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ResolutionAnswer.Refused;
 import dev.refundfence.store.review.Resolutions.DecisionMode;
 import dev.refundfence.store.review.Reviews.OpenReview;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
@@ -44,7 +45,7 @@ public record ReviewFixture(StoreFixture store) {
     /** A refund in review of which the provider has proven that it paid this amount. */
     public long paidInReview(long minor) {
         long job = inReview();
-        report(store.rows.job(job).getProviderKey(), paymentOf(job), "pr-" + job, minor, true);
+        report(store.rows.job(job).getProviderKey(), paymentOf(job), "pr-" + job, minor, true, null);
         return store.toReview(store.claimed(job)).jobId();
     }
 
@@ -64,8 +65,13 @@ public record ReviewFixture(StoreFixture store) {
 
     /** Stores a webhook of a refund that was made at the provider. Returns its outflow's id. */
     public long outside(String payment, long minor, boolean proof) {
-        report(null, payment, "outside-" + UUID.randomUUID(), minor, proof);
+        report(null, payment, "outside-" + UUID.randomUUID(), minor, proof, null);
         return standing(payment).outflows().getLast().id();
+    }
+
+    /** Stores the provider's proof of a refund that we did not send, with the time at which it was made. */
+    public void outside(String payment, long minor, Instant madeAt) {
+        report(null, payment, "outside-" + UUID.randomUUID(), minor, true, madeAt);
     }
 
     /** Stores the provider's report of a dispute of 15.00 EUR. */
@@ -76,9 +82,10 @@ public record ReviewFixture(StoreFixture store) {
         new EvidenceInbox(store.transactions).store(Reports.webhooks(at.provider(), at.account(), false), dispute);
     }
 
-    private void report(String key, String payment, String id, long minor, boolean proof) {
+    private void report(String key, String payment, String id, long minor, boolean proof, Instant madeAt) {
         Money amount = new Money(minor, "EUR");
-        var refund = new ReportedRefund(id, List.of("debit-" + payment), amount, ReportedRefund.Status.SUCCEEDED);
+        var refund =
+                new ReportedRefund(id, List.of("debit-" + payment), amount, ReportedRefund.Status.SUCCEEDED, madeAt);
         var event = new ProviderEvent(
                 UUID.randomUUID().toString(),
                 new ProviderEvent.RefundRef(key, id),
