@@ -128,8 +128,8 @@ public record LostCommits(
         boolean mayRepeatLostRequest = job.getCreatedAt().isBefore(doubtUntil) && !wasAcceptedBeforeLoss(job);
         // While the webhook gap of an earlier loss is still open, the refunds that wait for that gap must go on
         // waiting.
-        boolean isStartKnown = lostFrom != null && webhookGapClosedEpoch >= epochBeforeLoss;
-        var loss = new DatabaseTrust.Loss(isStartKnown ? lostFrom : Instant.EPOCH, lostUntil, mayRepeatLostRequest);
+        Instant from = lostFrom != null && webhookGapClosedEpoch >= epochBeforeLoss ? lostFrom : Instant.EPOCH;
+        var loss = new DatabaseTrust.Loss(from, lostUntil, mayRepeatLostRequest);
         return new DatabaseTrust(check, epoch > webhookGapClosedEpoch, doubt, keys, loss);
     }
 
