@@ -192,7 +192,10 @@ record AdyenEvent(Json item) {
             // The refund existed at the event's date, so that is the latest time at which it can have been created.
             ProviderEvent event = refund.toEvent(
                     eventId(), excerptToStore(), status == Status.FAILED ? null : item.time("eventDate"));
-            return new Authentic(status == Status.SUCCEEDED ? event : withReasonAndHint(event, earlierRefundHint));
+            return new Authentic(
+                    status == Status.SUCCEEDED
+                            ? matchedByPspReferenceIfKeyless(event)
+                            : withReasonAndHint(event, earlierRefundHint));
         }
         // The event has no valid amount, but the customer may have been paid. So pass it on as a refund of unknown
         // amount.
@@ -208,6 +211,17 @@ record AdyenEvent(Json item) {
                                 null,
                                 Status.UNKNOWN)))
                 : unreadable();
+    }
+
+    /**
+     * Without our idempotency key, only Adyen's own id can lead to our record of the refund, and not the id with {@link
+     * #PAID_AFTER_FAILURE_SUFFIX}. For example, the caller has declared an old system's refund R1, which then fails and is paid after all.
+     */
+    private ProviderEvent matchedByPspReferenceIfKeyless(ProviderEvent event) {
+        var about = providerKey() == null
+                ? new ProviderEvent.RefundRef(null, item.string("pspReference"))
+                : event.refundRef();
+        return new ProviderEvent(event.id(), about, event.outcomeFor(), event.reply(), event.refund());
     }
 
     /**
