@@ -43,6 +43,7 @@ final class Operators {
     private final ProgressJudge progress;
     private final Workers workers;
     private final boolean refundsHaveIds;
+    private final String inventedSendId;
     private final Map<Request, OpenPage> openPages = new HashMap<>();
     private final List<Proposed> proposals = new ArrayList<>();
 
@@ -55,6 +56,7 @@ final class Operators {
         this.progress = progress;
         this.workers = workers;
         refundsHaveIds = !story.contract().looksUpByDifference();
+        inventedSendId = Uploads.inventedSendId(story);
     }
 
     boolean answerRequest(Move move, boolean approve) {
@@ -260,8 +262,16 @@ final class Operators {
         return List.of();
     }
 
-    /** Its own payout, or else one of its amount, or else the oldest ones that add up to it. */
-    private static List<Payout> match(Listed outflow, List<Payout> payouts) {
+    /**
+     * Its own payout, or else one of its amount, or else the oldest ones that add up to it. A false line about one of our sends can stand
+     * only for that send.
+     */
+    private List<Payout> match(Listed outflow, List<Payout> payouts) {
+        if (outflow.reference().equals(inventedSendId)
+                && payouts.stream()
+                        .noneMatch(payout -> payout.request != null && payout.request.key.equals(outflow.key()))) {
+            return List.of();
+        }
         List<Payout> equal = payouts.stream()
                 .filter(payout -> payout.cents == outflow.cents())
                 .sorted(Comparator.comparing(payout -> !payout.id.equals(outflow.reference())

@@ -16,6 +16,11 @@ import java.util.Locale;
 /** The settlement files that operators upload: the provider's true one, or one with a single misleading line. */
 record Uploads(Truth truth, Story story, Desk desk) {
 
+    /** The refund id in a line that claims that one of our sends was paid. */
+    static String inventedSendId(Story story) {
+        return story.brand().api.id(Way.SENT, 99);
+    }
+
     boolean upload(Move move) {
         if (move.how().equals("true")) {
             return uploadTrueFile();
@@ -38,7 +43,7 @@ record Uploads(Truth truth, Story story, Desk desk) {
                         ? null
                         : new Line(
                                 Entry.PAID,
-                                api.id(Way.SENT, 99),
+                                inventedSendId(story),
                                 asked.cents,
                                 asked.payment(),
                                 desk.providerKey(asked));
