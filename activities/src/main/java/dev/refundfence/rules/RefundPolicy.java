@@ -462,7 +462,7 @@ public final class RefundPolicy {
         // The first resend replaces a lost request. Later ones wait longer, as the provider may replay the same reply.
         Duration wait = facts.undeclinedSendsThatMayHaveArrived().size() == 1
                 ? Backoff.MIN_WAIT
-                : Backoff.equalToElapsed(sinceFirstSend());
+                : Backoff.equalToElapsed(sinceFirstUndeclinedSend());
         // If the key would be too old by the time of the resend, go to review now.
         return sinceFirstSend().plus(wait).compareTo(contract.resendWindow()) < 0
                 ? new Reschedule(NextAction.SEND, wait, Explanation.because(text + "; the same key may be sent again"))
@@ -472,6 +472,12 @@ public final class RefundPolicy {
     /** Whether the provider still remembers the key, so that a resend is safe. {@link SendRules} checks again just before the send. */
     private boolean isResendAllowedNow() {
         return facts.firstSentAt() != null && sinceFirstSend().compareTo(contract.resendWindow()) < 0;
+    }
+
+    /** Leaves out the time between a refusal and the next send, such as the wait for a top-up. */
+    private Duration sinceFirstUndeclinedSend() {
+        Instant start = facts.timeLimitsStart().orElse(now);
+        return Backoff.shorter(sinceFirstSend(), Duration.between(start, now));
     }
 
     private Duration sinceFirstSend() {

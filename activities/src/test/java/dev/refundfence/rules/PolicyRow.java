@@ -156,6 +156,7 @@ enum PolicyRow {
             """
             the first request was lost | send 0 unknown, send 400 declined, look-up 461 not_found, look-up 761 not_found | no_money | usual | 762 | reschedule send 1.0s
             a send after a refusal has no reply | send 0 declined, send 400 unknown, look-up 461 not_found, look-up 761 not_found | no_money | usual | 762 | reschedule send 1.0s
+            two have none, long after it | send 0 declined, send 9000 unknown, send 9400 unknown, look-up 9461 not_found, look-up 9761 not_found | no_money | usual | 9762 | reschedule send 762.0s
             """),
     DECLINED_UNRESOLVED(
             "Declined",
