@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Combines all faults for {@code -Dsoak.seconds=360}, then prints and checks the records. */
@@ -36,7 +37,7 @@ class SoakIT {
     private static final Set<String> SLOW =
             Set.of("send", "reconcile", "complete", "reschedule", "fail", "manualReview");
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
     private PausePointServer observer;
