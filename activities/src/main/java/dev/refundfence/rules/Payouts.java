@@ -126,8 +126,9 @@ record Payouts(PaymentBooks books) {
                         .allMatch(booking -> booking != null && booking.at().isBefore(sent.acceptedAt()));
     }
 
-    // A loss that ends after we learnt of the outflow does not count, because recording a loss does not recompute the
-    // stored cases.
+    // Example: a failover loses every record of a failed refund of 30.00. We send 25.00 in its place, and then learn
+    // that the provider has paid the 30.00 after all. A lost period that ends after we learnt of the outflow does
+    // not count, because recording a period does not recompute the stored cases.
     private boolean mayBeLostSendLearntAfterLoss(Outflow outflow) {
         return books.lostPeriodsThatMayExplain(outflow).stream()
                 .anyMatch(period -> outflow.learntAt().isAfter(period.until()));

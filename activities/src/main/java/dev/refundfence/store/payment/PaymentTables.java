@@ -211,9 +211,8 @@ public final class PaymentTables {
         return booksWithMostRefundsAsSum(payment, refunds, outflows);
     }
 
-    // Omits operators' decisions on possible double payments (suspect_answers) and the lost periods: a payment with
-    // only
-    // ordinary refunds needs neither.
+    // Omits operators' decisions on possible double payments (suspect_answers) and the lost periods, because a
+    // payment with only ordinary refunds needs neither.
     static PaymentBooks booksWithMostRefundsAsSum(
             PaymentsRecord payment, List<PaymentBooks.Refund> refunds, List<Outflow> outflows) {
         return toBooks(payment, refunds, outflows, List.of(), List.of(), PaymentBooks.ReadState.NOT_NEEDED)

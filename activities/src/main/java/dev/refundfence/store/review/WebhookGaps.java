@@ -107,8 +107,8 @@ public final class WebhookGaps {
                         row.getProposedBy(),
                         row.getProposedAt()));
         Long closedEpoch = sql.fetchValue(CLOSED_WEBHOOK_GAPS.CLOSED_EPOCH, CLOSED_WEBHOOK_GAPS.PROVIDER.eq(provider));
-        // If an earlier failover's gap is still open, the merged gap's start is unknown: only the latest failover's
-        // times are stored.
+        // If an earlier failover's gap is still open, the merged gap's start is given as unknown, because
+        // database_identity has only the latest failover's times.
         boolean isStartKnown = Objects.requireNonNullElse(closedEpoch, 0L) >= loss.getEpochBeforeLoss();
         return new Gap(
                 provider, loss.getEpoch(), isStartKnown ? loss.getLostFrom() : null, loss.getLostUntil(), waiting);
