@@ -275,9 +275,23 @@ final class Shop implements AutoCloseable {
         return page.items().stream().map(Item::refunded_minor).toList();
     }
 
-    /** Waits until no refund of any caller is ready or running. */
+    /** Waits until no refund of any caller is ready or running. A failure lists the open refunds, and what each waits for. */
     void awaitIdle() {
-        awaitZero("open refunds", this::open);
+        try {
+            awaitZero("open refunds", this::open);
+        } catch (AssertionError standstill) {
+            throw new AssertionError("still open:\n" + String.join("\n", firstOpenRefunds()), standstill);
+        }
+    }
+
+    /** Each as {@code r-1, ready, provider, due in 240 s, reconcile: pending at the provider: pending}. */
+    private List<String> firstOpenRefunds() {
+        return ours.sql("""
+                        SELECT CONCAT_WS(', ', operation_key, state, waits_for,
+                            CONCAT('due in ', TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(6), due_at), ' s'),
+                            (SELECT reason FROM refund_transitions t WHERE t.job_id = j.id ORDER BY t.id DESC LIMIT 1))
+                        FROM refund_jobs j WHERE state IN ('ready', 'running') ORDER BY id LIMIT 20
+                        """).query(String.class).list();
     }
 
     /** Waits until the count is zero. Fails only if it stops falling, so that a slow machine does not fail the test. */
