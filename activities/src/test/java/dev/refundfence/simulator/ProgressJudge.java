@@ -75,13 +75,10 @@ final class ProgressJudge {
 
     /** Whether the shop has declared it as history, has not asked for its debt here, and all that is asked for fits beside it. */
     private boolean isExplained(Payout old) {
-        int payment = old.payment();
         return old.isHistory
                 && truth.requests(request -> request.debt == old.debt && !request.isHistory)
                         .isEmpty()
-                && truth.asked(payment, request -> !request.isHistory && request.acceptedAt > 0)
-                                + truth.gone(payment, other -> other.way != Way.SENT)
-                        <= truth.captured[payment];
+                && truth.requestsFitBesideOutsideMoney(old.payment());
     }
 
     /** For example, support gave 5 a month before the shop first asked for 30. The provider says when it made that refund. */
@@ -296,9 +293,15 @@ final class ProgressJudge {
             case OTHER_MONEY ->
                 outside.size() == 1
                         && !story.isAt(Brand.ADYEN)
+                        && !isReopenedByFile(outside.getFirst())
                         && truth.requestsOf(payment).size() == 1
                         && truth.asked(payment, any -> true) + outside.getFirst().cents <= Truth.CAPTURED;
             default -> false;
         };
+    }
+
+    /** Without keys, a file's line of the old system's payout reopens an accepted double payment (docs/explanation/limits.md). */
+    private boolean isReopenedByFile(Payout outside) {
+        return contract.looksUpByDifference() && outside.keyedAt > 0;
     }
 }

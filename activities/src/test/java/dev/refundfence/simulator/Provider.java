@@ -387,6 +387,10 @@ final class Provider {
         if (payout == null || story.isAt(TAPPAY)) {
             return false;
         }
+        // Until this return, the old system's refund left too little for a request, and that has justified a person.
+        if (payout.isHistory && !truth.requestsFitBesideOutsideMoney(payout.payment())) {
+            truth.doubt(payout.payment(), Doubt.OTHER_MONEY);
+        }
         truth.hasReturn = true;
         payout.cameBack = payout.status == Status.PAID;
         payout.reversed = payout.cameBack && move.how().equals("reversed");

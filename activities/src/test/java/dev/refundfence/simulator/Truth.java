@@ -425,6 +425,12 @@ final class Truth {
         return gone(payout -> payout.payment() == ofPayment && which.test(payout));
     }
 
+    boolean requestsFitBesideOutsideMoney(int ofPayment) {
+        return asked(ofPayment, request -> !request.isHistory && request.acceptedAt > 0)
+                        + gone(ofPayment, other -> other.way != Way.SENT)
+                <= captured[ofPayment];
+    }
+
     void tell(Payout payout) {
         if (payout.toldAt == 0) {
             payout.toldAt = lines.size();
