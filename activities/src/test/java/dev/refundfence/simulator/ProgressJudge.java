@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,6 +42,9 @@ final class ProgressJudge {
     private final Violations violations;
     private final Runnable callersListen;
     private final Map<Request, Instant> waitsWithoutCauseSince = new HashMap<>();
+
+    /** The payments on which the last file has opened an accepted case again. Each is allowed one more decision. */
+    private final Set<Integer> reopenedByFile = new HashSet<>();
 
     ProgressJudge(Truth truth, Story story, Violations violations, Runnable callersListen) {
         this.truth = truth;
@@ -201,13 +205,21 @@ final class ProgressJudge {
         for (Case open : cases) {
             String detail = open.key() == null ? "payment " + open.payment() : open.key();
             if (!(story.isArchetype() && truth.hasTrouble)
-                    && doubts(open.payment()).isEmpty()) {
+                    && doubts(open.payment()).isEmpty()
+                    && !staysInReviewAfterReturn(open)) {
                 violations.add("P1 a person is asked without a doubt: " + open.reason(), detail);
             }
             if (open.key() != null && truth.failedOverAt == null) {
                 requireTrueReason(truth.request(open.key()), open);
             }
         }
+    }
+
+    /** A known limit (docs/explanation/limits.md): a return makes room for a refund, but does not end its review. */
+    private boolean staysInReviewAfterReturn(Case open) {
+        return open.key() != null
+                && open.reason().equals("exceeds_refundable")
+                && truth.request(open.key()).lackedRoomUntilReturn;
     }
 
     private void requireTrueReason(Request request, Case review) {
@@ -245,6 +257,15 @@ final class ProgressJudge {
                 .forEach(open -> violations.add(
                         "P1 a file that tells nothing new opens a case: " + open.reason(),
                         "payment " + open.payment()));
+        cases.stream().filter(this::isReopenedDoublePayment).forEach(open -> reopenedByFile.add(open.payment()));
+    }
+
+    /** A known limit (docs/explanation/limits.md): without keys, a file reopens the accepted case of a key that both systems paid. */
+    private boolean isReopenedDoublePayment(Case open) {
+        return contract.looksUpByDifference()
+                && open.reason().equals("paid_twice")
+                && truth.decisions.contains(new Decision(open.payment(), Desk.Verb.ACCEPT, open.reason()))
+                && truth.gone(open.payment(), payout -> payout.keyedAt > 0) > 0;
     }
 
     /** The product has refused a decision until somebody asks for a look-up. */
@@ -272,7 +293,8 @@ final class ProgressJudge {
             long refunds = truth.requestsOf(payment).stream()
                     .filter(request -> request.acceptedAt > 0)
                     .count();
-            if (made.size() > Math.max(1, refunds) && !story.isArchetype() && hasOneSimpleDoubt(payment)) {
+            long allowed = Math.max(1, refunds) + (reopenedByFile.contains(payment) ? 1 : 0);
+            if (made.size() > allowed && !story.isArchetype() && hasOneSimpleDoubt(payment)) {
                 violations.add(
                         "P2 one doubt costs several decisions: "
                                 + doubts(payment).iterator().next().word(),
@@ -293,15 +315,9 @@ final class ProgressJudge {
             case OTHER_MONEY ->
                 outside.size() == 1
                         && !story.isAt(Brand.ADYEN)
-                        && !isReopenedByFile(outside.getFirst())
                         && truth.requestsOf(payment).size() == 1
                         && truth.asked(payment, any -> true) + outside.getFirst().cents <= Truth.CAPTURED;
             default -> false;
         };
-    }
-
-    /** Without keys, a file's line of the old system's payout reopens an accepted double payment (docs/explanation/limits.md). */
-    private boolean isReopenedByFile(Payout outside) {
-        return contract.looksUpByDifference() && outside.keyedAt > 0;
     }
 }

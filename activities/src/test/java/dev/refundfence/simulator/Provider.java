@@ -387,9 +387,10 @@ final class Provider {
         if (payout == null || story.isAt(TAPPAY)) {
             return false;
         }
-        // Until this return, the old system's refund left too little for a request, and that has justified a person.
         if (payout.isHistory && !truth.requestsFitBesideOutsideMoney(payout.payment())) {
-            truth.doubt(payout.payment(), Doubt.OTHER_MONEY);
+            truth.requestsOf(payout.payment()).stream()
+                    .filter(request -> request.acceptedAt > 0)
+                    .forEach(request -> request.lackedRoomUntilReturn = true);
         }
         truth.hasReturn = true;
         payout.cameBack = payout.status == Status.PAID;

@@ -183,6 +183,9 @@ final class Truth {
         /** Whether approved refunds left no room for it when it was refused. That refusal is repeated for ever. */
         boolean didNotFit;
 
+        /** Whether an old system's refund left no room for it after its acceptance, and has come back since. */
+        boolean lackedRoomUntilReturn;
+
         /** Whether it was refused for good. A repeat gets that refusal again, even after a further capture. */
         boolean wasTooLarge;
 

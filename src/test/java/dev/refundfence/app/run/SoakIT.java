@@ -31,7 +31,7 @@ class SoakIT {
     private static final Duration SLOWLY = Duration.ofMillis(700);
     private static final double REQUESTS_PER_SECOND = 50;
 
-    /** The sum of the lease, an admission, the longest polling interval after a minute of faults, and a backoff. */
+    /** Leaves room for a lease, an admission and a backoff. It is shorter than the policy's longest wait, which is five minutes. */
     private static final Duration LONGEST_END = Duration.ofMinutes(3);
 
     private static final Set<String> SLOW =
