@@ -90,7 +90,7 @@ final class ProgressJudge {
         int payment = payout.payment();
         return payout.way == Way.DASHBOARD
                 && payout.status == Status.PAID
-                && !contract.looksUpByDifference()
+                && canProveOutsideRefund()
                 && truth.asked(payment, any -> true) + truth.gone(payment, other -> other.way != Way.SENT)
                         <= truth.stated[payment]
                 && truth.requestsOf(payment).stream()
@@ -98,6 +98,13 @@ final class ProgressJudge {
                                 && request.askedAt.isAfter(payout.madeAt.plus(OLD))
                                 && !request.wasRefused
                                 && request.events.stream().noneMatch(Heard::isUnpaid));
+    }
+
+    /** A total names no refund, and a webhook that is only a hint needs a look-up to confirm it. */
+    private boolean canProveOutsideRefund() {
+        return !contract.looksUpByDifference()
+                && (contract.capabilities().webhookIsProof()
+                        || !contract.lookup().ways().isEmpty());
     }
 
     /** The product cannot tell an operator's request for a new debt from one for the debt of a later, unpaid or equal refund. */
