@@ -350,8 +350,9 @@ final class MoneyJudge {
     private String difference(Request request) {
         // If both systems have paid its key, the caller has heard of one payout.
         boolean wasSent = !truth.sentFor(request).isEmpty();
-        long refunded = truth.gone(
-                payout -> payout.request == request && payout.isRefund() && !(wasSent && payout.keyedAt > 0));
+        long refunded = truth.gone(payout -> payout.request == request
+                && payout.isRefund()
+                && !(wasSent && (payout.keyedAt > 0 || wasMistakenForOwn(payout))));
         long transferred = truth.gone(payout -> payout.request == request && payout.way == Way.TRANSFER);
         return switch (request.heard) {
             case ACCEPTED -> "nobody works on it";
@@ -364,6 +365,16 @@ final class MoneyJudge {
             case REFUSED, FAILED, RETURNED, CANCELLED ->
                 refunded > 0 ? "the provider paid it" : transferred > 0 ? "a transfer paid it" : null;
         };
+    }
+
+    /**
+     * For example, a dashboard refund of 25 for another debt was {@linkplain #reportedAsPaid taken for ours}, and then our own request
+     * arrived. Each debt is paid once, and operators have seen and accepted both payouts.
+     */
+    private boolean wasMistakenForOwn(Payout payout) {
+        return payout.way == Way.DASHBOARD
+                && payout.debt != payout.request.debt
+                && truth.decisions.contains(new Truth.Decision(payout.payment(), Verb.ACCEPT, "paid_twice"));
     }
 
     private String describe(Payout payout) {
