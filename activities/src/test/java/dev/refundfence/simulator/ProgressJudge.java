@@ -100,7 +100,10 @@ final class ProgressJudge {
                                 && request.events.stream().noneMatch(Heard::isUnpaid));
     }
 
-    /** A total names no refund, and a webhook that is only a hint needs a look-up to confirm it. */
+    /**
+     * Whether the product can confirm somebody else's refund without a person. A provider that shows only the payment's refunded total
+     * identifies no single refund. Elsewhere the webhook must be a proof, or a look-up must confirm the webhook.
+     */
     private boolean canProveOutsideRefund() {
         return !contract.looksUpByDifference()
                 && (contract.capabilities().webhookIsProof()

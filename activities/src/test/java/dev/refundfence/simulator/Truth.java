@@ -183,7 +183,7 @@ final class Truth {
         /** Whether approved refunds left no room for it when it was refused. That refusal is repeated for ever. */
         boolean didNotFit;
 
-        /** Whether an old system's refund left no room for it after its acceptance, and has come back since. */
+        /** For example, the shop asked for 30 of 100 and then declared old refunds of 100, one of which has since come back. */
         boolean lackedRoomUntilReturn;
 
         /** Whether it was refused for good. A repeat gets that refusal again, even after a further capture. */

@@ -31,7 +31,7 @@ class SoakIT {
     private static final Duration SLOWLY = Duration.ofMillis(700);
     private static final double REQUESTS_PER_SECOND = 50;
 
-    /** Leaves room for a lease, an admission and a backoff. It is shorter than the policy's longest wait, which is five minutes. */
+    /** Leaves room for a lease, an admission and a backoff. A look-up that is scheduled five minutes ahead would exceed this limit. */
     private static final Duration LONGEST_END = Duration.ofMinutes(3);
 
     private static final Set<String> SLOW =

@@ -214,8 +214,8 @@ record AdyenEvent(Json item) {
     }
 
     /**
-     * Without our idempotency key, only Adyen's own id can lead to our record of the refund, and not the id with {@link
-     * #PAID_AFTER_FAILURE_SUFFIX}. For example, the caller has declared an old system's refund R1, which then fails and is paid after all.
+     * Finds the refund by its plain {@code pspReference} if the event lacks our idempotency key. For example, another system's refund R1
+     * fails and is then paid. We record that payout as "R1again", but our record of the refund itself is still under "R1".
      */
     private ProviderEvent matchedByPspReferenceIfKeyless(ProviderEvent event) {
         var about = providerKey() == null
