@@ -1,5 +1,6 @@
 package dev.refundfence.store.database;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.sql.TransactionRunner;
@@ -173,7 +174,20 @@ public final class Transactions extends TransactionRunner {
 
     @Override
     protected Connection connect() throws SQLException {
-        return Objects.requireNonNullElse(requestPool.get(), dataSource).getConnection();
+        return currentPool().getConnection();
+    }
+
+    @Override
+    protected void releaseAfterServerError(Connection connection) throws SQLException {
+        if (!connection.isClosed() && currentPool() instanceof HikariDataSource pool) {
+            pool.evictConnection(connection);
+        } else {
+            connection.close();
+        }
+    }
+
+    private DataSource currentPool() {
+        return Objects.requireNonNullElse(requestPool.get(), dataSource);
     }
 
     @Override

@@ -60,6 +60,14 @@ public abstract class TransactionRunner {
     /** Borrows a connection at READ COMMITTED, with a lock wait shorter than its socket time-out. */
     protected abstract Connection connect() throws SQLException;
 
+    /**
+     * Gives back a connection on which the server broke a statement off. A pool that keeps statements prepared on the server must not lend
+     * it again: after a lock time-out, MySQL can answer the next run of such a statement from the values of the failed run.
+     */
+    protected void releaseAfterServerError(Connection connection) throws SQLException {
+        connection.close();
+    }
+
     /** How many times in total to try a transaction that fails with this error number. */
     protected abstract int maxTries(int errorCode);
 
@@ -133,6 +141,7 @@ public abstract class TransactionRunner {
     private <T> TransactionResult<T> runOnce(Function<DSLContext, TransactionResult<T>> work, Callbacks callbacks)
             throws SQLException {
         Connection connection = connect();
+        boolean isReusable = true;
         try {
             // setAutoCommit costs a round trip even if nothing changes, so it is called only if needed.
             if (connection.getAutoCommit()) {
@@ -145,8 +154,12 @@ public abstract class TransactionRunner {
                 connection.rollback();
             }
             return result;
+        } catch (RuntimeException e) {
+            // A duplicate key is routine: every repeated request causes one, in a plain INSERT.
+            isReusable = errorCode(e) == 0 || errorCode(e) == DUPLICATE_KEY;
+            throw e;
         } finally {
-            release(connection);
+            release(connection, isReusable);
         }
     }
 
@@ -180,9 +193,13 @@ public abstract class TransactionRunner {
 
     // A failure to close the connection is only logged, because throwing would make a committed transaction look
     // failed.
-    private static void release(Connection connection) {
+    private void release(Connection connection, boolean isReusable) {
         try {
-            connection.close();
+            if (isReusable) {
+                connection.close();
+            } else {
+                releaseAfterServerError(connection);
+            }
         } catch (SQLException e) {
             LOG.warn("a connection could not be returned to its pool, which replaces it", e);
         }
