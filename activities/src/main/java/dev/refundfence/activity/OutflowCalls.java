@@ -16,6 +16,7 @@ import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.Backoff;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.SendRules;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.inbox.OutflowLookUps.Claim;
@@ -57,7 +58,9 @@ public final class OutflowCalls {
             return Duration.ZERO;
         }
         PaymentRead read = fetchAndStorePayment(claim.payment()).read();
-        reads.finish(claim, read, contract);
+        boolean mayAnswerLater = read instanceof PaymentRead.NoAnswer none
+                && SendRules.consequence(none.notSent().reason()).effect().isTemporary();
+        reads.finish(claim, read, mayAnswerLater, contract);
         return read instanceof PaymentRead.NoAnswer missing ? pauseAfter(missing.notSent()) : Duration.ZERO;
     }
 

@@ -1,8 +1,8 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
-import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class Providers {
      */
     public Duration claimDuration(String name, Duration shortest) {
         return Collections.max(
-                List.of(shortest, get(name).contract().longestCallTimeout().plus(CallLimits.MAX_DELAY_AFTER_CLAIM)));
+                List.of(shortest, get(name).contract().longestCallTimeout().plus(FencedCalls.MAX_DELAY_AFTER_CLAIM)));
     }
 
     /** The provider of that name. Throws {@link IllegalStateException} if it is not configured. */

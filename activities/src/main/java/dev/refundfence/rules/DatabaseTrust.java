@@ -51,7 +51,7 @@ public record DatabaseTrust(
         return mayLackCommits() || doubt != null;
     }
 
-    /** Whether the checks before a send need each refund of the payment, so that none may be loaded as {@link PaymentBooks.SummedRefunds}. */
+    /** Whether the checks before a send need each refund of the payment, so that none may be loaded as part of a sum. */
     public boolean needsAllRefundsLoaded() {
         return loss != null && (loss.mayIncludeThisRequest() || hasWebhookGap);
     }
@@ -59,19 +59,6 @@ public record DatabaseTrust(
     /** Whether a refund without a recorded send may be cancelled: no lost send can have paid it. */
     public boolean allowsCancel() {
         return check == LossCheck.PASSED && doubt == null;
-    }
-
-    /**
-     * Whether a send or a bank transfer must wait, because a lost report may have shown something that fetching the payment would not.
-     * Every refund waits at providers that cannot be asked for a payment, and at those without idempotency keys, which show refunds but no
-     * chargebacks. No provider shows the key of a declared refund, or that a paid refund had failed in between.
-     */
-    public boolean isBlockedByWebhookGap(ProviderContract contract, Suspects suspects) {
-        return hasWebhookGap
-                && (!contract.capabilities().readsPayment()
-                        || contract.looksUpByDifference()
-                        || suspects.mayRepeatDeclaredRefund()
-                        || suspects.mayReplaceRefundWhoseFailureIsLost());
     }
 
     /**

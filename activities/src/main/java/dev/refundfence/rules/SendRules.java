@@ -320,7 +320,7 @@ public final class SendRules {
     }
 
     private boolean isBlockedByWebhookGap() {
-        return trust.isBlockedByWebhookGap(contract(), suspects);
+        return suspects.mayBeHiddenByWebhookGap(trust, contract());
     }
 
     private boolean mustLookUpLostSend() {

@@ -1,5 +1,6 @@
 package dev.refundfence.rules;
 
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.rules.PaymentBooks.Refund;
 import java.time.Instant;
 import java.util.List;
@@ -215,5 +216,18 @@ public record Suspects(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
 
     private boolean isOwedInAdditionTo(Refund other) {
         return books.operatorsSaidAlsoOwed(refund, answer -> answer.isAboutRefund(other));
+    }
+
+    /**
+     * Whether a send or a bank transfer must wait, because a lost report may have shown something that fetching the payment would not.
+     * Every refund waits at providers that cannot be asked for a payment, and at those without idempotency keys, which show refunds but no
+     * chargebacks. No provider shows the key of a declared refund, or that a paid refund had failed in between.
+     */
+    public boolean mayBeHiddenByWebhookGap(DatabaseTrust trust, ProviderContract contract) {
+        return trust.hasWebhookGap()
+                && (!contract.capabilities().readsPayment()
+                        || contract.looksUpByDifference()
+                        || mayRepeatDeclaredRefund()
+                        || mayReplaceRefundWhoseFailureIsLost());
     }
 }

@@ -38,7 +38,7 @@ class SignedRequestHandlerTest {
                         .build())
                 .build());
         temporal.registerActivitiesImplementations(
-                new Worker(store.pool, new ScriptedGateway()).activities,
+                RealActivities.over(store.pool, new ScriptedGateway()),
                 new PaymentActivityImpl(
                         new RequestVerifier(Map.of(), true),
                         new Registrations(store.transactions, new ScriptedGateway().alone())));

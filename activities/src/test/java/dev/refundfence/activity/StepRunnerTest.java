@@ -47,7 +47,7 @@ class StepRunnerTest {
                         .setDataConverter(RefundDataConverter.create())
                         .build())
                 .build());
-        temporal.registerActivitiesImplementations(new Worker(line.dataSource(), PROVIDER).activities);
+        temporal.registerActivitiesImplementations(RealActivities.over(line.dataSource(), PROVIDER));
         steps = temporal.newActivityStub(RefundActivities.class);
     }
 

@@ -10,28 +10,24 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
-import dev.refundfence.store.job.PermitBalances;
 import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.store.payment.Payments;
 import java.time.Duration;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 
-/** One worker: the real activities with their own database connection, and a clock that moves only when a test moves it. */
+/** One worker: the real steps with their own database connection, and a clock that moves only when a test moves it. */
 final class Worker {
     final BlockingQueue<MetricEvent> news = new LinkedBlockingQueue<>();
     final ProviderCall call;
-    final RefundActivitiesImpl activities;
+    final WorkerSteps steps;
     private final AtomicLong nanos = new AtomicLong();
-    private final Claims claims;
+    final Claims claims;
 
     Worker(DataSource database, ScriptedGateway provider) {
         Transactions transactions = new Transactions(database, news::add);
@@ -39,27 +35,14 @@ final class Worker {
                 new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
         claims = new Claims(
                 transactions, new Claims.Holder("worker-1", any -> Duration.ofSeconds(30)), StoreFixture::account);
-        PermitBalances balances = new PermitBalances();
+
         call = new ProviderCall(
                 calls,
                 provider.alone(),
                 new ProviderControls(transactions),
                 new EvidenceInbox(transactions),
                 nanos::get);
-        SignedRequestHandler callerSteps = new SignedRequestHandler(
-                new RequestVerifier(Map.of(), true),
-                new RefundRequests(
-                        StoreFixture.intake(transactions, StoreFixture::contract),
-                        new Payments(transactions),
-                        new Registrations(transactions, new Providers(Map.of()))),
-                new Cancellations(transactions));
-        activities = new RefundActivitiesImpl(
-                callerSteps,
-                claims,
-                StoreFixture.admissions(transactions, balances),
-                balances,
-                call,
-                new FencedWrites(transactions, "worker-1", StoreFixture::contract));
+        steps = new WorkerSteps(call, new FencedWrites(transactions, "worker-1", StoreFixture::contract));
     }
 
     /** Claims without a rate limit. */
@@ -77,16 +60,16 @@ final class Worker {
     }
 
     WriteAnswer write(Fence fence) {
-        return activities.writeDecision(fence);
+        return steps.writeDecision(fence);
     }
 
     WriteAnswer sendAndWrite(Fence fence) {
-        activities.call(fence, NextAction.SEND);
+        steps.call(fence, NextAction.SEND);
         return write(fence);
     }
 
     WriteAnswer lookUpAndWrite(Fence fence) {
-        activities.call(fence, NextAction.RECONCILE);
+        steps.call(fence, NextAction.RECONCILE);
         return write(fence);
     }
 }

@@ -6,6 +6,7 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.rules.PaymentBooks.OutflowEntry;
+import dev.refundfence.rules.ProposalStatus;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Payments.StoredPayment;
@@ -112,7 +113,7 @@ class PaymentController {
                 .limit(PAGE_SIZE)
                 .toList();
         ProposalView proposed = details.resolutions().stream()
-                .filter(proposal -> proposal.status().equals(Resolutions.WAITING))
+                .filter(proposal -> proposal.status().equals(ProposalStatus.WAITING.word()))
                 .map(proposal -> ProposalView.of(proposal, reviewState))
                 .findAny()
                 .orElse(null);

@@ -371,7 +371,7 @@ record RefundView(
         Long id = standing.proposal() != null || inboxItem == null ? standing.proposal() : inboxItem.awaitingApproval();
         return details.resolutions().stream()
                 .filter(proposal -> Objects.equals(id, proposal.id())
-                        && !proposal.resolution().equals(Resolution.SEND_WORD))
+                        && !proposal.resolution().equals(Resolution.SEND.word()))
                 .findFirst()
                 .orElse(null);
     }

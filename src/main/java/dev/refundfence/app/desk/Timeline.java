@@ -5,6 +5,7 @@ import static dev.refundfence.app.desk.Messages.message;
 import dev.refundfence.app.desk.RefundView.Background;
 import dev.refundfence.core.Money;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.ProposalStatus;
 import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundDetails.Claim;
@@ -13,7 +14,6 @@ import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.RefundDetails.ResolutionRow;
 import dev.refundfence.store.query.RefundDetails.Transition;
 import dev.refundfence.store.review.Resolution;
-import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.ReviewState;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -211,7 +211,7 @@ final class Timeline {
             // A new refund that needs approval is stored as a proposal to send it. Only its approval gets an event
             // here, because the timeline already shows the refund's request, and shows a rejection with the refund's
             // cancellation.
-            if (decided.resolution().equals(Resolution.SEND_WORD)) {
+            if (decided.resolution().equals(Resolution.SEND.word())) {
                 if (decided.approvedAt() != null) {
                     events.add(new Event(
                             decided.approvedAt(),
@@ -253,7 +253,7 @@ final class Timeline {
             case "returned" -> add(change.at(), "bad", message(title), null);
             case "review" -> add(change.at(), "warn", message(title), message("cause." + change.reviewReason()));
             case "cancelled" -> {
-                if (Resolutions.REJECTED.equals(details.refund().failureCode())) {
+                if (ProposalStatus.REJECTED.word().equals(details.refund().failureCode())) {
                     add(change.at(), "", message("timeline.request_rejected", change.actor()), reason);
                 }
                 add(change.at(), "", message(title), null);

@@ -1,8 +1,8 @@
 package dev.refundfence.app.metrics;
 
 import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.store.job.StandstillCause;
 import dev.refundfence.store.operations.Standstills;
-import dev.refundfence.store.operations.Standstills.Cause;
 import dev.refundfence.store.operations.Standstills.Report;
 import dev.refundfence.store.operations.Standstills.Standstill;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -60,7 +60,7 @@ public final class StandstillMonitor {
         Stream<Tags> accounts =
                 lastReport.standstills().stream().map(found -> providerAndCauseTags(found.provider(), found.cause()));
         Stream<Tags> batches =
-                lastReport.stuckBatches().stream().map(id -> providerAndCauseTags("", Cause.BATCH_STUCK));
+                lastReport.stuckBatches().stream().map(id -> providerAndCauseTags("", StandstillCause.BATCH_STUCK));
         standstillGauge.register(Stream.concat(accounts, batches)
                 .distinct()
                 .<Row<?>>map(tags -> Row.of(tags, 1))
@@ -75,7 +75,7 @@ public final class StandstillMonitor {
                 .toList());
     }
 
-    private static Tags providerAndCauseTags(String provider, Cause cause) {
+    private static Tags providerAndCauseTags(String provider, StandstillCause cause) {
         return Tags.of("provider", provider, "cause", cause.word());
     }
 
@@ -85,7 +85,7 @@ public final class StandstillMonitor {
     }
 
     /** The standstills that the last check found, grouped by their cause. Reads only memory. */
-    public Map<Cause, List<Standstill>> byCause() {
+    public Map<StandstillCause, List<Standstill>> byCause() {
         return lastReport.standstills().stream()
                 .collect(Collectors.groupingBy(Standstill::cause, TreeMap::new, Collectors.toList()));
     }

@@ -7,6 +7,7 @@ import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.activity.RequestVerifier;
 import dev.refundfence.activity.SignedRequestHandler;
+import dev.refundfence.activity.WorkerSteps;
 import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.metrics.ProviderCallObserver;
 import dev.refundfence.app.settings.RefundsProperties;
@@ -31,6 +32,7 @@ import org.springframework.context.annotation.Import;
 @Import({
     PermitBalances.class,
     SignedRequestHandler.class,
+    WorkerSteps.class,
     RefundActivitiesImpl.class,
     PaymentActivityImpl.class,
     Dispatcher.class

@@ -48,7 +48,6 @@ import dev.refundfence.store.review.OperatorPermissions;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.WebhookGaps;
-import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Locale;
@@ -161,7 +160,7 @@ class StoreConfiguration {
                 transactions,
                 contractByProvider(providers),
                 accountByProvider(providers),
-                CallLimits.MAX_DELAY_AFTER_CLAIM);
+                FencedCalls.MAX_DELAY_AFTER_CLAIM);
     }
 
     @Bean

@@ -3,11 +3,11 @@ package dev.refundfence.app.temporal;
 import dev.refundfence.app.settings.StartRefusedException;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.store.job.StandstillCause;
 import dev.refundfence.store.operations.FailoverMonitor;
 import dev.refundfence.store.operations.FailoverMonitor.CheckResult;
 import dev.refundfence.store.operations.FailoverMonitor.State;
 import dev.refundfence.store.operations.NamespaceBinding;
-import dev.refundfence.store.operations.Standstills.Cause;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.Objects;
@@ -134,15 +134,15 @@ final class NamespaceGuard implements AutoCloseable {
     }
 
     private void pauseSendsIfCommitsMayBeLost() {
-        Cause obstacle = failoverMonitor.whyCannotSend();
-        if (obstacle != Cause.DATABASE_NOT_ADOPTED && obstacle != Cause.RESTORE_QUESTION_OPEN) {
+        StandstillCause obstacle = failoverMonitor.whyCannotSend();
+        if (obstacle != StandstillCause.DATABASE_NOT_ADOPTED && obstacle != StandstillCause.RESTORE_QUESTION_OPEN) {
             return;
         }
         for (String provider : providers) {
             if (failoverMonitor.pauseSendsIfDatabaseAwaitsOperator(provider)) {
                 LOG.error(
                         "database_changed: {}, so sends to {} are paused; ./refunds resume {} says what to do",
-                        obstacle == Cause.RESTORE_QUESTION_OPEN
+                        obstacle == StandstillCause.RESTORE_QUESTION_OPEN
                                 ? "the database may have been restored while nothing watched it"
                                 : "the database may have lost commits",
                         provider,

@@ -17,8 +17,8 @@ import dev.refundfence.store.batch.Batches;
 import dev.refundfence.store.batch.LineResult;
 import dev.refundfence.store.batch.LineVerdict;
 import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.job.StandstillCause;
 import dev.refundfence.store.job.WaitingRefunds;
-import dev.refundfence.store.operations.Standstills;
 import dev.refundfence.store.review.MoneyEffect;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.settlement.DifferenceKind;
@@ -98,7 +98,7 @@ class BundlesTest {
         assertHasMessages(Dispute.Status.values(), "dispute.");
         assertHasMessages(DifferenceKind.values(), "difference.", "explanation.");
         assertHasMessages(OperatorActions.Kind.values(), "action.");
-        assertHasMessages(Standstills.Cause.values(), "standstill.", "standstill_step.");
+        assertHasMessages(StandstillCause.values(), "standstill.", "standstill_step.");
         assertHasMessages(Batch.PauseReason.values(), "batch_step.");
         assertHasMessages(allBut(Batches.RefusalReason.APPROVAL_REQUIRED), "obstacle.");
         assertHasMessages(LineVerdict.values(), "verdict.");

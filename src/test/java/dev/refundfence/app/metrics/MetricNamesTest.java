@@ -15,6 +15,7 @@ import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.services.Folders;
 import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.job.LowBalances.LowBalance;
+import dev.refundfence.store.job.StandstillCause;
 import dev.refundfence.store.operations.BacklogCounts.Alerts;
 import dev.refundfence.store.operations.BacklogCounts.Backlog;
 import dev.refundfence.store.operations.Standstills;
@@ -95,7 +96,7 @@ class MetricNamesTest {
                 .refresh();
         var example = new RefundKey(new Caller("shop"), new OperationKey("r-1"));
         var report = new Standstills.Report(
-                List.of(new Standstills.Standstill("ledger", Standstills.Cause.PAUSED, example)),
+                List.of(new Standstills.Standstill("ledger", StandstillCause.PAUSED, example)),
                 Map.of("ledger", Duration.ofMinutes(2)),
                 List.of(7L));
         new StandstillMonitor(() -> report, REGISTRY).check();

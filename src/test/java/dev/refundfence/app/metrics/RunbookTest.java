@@ -7,7 +7,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
 import dev.refundfence.services.TemporalServer;
-import dev.refundfence.store.operations.Standstills;
+import dev.refundfence.store.job.StandstillCause;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -62,8 +62,8 @@ class RunbookTest {
         assertThat(found(
                         FIRST_CELL,
                         PAGE.substring(PAGE.indexOf("### RefundsStandingStill"), PAGE.indexOf("### RefundsTooOld"))))
-                .containsExactlyInAnyOrderElementsOf(Arrays.stream(Standstills.Cause.values())
-                        .map(Standstills.Cause::word)
+                .containsExactlyInAnyOrderElementsOf(Arrays.stream(StandstillCause.values())
+                        .map(StandstillCause::word)
                         .toList());
     }
 

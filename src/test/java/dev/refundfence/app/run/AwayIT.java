@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.services.Stack;
+import dev.refundfence.store.job.StandstillCause;
 import dev.refundfence.store.operations.FailoverMonitor;
 import dev.refundfence.store.operations.NamespaceBinding;
-import dev.refundfence.store.operations.Standstills.Cause;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -156,7 +156,7 @@ class AwayIT {
 
         awaitPause("ledger");
 
-        assertThat(watch.whyCannotSend()).isEqualTo(Cause.DATABASE_NOT_ADOPTED);
+        assertThat(watch.whyCannotSend()).isEqualTo(StandstillCause.DATABASE_NOT_ADOPTED);
         stack.temporal().restart();
         lost.adopt();
         lost.endDoubt();

@@ -9,6 +9,7 @@ import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.activity.Registrations;
 import dev.refundfence.activity.RequestVerifier;
 import dev.refundfence.activity.SignedRequestHandler;
+import dev.refundfence.activity.WorkerSteps;
 import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -23,7 +24,6 @@ import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.workflow.RefundWorkflowImpl;
-import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
@@ -63,7 +63,7 @@ class WorkersTest {
                     transactions,
                     provider -> LedgerContract.DEFAULT,
                     provider -> "default",
-                    CallLimits.MAX_DELAY_AFTER_CLAIM),
+                    FencedCalls.MAX_DELAY_AFTER_CLAIM),
             new Providers(Map.of()),
             new ProviderControls(transactions),
             new EvidenceInbox(transactions),
@@ -158,7 +158,6 @@ class WorkersTest {
                 claims,
                 scene.admissions,
                 scene.balances,
-                calls,
-                new FencedWrites(transactions, "last", provider -> LedgerContract.DEFAULT));
+                new WorkerSteps(calls, new FencedWrites(transactions, "last", provider -> LedgerContract.DEFAULT)));
     }
 }

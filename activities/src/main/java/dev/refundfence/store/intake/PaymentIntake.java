@@ -15,7 +15,6 @@ import dev.refundfence.store.intake.RegisterAnswer.RefusedException;
 import dev.refundfence.store.job.EvidenceApplier;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.LockedRefund;
-import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.payment.KnownPayments;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Payment;
@@ -240,7 +239,7 @@ public final class PaymentIntake {
                             + " too low");
         }
         if (!wrong.providerRef().equals(right.providerRef())) {
-            lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(LostCommits::unmarkNoSendLost);
+            lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(LockedRefund::unmarkNoSendLost);
         }
         recheckUnsentRefundsInReview(locked);
         // Approvals and disputes are tied to the provider's payment id, which may have changed, so decide again which

@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
  * <p>One thread calls {@link #admitDueWork}, and each call is a <em>round</em>; the other methods are thread-safe. Any number of instances
  * may run at once.
  */
-public final class Admissions {
+public final class Admissions implements Claims.RateLimiter {
 
     private static final Logger LOG = LoggerFactory.getLogger(Admissions.class);
 
@@ -541,6 +541,7 @@ public final class Admissions {
         return permits;
     }
 
+    @Override
     public void returnPermits(Permits permits) {
         balances.returnPermits(permits);
     }
@@ -550,7 +551,8 @@ public final class Admissions {
         closed = true;
     }
 
-    boolean isClosed() {
+    @Override
+    public boolean isClosed() {
         return closed;
     }
 }

@@ -45,6 +45,9 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe.
  */
 public final class FencedCalls {
+    /** A call must begin this soon after its claim. Otherwise a stalled worker could make many at once, exceeding the rate limit. */
+    public static final Duration MAX_DELAY_AFTER_CLAIM = Duration.ofSeconds(5);
+
     private static final Logger LOG = LoggerFactory.getLogger(FencedCalls.class);
 
     private final Transactions transactions;

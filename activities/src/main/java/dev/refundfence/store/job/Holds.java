@@ -7,6 +7,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.HoldReason;
+import dev.refundfence.rules.ProposalStatus;
 import dev.refundfence.rules.SendRules;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -17,7 +18,6 @@ import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.review.Resolution;
-import dev.refundfence.store.review.Resolutions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -90,7 +90,7 @@ public final class Holds {
                 REVIEW_RESOLUTIONS,
                 REVIEW_RESOLUTIONS.JOB_ID.eq(refund.getId()),
                 REVIEW_RESOLUTIONS.REQUEST_HASH.eq(digest),
-                REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.REQUESTED))) {
+                REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.REQUESTED.word()))) {
             return;
         }
         ReviewResolutionsRecord row = payment.sql.newRecord(REVIEW_RESOLUTIONS);
@@ -100,8 +100,8 @@ public final class Holds {
         row.setAttempt(refund.getAttempt());
         row.setRequestHash(digest);
         row.setVersion("");
-        row.setStatus(Resolutions.REQUESTED);
-        row.setResolution(Resolution.SEND_WORD);
+        row.setStatus(ProposalStatus.REQUESTED.word());
+        row.setResolution(Resolution.SEND.word());
         row.setEffect("send " + Jobs.amount(refund));
         row.setEvidence("payment " + providerPaymentId + " at " + refund.getProvider() + ", account "
                 + refund.getProviderAccount());

@@ -1,8 +1,6 @@
 package dev.refundfence.store.job;
 
 import dev.refundfence.core.LowerCaseEnum;
-import dev.refundfence.core.NextAction;
-import dev.refundfence.schema.tables.records.RefundJobsRecord;
 
 /**
  * The kinds of work in a provider's queue. Lanes that have due work share the provider's rate limit by weight, so none starves. For
@@ -36,22 +34,5 @@ public enum Lane implements LowerCaseEnum {
     /** Whether the lane's refunds wait to be sent, so that pausing the provider's sends stops them. */
     public boolean isSendLane() {
         return this == RESEND || this == SINGLE || this == BULK;
-    }
-
-    static Lane forNextStep(LockedRefund refund) {
-        RefundJobsRecord row = refund.row;
-        if (Jobs.dueAt(row) == null || EvidenceApplier.hasUnevaluatedFinalOutcome(refund)) {
-            return NO_CALL;
-        }
-        if (refund.currentFence() != null) {
-            return LOOK_UP;
-        }
-        if (NextAction.of(row.getNextAction()) == NextAction.SEND) {
-            if (refund.history().mayCurrentKeyHavePaid()) {
-                return RESEND;
-            }
-            return row.getBulk() && !row.getCancelRequested() ? BULK : SINGLE;
-        }
-        return row.getProviderRefundId() != null && refund.history().unread().isEmpty() ? POLL : LOOK_UP;
     }
 }

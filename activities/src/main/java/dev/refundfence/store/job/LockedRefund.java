@@ -203,7 +203,7 @@ public final class LockedRefund {
         // If the refund is claimed, the claim may belong to an older workflow run that the reading run has replaced.
         // Nothing tells the reading run if the older one closes the refund, so wake it when the claim's lease ends.
         row.setWakeAt(row.getLeaseUntil());
-        row.setLane(Lane.forNextStep(this).word());
+        row.setLane(Lanes.forNextStep(this).word());
     }
 
     /**
@@ -227,7 +227,7 @@ public final class LockedRefund {
         if (isAdmitted()) {
             return;
         }
-        row.setLane(Lane.forNextStep(this).word());
+        row.setLane(Lanes.forNextStep(this).word());
         if (Jobs.dueAt(row) == null) {
             if (!isLockedByItsWorkflow && (row.touched(REFUND_JOBS.STATE) || row.touched(REFUND_JOBS.WAITS_FOR))) {
                 row.setWakeAt(now());
@@ -260,5 +260,13 @@ public final class LockedRefund {
             throw new IllegalStateException("refund " + Jobs.key(row) + " changed under its lock; nothing is written");
         }
         written.forEach(record -> record.touched(false));
+    }
+
+    /** Doubts again whether a failover lost a send. For a corrected payment id: the send was looked for only under the old id. */
+    public void unmarkNoSendLost() {
+        if (row.getDoubtClearedEpoch() > 0) {
+            row.setDoubtClearedEpoch(0L);
+            update();
+        }
     }
 }

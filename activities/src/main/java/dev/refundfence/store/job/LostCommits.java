@@ -8,6 +8,7 @@ import dev.refundfence.rules.DatabaseTrust;
 import dev.refundfence.rules.DatabaseTrust.LossCheck;
 import dev.refundfence.rules.FailoverDoubt;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Witnesses;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -85,11 +86,11 @@ public record LostCommits(
                 row.getLong("epoch"),
                 row.getLong("epoch_before_loss"),
                 row.getLong("closed_epoch"),
-                RefundHistory.timeOrNull(row, "lost_from"),
-                RefundHistory.timeOrNull(row, "lost_until"),
-                RefundHistory.timeOrNull(row, "cancels_lost_until"),
-                RefundHistory.timeOrNull(row, "doubt_until"),
-                RefundHistory.timeOrNull(row, "id_corrected_at"));
+                DatabaseClock.timeOrNull(row, "lost_from"),
+                DatabaseClock.timeOrNull(row, "lost_until"),
+                DatabaseClock.timeOrNull(row, "cancels_lost_until"),
+                DatabaseClock.timeOrNull(row, "doubt_until"),
+                DatabaseClock.timeOrNull(row, "id_corrected_at"));
     }
 
     // This instance may send only during a short lease that starts with each check of the database for lost commits.
@@ -159,14 +160,6 @@ public record LostCommits(
 
     private boolean wasAcceptedBeforeLoss(RefundJobsRecord job) {
         return job.getCreatedAt().isBefore(cancelsLostUntil);
-    }
-
-    /** Undoes {@link #markNoSendLost} after a correction of the payment's id, because a lost send was looked for only under the old id. */
-    public static void unmarkNoSendLost(LockedRefund refund) {
-        if (refund.row.getDoubtClearedEpoch() > 0) {
-            refund.row.setDoubtClearedEpoch(0L);
-            refund.update();
-        }
     }
 
     /** Records that no send of the refund was lost in any failover so far. The row must be locked, and updated afterwards. */

@@ -7,11 +7,11 @@ import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.ProposalStatus;
 import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.review.Resolutions;
 import java.time.Instant;
 import java.util.List;
 import org.jooq.Condition;
@@ -45,7 +45,7 @@ public final class LowBalances {
                     .from(REVIEW_RESOLUTIONS)
                     .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID))
                     .and(REVIEW_RESOLUTIONS.ATTEMPT.eq(REFUND_JOBS.ATTEMPT))
-                    .and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING)));
+                    .and(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word())));
 
     // A refund that the provider has queued is polled right after a top-up. Otherwise operators would see it as waiting
     // until its next regular poll, which may be hours away.

@@ -22,7 +22,6 @@ import dev.refundfence.store.evidence.OutcomeColumns;
 import dev.refundfence.store.payment.PaymentTables;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -156,8 +155,8 @@ public record RefundHistory(
                 rows.getBoolean("unplaced"),
                 rows.getString("pause"),
                 LowerCaseEnum.parse(BatchGate.class, rows.getString("batch")),
-                timeOrNull(rows, "changed_at"),
-                timeOrNull(rows, "locked_until"),
+                DatabaseClock.timeOrNull(rows, "changed_at"),
+                DatabaseClock.timeOrNull(rows, "locked_until"),
                 LostCommits.fromRow(rows, witnesses),
                 new ArrayList<>(),
                 new ArrayList<>(),
@@ -175,7 +174,7 @@ public record RefundHistory(
                     history.observationsOfEarlierKeys.add(history.observations.getLast());
                 }
                 replies.put(rows.getString("dedup_key"), rows.getString("outcome"));
-                Instant since = timeOrNull(rows, "since");
+                Instant since = DatabaseClock.timeOrNull(rows, "since");
                 if (since != null) {
                     history.unread.put(history.observations.getLast(), since);
                 }
@@ -193,7 +192,7 @@ public record RefundHistory(
                 new Attempt(row.getLong("attempt")),
                 NextAction.of(row.getString("kind")),
                 row.getTimestamp("claimed_at").toInstant(),
-                timeOrNull(row, "called_at"),
+                DatabaseClock.timeOrNull(row, "called_at"),
                 row.getString("call_outcome"),
                 stopReason == null ? null : StopReason.of(stopReason));
         return new Claim(
@@ -252,11 +251,6 @@ public record RefundHistory(
                 .filter(observation -> observation.id() == id)
                 .findFirst()
                 .orElseThrow();
-    }
-
-    static @Nullable Instant timeOrNull(ResultSet row, String column) throws SQLException {
-        Timestamp time = row.getTimestamp(column);
-        return time == null ? null : time.toInstant();
     }
 
     /**

@@ -13,11 +13,11 @@ import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.database.Witnesses.Heartbeat;
+import dev.refundfence.store.job.StandstillCause;
 import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.operations.DatabaseIdentityRow.PossibleLoss;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
-import dev.refundfence.store.operations.Standstills.Cause;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -63,7 +63,7 @@ public final class FailoverMonitor {
     private int stillInUseAnswerCount;
     private long bankTransfersSeen;
     private volatile boolean isDatabaseReachable = true;
-    private volatile @Nullable Cause whyDatabaseBlocksSends;
+    private volatile @Nullable StandstillCause whyDatabaseBlocksSends;
 
     /**
      * What the operator has configured.
@@ -212,9 +212,9 @@ public final class FailoverMonitor {
         CheckResult found = compared.finding();
         InstanceHeartbeats others = compared.others();
         whyDatabaseBlocksSends = switch (found.state()) {
-            case INTACT -> others.isRestartWaitOver() ? null : Cause.DATABASE_RESTARTED;
-            case RESTORE_SUSPECTED -> Cause.RESTORE_QUESTION_OPEN;
-            case UNADOPTED, OTHER_TABLES, REPLACED, ORIGINAL_IN_USE -> Cause.DATABASE_NOT_ADOPTED;
+            case INTACT -> others.isRestartWaitOver() ? null : StandstillCause.DATABASE_RESTARTED;
+            case RESTORE_SUSPECTED -> StandstillCause.RESTORE_QUESTION_OPEN;
+            case UNADOPTED, OTHER_TABLES, REPLACED, ORIGINAL_IN_USE -> StandstillCause.DATABASE_NOT_ADOPTED;
         };
         if (!found.isUsable()) {
             return found;
@@ -361,13 +361,13 @@ public final class FailoverMonitor {
      * Why this instance may not send now; null if it may. Reads only memory, never waits for a check, and is as old as
      * the last check. It is only for reports: each send checks the database again in its own transaction.
      */
-    public @Nullable Cause whyCannotSend() {
+    public @Nullable StandstillCause whyCannotSend() {
         boolean holdsLease = witnesses.maySendAndCancel();
         if (!holdsLease && !isDatabaseReachable) {
-            return Cause.DATABASE_UNREACHABLE;
+            return StandstillCause.DATABASE_UNREACHABLE;
         }
-        Cause found = whyDatabaseBlocksSends;
-        return found != null || holdsLease ? found : Cause.TEMPORAL_UNREACHABLE;
+        StandstillCause found = whyDatabaseBlocksSends;
+        return found != null || holdsLease ? found : StandstillCause.TEMPORAL_UNREACHABLE;
     }
 
     /** Whether a recent check lets this process send and cancel. */

@@ -13,6 +13,7 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.schema.Tables.SETTLEMENT_EXPLANATIONS;
 
+import dev.refundfence.rules.ProposalStatus;
 import dev.refundfence.schema.tables.RefundJobs;
 import dev.refundfence.schema.tables.ReviewResolutions;
 import dev.refundfence.sql.TransactionResult;
@@ -27,7 +28,6 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.review.Orphans;
-import dev.refundfence.store.review.Resolutions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -70,7 +70,7 @@ public final class PersonalContent {
             exists(
                     List.of(PROPOSAL.leftJoin(REFUND).on(REFUND.ID.eq(PROPOSAL.JOB_ID))),
                     paymentMatches(PROPOSAL.CALLER, PROPOSAL.PAYMENT_ID),
-                    PROPOSAL.STATUS.eq(Resolutions.WAITING),
+                    PROPOSAL.STATUS.eq(ProposalStatus.WAITING.word()),
                     PROPOSAL.ATTEMPT.isNotDistinctFrom(REFUND.ATTEMPT)));
 
     private static final Condition JOIN_REFUND_TO_PAYMENT = paymentMatches(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID);
@@ -99,7 +99,10 @@ public final class PersonalContent {
                                     OUTFLOWS.REFERENCE.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)))),
             new ErasableTable(
                     REVIEW_RESOLUTIONS,
-                    REVIEW_RESOLUTIONS.PROVIDER.isNotNull().and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING)),
+                    REVIEW_RESOLUTIONS
+                            .PROVIDER
+                            .isNotNull()
+                            .and(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word())),
                     List.of(link(List.of(), paymentMatches(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID)))),
             new ErasableTable(
                     OPERATOR_ACTIONS,

@@ -21,6 +21,7 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.Lane;
+import dev.refundfence.store.job.StandstillCause;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.job.Waits;
 import dev.refundfence.store.job.WorkQueue;
@@ -63,7 +64,7 @@ import org.jspecify.annotations.Nullable;
 public record Standstills(
         Transactions transactions,
         Function<String, @Nullable String> configuredAccountOf,
-        Supplier<@Nullable Cause> whyCannotSend) {
+        Supplier<@Nullable StandstillCause> whyCannotSend) {
 
     /**
      * How long refunds may wait without progress. It is longer than a restart or the takeover of a claim, and short
@@ -88,50 +89,8 @@ public record Standstills(
             .map(StopReason::word)
             .toList();
 
-    /** Why refunds stand still; the first that applies is reported. The first five come from {@link FailoverMonitor#whyCannotSend}, and hold for all providers. */
-    public enum Cause implements LowerCaseEnum {
-        /** This instance cannot write to the database. Ends by itself when the database is back. */
-        DATABASE_UNREACHABLE,
-        /**
-         * Temporal is unreachable. It records which refund database is in use, so this instance cannot rule out that a failover has
-         * replaced the one it is connected to, and does not send. Ends when Temporal is back.
-         */
-        TEMPORAL_UNREACHABLE,
-        /**
-         * The database has restarted, and other instances must first check that it lost none of their commits. Ends by
-         * itself, usually within 20 seconds.
-         */
-        DATABASE_RESTARTED,
-        /**
-         * No instance wrote a heartbeat for a long time, and an approver must say whether the database was restored from a backup
-         * meanwhile.
-         */
-        RESTORE_QUESTION_OPEN,
-        /** The database may have lost commits, and nothing is sent until an operator accepts ("adopts") it as it is. */
-        DATABASE_NOT_ADOPTED,
-        /**
-         * A failover may have lost webhooks about refunds or disputes, so refunds are held until two operators accept
-         * that risk.
-         */
-        WEBHOOK_GAP,
-        /** An operator or the application has paused the provider's sends. */
-        PAUSED,
-        /** The provider refuses all calls of the account for a time, because we called too often. */
-        LOCKED_OUT,
-        /** This instance is not configured for the refunds' provider or account. */
-        NOT_CONFIGURED,
-        /** Calls are made, and get no usable answer. */
-        PROVIDER_UNREACHABLE,
-        /** The dispatcher releases refunds, but no Temporal workflow picks them up. */
-        WORKFLOWS_NOT_RUNNING,
-        /** A batch makes no progress, see {@link Report#stuckBatches}. This cause has no provider. */
-        BATCH_STUCK,
-        /** None of the above. */
-        UNKNOWN
-    }
-
     /** One account's standstill. {@code example}: one of the refunds that wait. */
-    public record Standstill(String provider, Cause cause, RefundKey example) {}
+    public record Standstill(String provider, StandstillCause cause, RefundKey example) {}
 
     /**
      * The result of a check.
@@ -187,7 +146,7 @@ public record Standstills(
                 .from(WaitingRefunds.joinRefunds(WaitingRefunds.longestWaitingIds(
                         sql, group -> group.waitsFor().equals(cause), DSL.noCondition(), 1)))
                 .fetchInto(REFUND_JOBS)
-                .map(row -> new Standstill(row.getProvider(), Cause.WEBHOOK_GAP, Jobs.key(row)));
+                .map(row -> new Standstill(row.getProvider(), StandstillCause.WEBHOOK_GAP, Jobs.key(row)));
     }
 
     /**
@@ -259,33 +218,33 @@ public record Standstills(
                 .isPresent();
     }
 
-    private Cause diagnoseCause(DSLContext sql, Account account, List<QueuedRefund> sample, Instant now) {
-        Cause found = whyCannotSend.get();
+    private StandstillCause diagnoseCause(DSLContext sql, Account account, List<QueuedRefund> sample, Instant now) {
+        StandstillCause found = whyCannotSend.get();
         if (found != null) {
             return found;
         }
         ProviderControlsRecord controls =
                 sql.fetchOne(PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(account.provider()));
         if (controls != null && controls.getSendsPaused()) {
-            return Cause.PAUSED;
+            return StandstillCause.PAUSED;
         }
         if (controls != null
                 && DatabaseClock.timeLeft(now, controls.getLockedUntil()).isPositive()) {
-            return Cause.LOCKED_OUT;
+            return StandstillCause.LOCKED_OUT;
         }
         if (!account.name().equals(configuredAccountOf.apply(account.provider()))) {
-            return Cause.NOT_CONFIGURED;
+            return StandstillCause.NOT_CONFIGURED;
         }
         Instant since = now.minus(THRESHOLD);
         // A refund that is long due was not tried lately, so its old failures say nothing about the provider now.
         if (sample.stream().anyMatch(waiting -> !waiting.wasDueBefore(since) && waiting.hadRecentUnansweredCall())) {
-            return Cause.PROVIDER_UNREACHABLE;
+            return StandstillCause.PROVIDER_UNREACHABLE;
         }
         boolean admitted = sample.stream().anyMatch(waiting -> waiting.lane() == Lane.ADMITTED);
         boolean claimed = sample.stream()
                 .flatMap(waiting -> waiting.claims().stream())
                 .anyMatch(attempt -> attempt.getClaimedAt().isAfter(since));
-        return admitted && !claimed ? Cause.WORKFLOWS_NOT_RUNNING : Cause.UNKNOWN;
+        return admitted && !claimed ? StandstillCause.WORKFLOWS_NOT_RUNNING : StandstillCause.UNKNOWN;
     }
 
     private record Account(String provider, String name) {}

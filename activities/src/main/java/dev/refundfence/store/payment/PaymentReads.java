@@ -9,7 +9,6 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.rules.Backoff;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
-import dev.refundfence.rules.SendRules;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.DatabaseClock;
@@ -165,8 +164,12 @@ public final class PaymentReads {
         });
     }
 
-    /** Call it after storing a read's findings. Resumes sends if the read is current and explains all money. May schedule another. */
-    public void finish(Claim claim, PaymentRead read, ProviderContract contract) {
+    /**
+     * Call it after storing a read's findings. Resumes sends if the read is current and explains all money. May schedule another.
+     *
+     * @param mayAnswerLater whether the read failed for a temporary cause. A payment that the provider does not know is not read again
+     */
+    public void finish(Claim claim, PaymentRead read, boolean mayAnswerLater, ProviderContract contract) {
         transactions.write(sql -> {
             LockedPayment payment = LockedPayment.lock(sql, claim.payment().providerRef());
             if (payment == null) {
@@ -189,7 +192,7 @@ public final class PaymentReads {
             }
             // If the due time has changed since our claim, a newer report or claim has set it, and it stays.
             if (claim.leaseUntil().equals(payment.row.getReadDueAt())) {
-                Duration pause = delayUntilNextRead(payment, requestedAt, read, contract, now);
+                Duration pause = delayUntilNextRead(payment, requestedAt, read, mayAnswerLater, contract, now);
                 payment.row.setReadDueAt(pause == null ? null : now.plus(pause));
             }
             return true;
@@ -208,12 +211,11 @@ public final class PaymentReads {
             LockedPayment payment,
             @Nullable Instant requestedAt,
             PaymentRead read,
+            boolean mayAnswerLater,
             ProviderContract contract,
             Instant now) {
         ProviderContract.TimeLimits limits = contract.timeLimits();
-        // Retry only after a temporary failure. A payment that the provider does not know would be read for ever.
-        boolean mayAnswerLater = read instanceof PaymentRead.NoAnswer none
-                && SendRules.consequence(none.notSent().reason()).effect().isTemporary();
+
         if (requestedAt != null || mayAnswerLater) {
             Duration longest = limits.polling().getLast();
             Duration waited = requestedAt == null ? longest : Duration.between(requestedAt, now);

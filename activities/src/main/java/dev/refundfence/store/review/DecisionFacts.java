@@ -13,6 +13,7 @@ import dev.refundfence.rules.CaseReason;
 import dev.refundfence.rules.HoldReason;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.rules.ProposalStatus;
 import dev.refundfence.rules.Suspects;
 import dev.refundfence.schema.tables.records.CasesRecord;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
@@ -66,7 +67,7 @@ record DecisionFacts(
     private static DecisionFacts read(
             DSLContext sql, PaymentsRecord payment, PaymentBooks books, @Nullable RefundHistory job) {
         ReviewResolutionsRecord newest = sql.selectFrom(REVIEW_RESOLUTIONS)
-                .where(resolutionsAbout(payment, job), REVIEW_RESOLUTIONS.RESOLUTION.ne(Resolution.SEND_WORD))
+                .where(resolutionsAbout(payment, job), REVIEW_RESOLUTIONS.RESOLUTION.ne(Resolution.SEND.word()))
                 .orderBy(REVIEW_RESOLUTIONS.ID.desc())
                 .limit(1)
                 .fetchOne();
@@ -288,9 +289,9 @@ record DecisionFacts(
      * would propose it again. If its payment changes, the effect text that the approver must quote changes instead.
      */
     boolean isStillApprovable(ReviewResolutionsRecord proposal) {
-        return switch (proposal.getStatus()) {
-            case Resolutions.WAITING -> proposal.getVersion().equals(version());
-            case Resolutions.REQUESTED ->
+        return switch (LowerCaseEnum.parse(ProposalStatus.class, proposal.getStatus())) {
+            case WAITING -> proposal.getVersion().equals(version());
+            case REQUESTED ->
                 !refund().state().isClosed()
                         && proposal.getRequestHash()
                                 .equals(Holds.approvalDigest(refundRow(), payment.getProviderPaymentId()));
@@ -304,7 +305,7 @@ record DecisionFacts(
 
     /** The text, such as {@code send 15.00 EUR}, that the approver of this proposal must quote to confirm what it does to the money. */
     String effectText(ReviewResolutionsRecord proposal) {
-        return proposal.getStatus().equals(Resolutions.REQUESTED)
+        return proposal.getStatus().equals(ProposalStatus.REQUESTED.word())
                 ? SendProposal.effectText(refundRow(), otherMoney())
                 : proposal.getEffect();
     }
@@ -313,7 +314,7 @@ record DecisionFacts(
     private @Nullable ReviewResolutionsRecord approvableProposal() {
         if (job != null && Waits.holdReason(refundRow()) == HoldReason.APPROVAL) {
             return sql.selectFrom(REVIEW_RESOLUTIONS)
-                    .where(resolutionsAboutSubject(), REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.REQUESTED))
+                    .where(resolutionsAboutSubject(), REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.REQUESTED.word()))
                     .orderBy(REVIEW_RESOLUTIONS.ID.desc())
                     .limit(1)
                     .fetchOne();

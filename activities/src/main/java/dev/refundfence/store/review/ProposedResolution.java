@@ -6,6 +6,7 @@ import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
+import dev.refundfence.rules.ProposalStatus;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
@@ -32,7 +33,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         row.setAttempt(job == null ? null : job.row().getAttempt());
         row.setRequestHash(requestHash);
         row.setVersion(proposal.seenVersion());
-        row.setStatus(Resolutions.WAITING);
+        row.setStatus(ProposalStatus.WAITING.word());
         row.setResolution(proposal.resolution().word());
         Money amount = Objects.requireNonNull(facts.amountAtStake(details));
         row.setEffect(effect.text(amount));
@@ -70,7 +71,8 @@ record ProposedResolution(ReviewResolutionsRecord row) {
 
     /** Whether nobody has approved, rejected or replaced it. */
     boolean isAwaitingApproval() {
-        return row.getStatus().equals(Resolutions.WAITING) || row.getStatus().equals(Resolutions.REQUESTED);
+        return row.getStatus().equals(ProposalStatus.WAITING.word())
+                || row.getStatus().equals(ProposalStatus.REQUESTED.word());
     }
 
     /** The operator who proposed the decision or asked for the refund; null if a caller asked for it. */
@@ -121,7 +123,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
 
     /** {@code approver} is null if no approval was needed. */
     void markApplied(@Nullable String approver, Instant now) {
-        row.setStatus(Resolutions.APPLIED);
+        row.setStatus(ProposalStatus.APPLIED.word());
         row.setApprovedBy(approver);
         row.setApprovedAt(approver == null ? null : now);
         row.setAppliedAt(now);

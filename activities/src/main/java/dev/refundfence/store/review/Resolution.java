@@ -35,8 +35,6 @@ public enum Resolution implements LowerCaseEnum {
     /** Record a bank transfer already made, without the checks of {@link #PAID_ANOTHER_WAY}. It lowers the balance even before approval. */
     RECORD_TRANSFER;
 
-    public static final String SEND_WORD = "send";
-
     boolean recordsTransfer() {
         return this == PAID_ANOTHER_WAY || this == RECORD_TRANSFER;
     }

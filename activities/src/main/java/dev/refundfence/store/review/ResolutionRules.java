@@ -252,7 +252,7 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
     }
 
     private @Nullable Refused refusalIfWebhookGap() {
-        return facts.history().facts().trust().isBlockedByWebhookGap(contract, facts.suspects())
+        return facts.suspects().mayBeHiddenByWebhookGap(facts.history().facts().trust(), contract)
                 ? new Refused(
                         Obstacle.WEBHOOK_GAP,
                         "a failover may have lost webhooks about this payment: close that gap first, see ./refunds webhook-gap")

@@ -3,10 +3,12 @@ package dev.refundfence.store.review;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.rules.ProposalStatus;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
@@ -47,19 +49,6 @@ import org.jspecify.annotations.Nullable;
  * {@link CommitUnknownException}. Thread-safe.
  */
 public final class Resolutions {
-
-    /** The {@code status} of a proposal that waits for its approval. */
-    public static final String WAITING = "waiting";
-
-    /** The {@code status} of a refund request that waits for approval. Unlike a proposal, it stays valid if the payment changes. */
-    public static final String REQUESTED = "requested";
-
-    static final String APPLIED = "applied";
-
-    /** The {@code status} of a rejected proposal, and the {@code failure_code} of a refund request that an operator has rejected. */
-    public static final String REJECTED = "rejected";
-
-    private static final String OUTDATED = "outdated";
 
     private static final Refused FACTS_CHANGED = new Refused(
             Obstacle.REVIEW_CHANGED,
@@ -147,8 +136,8 @@ public final class Resolutions {
                 || (mode == DecisionMode.BULK && resolution != Resolution.LOOK_UP_AGAIN);
         facts.sql()
                 .update(REVIEW_RESOLUTIONS)
-                .set(REVIEW_RESOLUTIONS.STATUS, OUTDATED)
-                .where(facts.resolutionsAboutSubject(), REVIEW_RESOLUTIONS.STATUS.eq(WAITING))
+                .set(REVIEW_RESOLUTIONS.STATUS, ProposalStatus.OUTDATED.word())
+                .where(facts.resolutionsAboutSubject(), REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word()))
                 .execute();
         ProposedResolution stored =
                 ProposedResolution.add(facts, proposal, hash, rules.effect(resolution, proposal.details()));
@@ -240,12 +229,12 @@ public final class Resolutions {
         return withLockedProposal(
                 id, (sql, gap) -> WebhookGaps.reject(sql, gap, reason, operator), (locked, stored) -> {
                     ReviewResolutionsRecord row = stored.row();
-                    if (row.getStatus().equals(APPLIED)) {
+                    if (row.getStatus().equals(ProposalStatus.APPLIED.word())) {
                         return rollBackWith(
                                 new Refused(Obstacle.REVIEW_CHANGED, "look again: proposal " + id + " is applied"));
                     }
                     if (stored.resolution() == Resolution.SEND
-                            && !row.getStatus().equals(REJECTED)) {
+                            && !row.getStatus().equals(ProposalStatus.REJECTED.word())) {
                         if (!locked.facts().isStillApprovable(row)) {
                             return closeAsOutdated(locked, stored);
                         }
@@ -256,7 +245,7 @@ public final class Resolutions {
                         }
                     }
                     if (stored.isAwaitingApproval()) {
-                        stored.closeWithStatus(REJECTED);
+                        stored.closeWithStatus(ProposalStatus.REJECTED.word());
                         stored.writeAuditLog(locked.facts(), Kind.REJECT_RESOLUTION, operator, reason);
                     }
                     return TransactionResult.commit(new Rejected(id));
@@ -264,7 +253,7 @@ public final class Resolutions {
     }
 
     private static TransactionResult<DecisionStep> closeAsOutdated(LockedSubject locked, ProposedResolution stored) {
-        stored.closeWithStatus(OUTDATED);
+        stored.closeWithStatus(ProposalStatus.OUTDATED.word());
         if (stored.resolution() == Resolution.SEND) {
             // An open refund's request becomes outdated only if its row was edited by hand. Ask for approval of the new
             // values.
@@ -292,7 +281,7 @@ public final class Resolutions {
     }
 
     private static ResolutionAnswer answerForRepeatedRequest(ReviewResolutionsRecord row) {
-        return switch (row.getStatus()) {
+        return switch (LowerCaseEnum.parse(ProposalStatus.class, row.getStatus())) {
             case APPLIED -> new Applied(row.getId(), true);
             case WAITING -> new AwaitingApproval(row.getId());
             default -> FACTS_CHANGED;

@@ -14,6 +14,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
 import dev.refundfence.rules.HoldReason;
+import dev.refundfence.rules.ProposalStatus;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PageCursor;
@@ -57,7 +58,9 @@ public final class Reviews {
     /** A subquery for the id of the {@code review_resolutions} row that an operator must approve before the selected refund is sent. */
     private static final Field<Long> SEND_PROPOSAL_ID = DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
             .from(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_job"))
-            .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID), REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.REQUESTED)));
+            .where(
+                    REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID),
+                    REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.REQUESTED.word())));
 
     private final Transactions transactions;
 
@@ -135,7 +138,7 @@ public final class Reviews {
     private static Select<Record1<Long>> newestWaitingProposals(Field<Long> column) {
         return DSL.select(column)
                 .from(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_status"))
-                .where(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING))
+                .where(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word()))
                 .orderBy(REVIEW_RESOLUTIONS.ID.desc())
                 .limit(WaitingRefunds.MAX_PER_GROUP);
     }
@@ -175,7 +178,7 @@ public final class Reviews {
                         .on(matchesPaymentKey(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
                         .leftJoin(REFUND_JOBS)
                         .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID)))
-                .where(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING), inReview.not(), visible)
+                .where(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word()), inReview.not(), visible)
                 .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT))
                 .and(Orphans.notExists(
                         CASES,
@@ -302,7 +305,7 @@ public final class Reviews {
         return DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
                 .from(REVIEW_RESOLUTIONS)
                 .where(matchesPaymentKey(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
-                .and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING))
+                .and(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word()))
                 .and(REVIEW_RESOLUTIONS.JOB_ID.isNotDistinctFrom(REFUND_JOBS.ID))
                 .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT)));
     }

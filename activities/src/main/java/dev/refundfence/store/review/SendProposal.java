@@ -1,6 +1,7 @@
 package dev.refundfence.store.review;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.rules.ProposalStatus;
 import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.intake.DailyLimits;
@@ -65,7 +66,7 @@ final class SendProposal {
                     Obstacle.TOO_EARLY,
                     "the refund must be looked up before it can be rejected; try again when it is held");
         }
-        refund.row.setFailureCode(Resolutions.REJECTED);
+        refund.row.setFailureCode(ProposalStatus.REJECTED.word());
         Transitions.apply(refund, TransitionCause.CANCELLED, operator, reason);
         return null;
     }

@@ -5,6 +5,7 @@ import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
+import dev.refundfence.rules.ProposalStatus;
 import dev.refundfence.schema.tables.records.ClosedWebhookGapsRecord;
 import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
@@ -97,7 +98,7 @@ public final class WebhookGaps {
     private static Gap readGap(DSLContext sql, String provider, DatabaseIdentityRecord loss) {
         WaitingProposal waiting = sql.selectFrom(REVIEW_RESOLUTIONS)
                 .where(REVIEW_RESOLUTIONS.CALLER.isNull(), REVIEW_RESOLUTIONS.PROVIDER.eq(provider))
-                .and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING))
+                .and(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word()))
                 .and(REVIEW_RESOLUTIONS.VERSION.eq(loss.getEpoch().toString()))
                 .fetchOne(row -> new WaitingProposal(
                         row.getId(),
@@ -135,7 +136,7 @@ public final class WebhookGaps {
             row.setProvider(provider);
             row.setRequestHash("");
             row.setVersion(Long.toString(version));
-            row.setStatus(Resolutions.WAITING);
+            row.setStatus(ProposalStatus.WAITING.word());
             row.setResolution(ACCEPT_GAP);
             row.setEffect("accept gap " + version + " at " + provider);
             row.setEvidence(justification.evidence());
@@ -169,7 +170,7 @@ public final class WebhookGaps {
         if (refused != null) {
             return refused;
         }
-        if (row.getStatus().equals(Resolutions.APPLIED)) {
+        if (row.getStatus().equals(ProposalStatus.APPLIED.word())) {
             return new ResolutionAnswer.Applied(row.getId(), true);
         }
         Gap gap = findOpenGap(sql, row.getProvider());
@@ -190,11 +191,13 @@ public final class WebhookGaps {
         ReviewResolutionsRecord row = proposal.row();
         lockGap(sql, row.getProvider());
         row.refresh();
-        if (row.getStatus().equals(Resolutions.WAITING)) {
-            proposal.closeWithStatus(Resolutions.REJECTED);
+        if (row.getStatus().equals(ProposalStatus.WAITING.word())) {
+            proposal.closeWithStatus(ProposalStatus.REJECTED.word());
             writeAuditLog(sql, row, Kind.REJECT_RESOLUTION, operator, reason);
         }
-        return row.getStatus().equals(Resolutions.REJECTED) ? new ResolutionAnswer.Rejected(row.getId()) : GAP_CHANGED;
+        return row.getStatus().equals(ProposalStatus.REJECTED.word())
+                ? new ResolutionAnswer.Rejected(row.getId())
+                : GAP_CHANGED;
     }
 
     private static void writeAuditLog(

@@ -26,7 +26,6 @@ import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.Rows;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
-import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -203,7 +202,7 @@ class FencedCallsTest {
                 .with(new ProviderContract.Capabilities(false, true, Map.of(), true))
                 .with(new ProviderContract.HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(4), 1));
         FencedCalls calls = new FencedCalls(
-                store.transactions, any -> reading, StoreFixture::account, CallLimits.MAX_DELAY_AFTER_CLAIM);
+                store.transactions, any -> reading, StoreFixture::account, FencedCalls.MAX_DELAY_AFTER_CLAIM);
         Fence fence = store.held();
         store.rows.goesBy(fence.jobId(), before + " SECOND");
 
@@ -235,7 +234,7 @@ class FencedCallsTest {
     @Test
     void call_begins_soon_after_its_claim_or_is_not_sent() {
         FencedCalls prompt = new FencedCalls(
-                store.transactions, StoreFixture::contract, StoreFixture::account, CallLimits.MAX_DELAY_AFTER_CLAIM);
+                store.transactions, StoreFixture::contract, StoreFixture::account, FencedCalls.MAX_DELAY_AFTER_CLAIM);
         Fence fence = store.held();
         store.rows.goesBy(fence.jobId(), "6 SECOND");
         assertThat(prompt.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "request"))

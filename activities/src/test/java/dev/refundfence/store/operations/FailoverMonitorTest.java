@@ -22,9 +22,9 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.Paused;
 import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.job.StandstillCause;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
-import dev.refundfence.store.operations.Standstills.Cause;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -209,7 +209,7 @@ class FailoverMonitorTest {
 
         assertThatThrownBy(unheard::check).isInstanceOf(NamespaceBinding.UnavailableException.class);
 
-        assertThat(unheard.whyCannotSend()).isEqualTo(Cause.TEMPORAL_UNREACHABLE);
+        assertThat(unheard.whyCannotSend()).isEqualTo(StandstillCause.TEMPORAL_UNREACHABLE);
     }
 
     @Test
@@ -277,7 +277,7 @@ class FailoverMonitorTest {
 
         assertThatThrownBy(watch::check).isInstanceOf(NamespaceBinding.UnavailableException.class);
 
-        assertThat(watch.whyCannotSend()).isEqualTo(Cause.DATABASE_NOT_ADOPTED);
+        assertThat(watch.whyCannotSend()).isEqualTo(StandstillCause.DATABASE_NOT_ADOPTED);
     }
 
     @ParameterizedTest

@@ -16,8 +16,8 @@ import dev.refundfence.store.InMemoryBindingStore;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.database.Witnesses;
+import dev.refundfence.store.job.StandstillCause;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
-import dev.refundfence.store.operations.Standstills.Cause;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -169,7 +169,7 @@ class HeartbeatGapTest {
 
         assertThat(restarted.confirmNotRestored(since, ANN)).isFalse();
 
-        assertThat(restarted.whyCannotSend()).isEqualTo(Cause.DATABASE_NOT_ADOPTED);
+        assertThat(restarted.whyCannotSend()).isEqualTo(StandstillCause.DATABASE_NOT_ADOPTED);
     }
 
     @ParameterizedTest
@@ -205,7 +205,7 @@ class HeartbeatGapTest {
         Instant since = nightPasses();
         first.pauseSendsIfDatabaseAwaitsOperator("adyen");
         first.pauseSendsIfDatabaseAwaitsOperator("stripe");
-        assertThat(first.whyCannotSend()).isEqualTo(Cause.RESTORE_QUESTION_OPEN);
+        assertThat(first.whyCannotSend()).isEqualTo(StandstillCause.RESTORE_QUESTION_OPEN);
         assertThat(send()).satisfies(AnswerWord.stoppedBy(StopReason.DATABASE_IN_DOUBT));
         assertThat(first.confirmNotRestored(since.minusSeconds(1), ANN))
                 .as("the answer to another question")
@@ -234,7 +234,7 @@ class HeartbeatGapTest {
 
         assertThat(morning.confirmNotRestored(since, ANN)).isFalse();
 
-        assertThat(morning.whyCannotSend()).isEqualTo(Cause.DATABASE_NOT_ADOPTED);
+        assertThat(morning.whyCannotSend()).isEqualTo(StandstillCause.DATABASE_NOT_ADOPTED);
         assertThat(morning.restoreQuestion()).isNull();
     }
 

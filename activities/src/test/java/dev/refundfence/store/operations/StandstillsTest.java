@@ -12,7 +12,7 @@ import dev.refundfence.store.Rows;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.operations.Standstills.Cause;
+import dev.refundfence.store.job.StandstillCause;
 import dev.refundfence.store.operations.Standstills.Standstill;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +27,7 @@ class StandstillsTest {
     private static final String LONG_AGO = "UTC_TIMESTAMP(6) - INTERVAL 121 SECOND";
 
     private final StoreFixture store = StoreFixture.shared();
-    private Cause obstacle;
+    private StandstillCause obstacle;
     private String account = StoreFixture.ACCOUNT;
     private final Standstills standstills = new Standstills(store.transactions, provider -> account, () -> obstacle);
 
@@ -44,7 +44,7 @@ class StandstillsTest {
         store.rows.changeTime(refund, REFUND_JOBS.NEXT_RUN_AT, LONG_AGO);
 
         assertThat(standstills.check().standstills())
-                .containsExactly(new Standstill(StoreFixture.LEDGER, Cause.UNKNOWN, store.rows.key(refund)));
+                .containsExactly(new Standstill(StoreFixture.LEDGER, StandstillCause.UNKNOWN, store.rows.key(refund)));
     }
 
     @Test
@@ -57,7 +57,7 @@ class StandstillsTest {
         assertThat(standstills.check().queueWaits().get(StoreFixture.LEDGER)).isGreaterThan(Duration.ofHours(3));
 
         store.asOwner("UPDATE provider_observations SET received_at = " + LONG_AGO);
-        assertThat(causes()).containsExactly(Cause.UNKNOWN);
+        assertThat(causes()).containsExactly(StandstillCause.UNKNOWN);
     }
 
     @Test
@@ -66,7 +66,7 @@ class StandstillsTest {
         store.conclude(store.takenOver(store.sending()), NextAction.RECONCILE, new ProviderOutcome.NotFound("key"));
         store.conclude(store.held(), NextAction.SEND, new ProviderOutcome.Unknown("HTTP 500"));
 
-        assertThat(causes()).containsExactly(Cause.PROVIDER_UNREACHABLE);
+        assertThat(causes()).containsExactly(StandstillCause.PROVIDER_UNREACHABLE);
     }
 
     @Test
@@ -74,19 +74,19 @@ class StandstillsTest {
         long refund = overdue();
         store.rows.execute("UPDATE refund_jobs SET lane = 'admitted', wake_at = UTC_TIMESTAMP(6) + INTERVAL 1 MINUTE"
                 + " WHERE id = " + refund);
-        assertThat(causes()).containsExactly(Cause.WORKFLOWS_NOT_RUNNING);
+        assertThat(causes()).containsExactly(StandstillCause.WORKFLOWS_NOT_RUNNING);
 
         account = "another";
-        assertThat(causes()).containsExactly(Cause.NOT_CONFIGURED);
+        assertThat(causes()).containsExactly(StandstillCause.NOT_CONFIGURED);
 
         new ProviderControls(store.transactions).recordLockOut(StoreFixture.LEDGER, Duration.ofHours(1));
-        assertThat(causes()).containsExactly(Cause.LOCKED_OUT);
+        assertThat(causes()).containsExactly(StandstillCause.LOCKED_OUT);
 
         store.rows.pauseSends("maintenance");
-        assertThat(causes()).containsExactly(Cause.PAUSED);
+        assertThat(causes()).containsExactly(StandstillCause.PAUSED);
 
-        obstacle = Cause.TEMPORAL_UNREACHABLE;
-        assertThat(causes()).containsExactly(Cause.TEMPORAL_UNREACHABLE);
+        obstacle = StandstillCause.TEMPORAL_UNREACHABLE;
+        assertThat(causes()).containsExactly(StandstillCause.TEMPORAL_UNREACHABLE);
     }
 
     @Test
@@ -110,7 +110,7 @@ class StandstillsTest {
         store.rows.changeTime(refund, REFUND_JOBS.WAITING_SINCE, LONG_AGO);
 
         tryOnce(refund, NextAction.SEND, refused);
-        assertThat(causes()).containsExactly(Cause.PROVIDER_UNREACHABLE);
+        assertThat(causes()).containsExactly(StandstillCause.PROVIDER_UNREACHABLE);
     }
 
     @Test
@@ -120,7 +120,7 @@ class StandstillsTest {
         tryOnce(refund, NextAction.SEND, silence);
         tryOnce(refund, NextAction.RECONCILE, silence);
         tryOnce(refund, NextAction.RECONCILE, silence);
-        assertThat(causes()).containsExactly(Cause.PROVIDER_UNREACHABLE);
+        assertThat(causes()).containsExactly(StandstillCause.PROVIDER_UNREACHABLE);
 
         store.rows.execute("UPDATE refund_attempts SET refunded_minor = 0");
         assertThat(causes()).isEmpty();
@@ -144,7 +144,7 @@ class StandstillsTest {
         assertThat(causes()).isEmpty();
 
         store.asOwner("UPDATE refund_attempts SET ended_at = " + LONG_AGO);
-        assertThat(causes()).containsExactly(Cause.UNKNOWN);
+        assertThat(causes()).containsExactly(StandstillCause.UNKNOWN);
     }
 
     @Test
@@ -159,7 +159,7 @@ class StandstillsTest {
                 tryOnce(refund, NextAction.RECONCILE, new ProviderOutcome.NotFound("key"));
             }
         }
-        assertThat(causes()).containsExactly(Cause.PROVIDER_UNREACHABLE);
+        assertThat(causes()).containsExactly(StandstillCause.PROVIDER_UNREACHABLE);
 
         Fence sent = store.held();
         store.conclude(sent, NextAction.SEND, StoreFixture.succeeded(sent));
@@ -189,12 +189,12 @@ class StandstillsTest {
                             .check()
                             .standstills())
                     .extracting(Standstill::cause)
-                    .containsExactly(Cause.PROVIDER_UNREACHABLE);
+                    .containsExactly(StandstillCause.PROVIDER_UNREACHABLE);
             assertThat(counters.rowsRead() - before).isLessThan(1_000);
         }
     }
 
-    private List<Cause> causes() {
+    private List<StandstillCause> causes() {
         return standstills.check().standstills().stream().map(Standstill::cause).toList();
     }
 

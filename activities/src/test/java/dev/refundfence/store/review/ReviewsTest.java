@@ -14,6 +14,7 @@ import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.rules.ProposalStatus;
 import dev.refundfence.store.ExpectedVersion;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
@@ -142,7 +143,7 @@ class ReviewsTest {
                         "seen there",
                         "ann",
                         Instant.EPOCH,
-                        Resolutions.WAITING));
+                        ProposalStatus.WAITING.word()));
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.Holds;
+import dev.refundfence.store.job.StandstillCause;
 import dev.refundfence.store.operations.ConsistencyCheck;
 import dev.refundfence.store.operations.FailoverMonitor;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
@@ -56,7 +57,7 @@ class WebhookGapTest {
                         .check()
                         .standstills())
                 .extracting(Standstills.Standstill::cause)
-                .containsExactly(Standstills.Cause.WEBHOOK_GAP);
+                .containsExactly(StandstillCause.WEBHOOK_GAP);
         WebhookGaps.WaitingProposal proposal = propose();
         assertThat(obstacle(approve(proposal, "ann"))).isEqualTo(Obstacle.OWN_RESOLUTION);
         assertThat(holds.reevaluateAfterFailover(10)).isEmpty();

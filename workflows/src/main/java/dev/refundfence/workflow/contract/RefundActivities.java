@@ -70,8 +70,6 @@ public interface RefundActivities {
 
     /** The time-outs of a provider call. */
     final class CallLimits {
-        /** A call must begin this soon after its claim. Otherwise a stalled worker could make many at once, exceeding the rate limit. */
-        public static final Duration MAX_DELAY_AFTER_CLAIM = Duration.ofSeconds(5);
 
         /**
          * The time-out of a provider call's activity: the {@code lease} (the claim's duration, within which the call ends) plus time to

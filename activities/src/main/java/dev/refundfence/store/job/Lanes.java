@@ -1,0 +1,26 @@
+package dev.refundfence.store.job;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+
+/** Chooses the queue in which a refund waits for the dispatcher. */
+final class Lanes {
+    private Lanes() {}
+
+    static Lane forNextStep(LockedRefund refund) {
+        RefundJobsRecord row = refund.row;
+        if (Jobs.dueAt(row) == null || EvidenceApplier.hasUnevaluatedFinalOutcome(refund)) {
+            return Lane.NO_CALL;
+        }
+        if (refund.currentFence() != null) {
+            return Lane.LOOK_UP;
+        }
+        if (NextAction.of(row.getNextAction()) == NextAction.SEND) {
+            if (refund.history().mayCurrentKeyHavePaid()) {
+                return Lane.RESEND;
+            }
+            return row.getBulk() && !row.getCancelRequested() ? Lane.BULK : Lane.SINGLE;
+        }
+        return row.getProviderRefundId() != null && refund.history().unread().isEmpty() ? Lane.POLL : Lane.LOOK_UP;
+    }
+}
