@@ -37,6 +37,7 @@
     <module>clients/testkit</module>
     <module>workflows</module>
     <module>clients/spring-boot-starter</module>
+    <module>engine</module>
     <module>activities</module>
     <module>ledger</module>
     <module>dev/ledger-faults</module>
@@ -93,7 +94,7 @@
          each response of the JDK's HTTP server waits 40 ms for a TCP acknowledgement. -->
     <tests.jvm>--enable-native-access=ALL-UNNAMED --add-opens=java.base/java.util=ALL-UNNAMED -Dsun.net.httpserver.nodelay=true</tests.jvm>
     <tests.tuning>-Xmx1g "@${maven.multiModuleProjectDirectory}/.mvn/short-lived.options"</tests.tuning>
-    <!-- The tests of activities and src run while no other module is left to build, and one JVM uses only one core. -->
+    <!-- The tests of engine and src run while no other module is left to build, and one JVM uses only one core. -->
     <large.module.forks>2</large.module.forks>
     <!-- The ordinary suite. The profiles slow and long choose the other tiers: see docs/how-to/test.md. -->
     <excludedGroups>slow,long</excludedGroups>
@@ -126,8 +127,9 @@
       <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-workflows</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-activities</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-activities</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-engine</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-ledger</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-ledger</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-app</artifactId><version>${project.version}</version></dependency>

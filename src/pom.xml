@@ -20,6 +20,7 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-workflows</artifactId></dependency>
     <!-- Comes with workflows; only the tests name it. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-engine</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-activities</artifactId></dependency>
     <!-- Verifies signed requests and sends webhooks. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-http</artifactId></dependency>
@@ -126,7 +127,7 @@
     <!-- A receiver of webhooks for the tests. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-http</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- The store's fixture, for the tests of the desk. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-activities</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-engine</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- Stripe's fake. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-fakes</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-testkit</artifactId><scope>test</scope></dependency>

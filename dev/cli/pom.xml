@@ -20,7 +20,7 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-fakes</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-workflows</artifactId></dependency>
     <!-- The late worker is made of the application's own parts. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-activities</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-engine</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-api</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-providers</artifactId></dependency>
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId></dependency>

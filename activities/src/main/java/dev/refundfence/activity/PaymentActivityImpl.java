@@ -1,9 +1,10 @@
 package dev.refundfence.activity;
 
+import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidPaymentRequest;
-import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.PaymentRequestValidator;
 import dev.refundfence.workflow.contract.PaymentWorkflow.PaymentActivity;

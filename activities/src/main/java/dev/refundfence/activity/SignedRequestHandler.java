@@ -1,11 +1,12 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
-import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
 import java.util.function.BiFunction;

@@ -1,4 +1,4 @@
-/** The Temporal activities, which connect the workflow to the store and the providers. */
+/** Temporal's activities. Each takes the workflow's request or fence, and calls the engine. */
 @NullMarked
 package dev.refundfence.activity;
 

@@ -1,10 +1,15 @@
 package dev.refundfence.activity;
 
-import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.intake.Cancellations;
-import dev.refundfence.store.job.PermitBalances;
-import dev.refundfence.store.payment.Payments;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Payments;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.calls.Worker;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.PermitBalances;
+import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.engine.intake.RefundRequests;
+import dev.refundfence.engine.intake.Registrations;
 import java.util.Map;
 import javax.sql.DataSource;
 

@@ -2,10 +2,12 @@ package dev.refundfence.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.store.StoreFixture;
 import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.PaymentWorkflow.PaymentActivity;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;

@@ -1,9 +1,9 @@
 package dev.refundfence.app.batch;
 
 import dev.refundfence.core.LowerCaseEnum;
-import dev.refundfence.store.batch.Batch;
-import dev.refundfence.store.batch.BatchReports;
-import dev.refundfence.store.batch.LineResult;
+import dev.refundfence.engine.batch.Batch;
+import dev.refundfence.engine.batch.BatchReports;
+import dev.refundfence.engine.batch.LineResult;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -6,10 +6,10 @@ import static dev.refundfence.app.check.Finding.Verdict.NOT_CHECKABLE;
 
 import dev.refundfence.app.check.Finding.Promise;
 import dev.refundfence.app.check.Finding.Verdict;
+import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.rules.SendRules;
 import java.util.List;
 
 /**

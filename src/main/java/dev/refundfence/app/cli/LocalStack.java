@@ -1,6 +1,6 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.store.database.DatabaseLogin;
+import dev.refundfence.engine.db.DatabaseLogin;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;

@@ -2,8 +2,8 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.text.TextTables;
-import dev.refundfence.store.database.DatabaseLogin;
-import dev.refundfence.store.operations.ConsistencyCheck.Inconsistency;
+import dev.refundfence.engine.db.DatabaseLogin;
+import dev.refundfence.engine.report.ConsistencyCheck.Inconsistency;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.refundfence.app.desk;
 
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.csv.CsvWriter;
-import dev.refundfence.store.database.OperatorActions;
-import dev.refundfence.store.query.AuditLog;
-import dev.refundfence.store.query.AuditLog.Entry;
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.report.AuditLog;
+import dev.refundfence.engine.report.AuditLog.Entry;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.ZoneId;

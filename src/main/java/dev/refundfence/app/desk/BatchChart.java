@@ -1,8 +1,8 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.store.batch.BatchReports.ChartPoint;
-import dev.refundfence.store.batch.BatchReports.Progress;
-import dev.refundfence.store.batch.LineResult.Outcome;
+import dev.refundfence.engine.batch.BatchReports.ChartPoint;
+import dev.refundfence.engine.batch.BatchReports.Progress;
+import dev.refundfence.engine.batch.LineResult.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.refundfence.app.desk;
 import dev.refundfence.app.batch.CsvDownload;
 import dev.refundfence.core.Money;
 import dev.refundfence.csv.CsvWriter;
-import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.engine.db.OperatorActions;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -4,7 +4,7 @@ import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.operator.CallerAccessInterceptor;
 import dev.refundfence.core.Money;
-import dev.refundfence.store.review.Reviews.OpenReview;
+import dev.refundfence.engine.review.Reviews.OpenReview;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URLEncoder;

@@ -3,11 +3,11 @@ package dev.refundfence.app.desk;
 import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.engine.report.RefundDetails.Refund;
+import dev.refundfence.engine.review.ReviewState;
+import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.store.query.RefundDetails.Refund;
-import dev.refundfence.store.review.Resolution;
-import dev.refundfence.store.review.ReviewState;
-import dev.refundfence.store.review.Subject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.core.Sha256;
-import dev.refundfence.store.operations.BacklogCounts;
+import dev.refundfence.engine.report.BacklogCounts;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,15 +1,15 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.activity.Providers;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.report.RefundDetails;
+import dev.refundfence.engine.report.RefundFilter;
+import dev.refundfence.engine.report.RefundFilter.Ids;
+import dev.refundfence.engine.report.RefundQueries.RefundWithExtras;
+import dev.refundfence.engine.report.RefundSearch;
+import dev.refundfence.engine.report.RefundSearch.Sum;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.store.database.PageCursor;
-import dev.refundfence.store.query.RefundDetails;
-import dev.refundfence.store.query.RefundFilter;
-import dev.refundfence.store.query.RefundFilter.Ids;
-import dev.refundfence.store.query.RefundQueries.RefundWithExtras;
-import dev.refundfence.store.query.RefundSearch;
-import dev.refundfence.store.query.RefundSearch.Sum;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -2,15 +2,15 @@ package dev.refundfence.app.desk;
 
 import static dev.refundfence.app.desk.Messages.message;
 
-import dev.refundfence.store.batch.Batch;
-import dev.refundfence.store.batch.Batches;
-import dev.refundfence.store.job.LowBalances.LowBalance;
-import dev.refundfence.store.job.WaitingRefunds;
-import dev.refundfence.store.operations.BacklogCounts;
-import dev.refundfence.store.query.WorkList;
-import dev.refundfence.store.query.WorkList.Total;
-import dev.refundfence.store.review.Reviews;
-import dev.refundfence.store.review.Reviews.OpenReview;
+import dev.refundfence.engine.batch.Batch;
+import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.fence.LowBalances.LowBalance;
+import dev.refundfence.engine.fence.WaitingRefunds;
+import dev.refundfence.engine.report.BacklogCounts;
+import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.report.WorkList.Total;
+import dev.refundfence.engine.review.Reviews;
+import dev.refundfence.engine.review.Reviews.OpenReview;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

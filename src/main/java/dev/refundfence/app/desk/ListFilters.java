@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.store.database.PageCursor;
+import dev.refundfence.engine.db.PageCursor;
 import java.time.DateTimeException;
 import java.util.LinkedHashMap;
 import java.util.List;

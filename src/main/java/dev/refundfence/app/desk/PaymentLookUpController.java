@@ -2,15 +2,15 @@ package dev.refundfence.app.desk;
 
 import static dev.refundfence.app.desk.Messages.message;
 
-import dev.refundfence.activity.Providers;
-import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidPaymentRequest;
-import dev.refundfence.store.database.VisibleCallers;
-import dev.refundfence.store.intake.RegisterAnswer;
-import dev.refundfence.store.payment.Payment;
-import dev.refundfence.store.payment.Payments.StoredPayment;
 import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.PaymentRequestValidator;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.report.RefundDetails.ResolutionRow;
+import dev.refundfence.engine.review.ReviewState;
+import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ReportedRefund.Status;
-import dev.refundfence.rules.Outflow;
-import dev.refundfence.rules.PaymentBooks;
-import dev.refundfence.store.query.RefundDetails.ResolutionRow;
-import dev.refundfence.store.review.Resolution;
-import dev.refundfence.store.review.ReviewState;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -4,7 +4,7 @@ import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.store.query.RefundDetails.ResolutionRow;
+import dev.refundfence.engine.report.RefundDetails.ResolutionRow;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import java.time.Instant;
 import java.util.List;

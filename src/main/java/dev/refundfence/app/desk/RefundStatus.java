@@ -1,13 +1,13 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.engine.batch.Batch;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.rules.CaseReason;
-import dev.refundfence.rules.HoldReason;
-import dev.refundfence.rules.Outflow;
-import dev.refundfence.rules.TransitionCause;
-import dev.refundfence.store.batch.Batch;
 
 /**
  * Where a refund's money is. The page's headline, its suggested answers to the customer ("Where is my money?", "When do I get it?") and the

@@ -3,8 +3,8 @@ package dev.refundfence.app.desk;
 import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.store.job.WaitingRefunds;
-import dev.refundfence.store.query.RefundDetails.Refund;
+import dev.refundfence.engine.fence.WaitingRefunds;
+import dev.refundfence.engine.report.RefundDetails.Refund;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.stream.Stream;

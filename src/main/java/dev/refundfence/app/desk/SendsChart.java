@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.store.operations.BacklogCounts.HourlyCalls;
+import dev.refundfence.engine.report.BacklogCounts.HourlyCalls;
 import java.util.List;
 import java.util.stream.Stream;
 

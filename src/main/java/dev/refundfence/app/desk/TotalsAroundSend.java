@@ -1,9 +1,9 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.core.ProviderKey;
+import dev.refundfence.engine.report.RefundDetails;
+import dev.refundfence.engine.report.RefundDetails.Claim;
 import dev.refundfence.provider.ParsedRefund;
-import dev.refundfence.store.query.RefundDetails;
-import dev.refundfence.store.query.RefundDetails.Claim;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.stream.Stream;

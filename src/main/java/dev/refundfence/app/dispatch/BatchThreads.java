@@ -1,9 +1,9 @@
 package dev.refundfence.app.dispatch;
 
-import dev.refundfence.activity.BatchProviders;
-import dev.refundfence.store.batch.BatchRunner;
-import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.engine.batch.BatchProviders;
+import dev.refundfence.engine.batch.BatchRunner;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.intake.RefundIntake;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;

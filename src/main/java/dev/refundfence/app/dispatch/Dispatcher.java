@@ -1,10 +1,10 @@
 package dev.refundfence.app.dispatch;
 
-import dev.refundfence.activity.OutflowCalls;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.calls.OutflowCalls;
+import dev.refundfence.engine.dispatch.Admissions;
+import dev.refundfence.engine.dispatch.PermitBalances;
 import dev.refundfence.refund.ValidRefundRequest;
-import dev.refundfence.store.job.Admissions;
-import dev.refundfence.store.job.PermitBalances;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import io.opentelemetry.context.Context;

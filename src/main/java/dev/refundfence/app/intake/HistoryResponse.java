@@ -1,6 +1,6 @@
 package dev.refundfence.app.intake;
 
-import dev.refundfence.store.query.RefundDetails;
+import dev.refundfence.engine.report.RefundDetails;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package dev.refundfence.app.intake;
 
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.report.QueuePositions;
+import dev.refundfence.engine.report.RefundDetails;
+import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.ValidRefundRequest;
-import dev.refundfence.store.query.QueuePositions;
-import dev.refundfence.store.query.RefundDetails;
-import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import java.time.Instant;
 import java.util.Map;

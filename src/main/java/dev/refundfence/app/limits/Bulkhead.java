@@ -1,9 +1,9 @@
 package dev.refundfence.app.limits;
 
+import dev.refundfence.engine.db.Databases;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestAuthenticator;
-import dev.refundfence.store.database.Databases;
 import jakarta.servlet.ServletRequestEvent;
 import jakarta.servlet.ServletRequestListener;
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,10 +1,10 @@
 package dev.refundfence.app.limits;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.engine.db.DatabaseLogin;
+import dev.refundfence.engine.db.Databases;
+import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.http.RequestAuthenticator;
-import dev.refundfence.store.database.DatabaseLogin;
-import dev.refundfence.store.database.Databases;
-import dev.refundfence.store.database.Transactions;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;

@@ -1,14 +1,14 @@
 package dev.refundfence.app.metrics;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.LowBalances.LowBalance;
+import dev.refundfence.engine.report.BacklogCounts;
+import dev.refundfence.engine.report.BacklogCounts.Backlog;
+import dev.refundfence.engine.report.BacklogCounts.Backlog.JobCount;
+import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.rules.CaseReason;
 import dev.refundfence.sql.DatabaseFailedException;
-import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.job.LowBalances.LowBalance;
-import dev.refundfence.store.operations.BacklogCounts;
-import dev.refundfence.store.operations.BacklogCounts.Backlog;
-import dev.refundfence.store.operations.BacklogCounts.Backlog.JobCount;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;

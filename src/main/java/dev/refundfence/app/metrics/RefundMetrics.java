@@ -1,13 +1,13 @@
 package dev.refundfence.app.metrics;
 
+import dev.refundfence.engine.db.MetricEvent;
+import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.WriteAnswer;
-import dev.refundfence.rules.BeginAnswer;
-import dev.refundfence.store.database.MetricEvent;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.refundfence.app.metrics;
 
+import dev.refundfence.engine.dispatch.StandstillCause;
+import dev.refundfence.engine.report.Standstills;
+import dev.refundfence.engine.report.Standstills.Report;
+import dev.refundfence.engine.report.Standstills.Standstill;
 import dev.refundfence.sql.DatabaseFailedException;
-import dev.refundfence.store.job.StandstillCause;
-import dev.refundfence.store.operations.Standstills;
-import dev.refundfence.store.operations.Standstills.Report;
-import dev.refundfence.store.operations.Standstills.Standstill;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;

@@ -1,7 +1,7 @@
 package dev.refundfence.app.operator;
 
+import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.store.database.VisibleCallers;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Map;

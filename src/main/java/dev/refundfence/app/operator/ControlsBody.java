@@ -1,7 +1,7 @@
 package dev.refundfence.app.operator;
 
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;

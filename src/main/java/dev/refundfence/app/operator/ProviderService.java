@@ -1,14 +1,14 @@
 package dev.refundfence.app.operator;
 
-import dev.refundfence.activity.Providers;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
+import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.failover.FailoverMonitor.RestoreQuestion;
+import dev.refundfence.engine.failover.NamespaceBinding;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.store.operations.FailoverMonitor;
-import dev.refundfence.store.operations.FailoverMonitor.RestoreQuestion;
-import dev.refundfence.store.operations.NamespaceBinding;
-import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

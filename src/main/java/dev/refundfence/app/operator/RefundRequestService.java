@@ -1,9 +1,9 @@
 package dev.refundfence.app.operator;
 
-import dev.refundfence.activity.RefundRequests;
+import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ValidRefundRequest;
-import dev.refundfence.store.database.VisibleCallers;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
 import org.jspecify.annotations.Nullable;

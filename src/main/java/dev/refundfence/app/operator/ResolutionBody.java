@@ -1,11 +1,11 @@
 package dev.refundfence.app.operator;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.review.Proposal;
+import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.store.review.Proposal;
-import dev.refundfence.store.review.Resolution;
-import dev.refundfence.store.review.Subject;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

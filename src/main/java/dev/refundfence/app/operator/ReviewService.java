@@ -1,12 +1,12 @@
 package dev.refundfence.app.operator;
 
+import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.ReviewState;
+import dev.refundfence.engine.review.Subject;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.store.review.ResolutionAnswer;
-import dev.refundfence.store.review.Resolutions;
-import dev.refundfence.store.review.ReviewState;
-import dev.refundfence.store.review.Subject;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

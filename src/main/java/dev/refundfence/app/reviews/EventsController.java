@@ -1,10 +1,10 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.engine.books.outbox.UndeliveredEvents;
+import dev.refundfence.engine.books.outbox.UndeliveredEvents.UndeliveredEvent;
+import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.store.database.PageCursor;
-import dev.refundfence.store.outbox.UndeliveredEvents;
-import dev.refundfence.store.outbox.UndeliveredEvents.UndeliveredEvent;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.security.Principal;
 import java.time.Instant;

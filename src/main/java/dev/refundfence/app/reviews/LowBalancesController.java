@@ -1,8 +1,8 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.operator.ProviderService;
-import dev.refundfence.store.job.LowBalances;
-import dev.refundfence.store.job.LowBalances.LowBalance;
+import dev.refundfence.engine.fence.LowBalances;
+import dev.refundfence.engine.fence.LowBalances.LowBalance;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.security.Principal;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.batch.BatchApi;
 import dev.refundfence.app.batch.BatchResponse;
+import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.http.RequestReader;
-import dev.refundfence.store.batch.Batches.Actor;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;

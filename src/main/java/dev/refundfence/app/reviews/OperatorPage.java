@@ -1,9 +1,9 @@
 package dev.refundfence.app.reviews;
 
+import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.store.database.PageCursor;
-import dev.refundfence.store.review.Reviews;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

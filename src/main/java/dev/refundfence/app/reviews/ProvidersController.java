@@ -1,13 +1,13 @@
 package dev.refundfence.app.reviews;
 
-import dev.refundfence.activity.Providers;
 import dev.refundfence.app.operator.ControlsBody;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.ProviderService;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
+import dev.refundfence.engine.failover.FailoverMonitor.RestoreQuestion;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.store.operations.FailoverMonitor.RestoreQuestion;
-import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

@@ -2,11 +2,11 @@ package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.ReviewState;
 import dev.refundfence.http.Problem;
-import dev.refundfence.rules.Outflow;
-import dev.refundfence.rules.PaymentBooks;
-import dev.refundfence.store.review.ResolutionAnswer;
-import dev.refundfence.store.review.ReviewState;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.settlement.Settlements;
+import dev.refundfence.engine.settlement.SettlementFile;
+import dev.refundfence.engine.settlement.Statement;
 import dev.refundfence.http.RequestReader;
-import dev.refundfence.store.settlement.SettlementFile;
-import dev.refundfence.store.settlement.Statement;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;

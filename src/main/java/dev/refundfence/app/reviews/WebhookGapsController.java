@@ -2,10 +2,10 @@ package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.engine.review.Proposal;
+import dev.refundfence.engine.review.WebhookGaps;
+import dev.refundfence.engine.review.WebhookGaps.Gap;
 import dev.refundfence.http.Created;
-import dev.refundfence.store.review.Proposal;
-import dev.refundfence.store.review.WebhookGaps;
-import dev.refundfence.store.review.WebhookGaps.Gap;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.security.Principal;
 import org.jspecify.annotations.Nullable;

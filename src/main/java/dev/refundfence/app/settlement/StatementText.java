@@ -3,7 +3,7 @@ package dev.refundfence.app.settlement;
 import dev.refundfence.app.settings.InstalledProviders;
 import dev.refundfence.app.text.TextTables;
 import dev.refundfence.core.Money;
-import dev.refundfence.store.settlement.Statement;
+import dev.refundfence.engine.settlement.Statement;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Instant;

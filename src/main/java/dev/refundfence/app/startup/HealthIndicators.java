@@ -3,7 +3,7 @@ package dev.refundfence.app.startup;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.temporal.TemporalCheck;
-import dev.refundfence.store.operations.FailoverMonitor;
+import dev.refundfence.engine.failover.FailoverMonitor;
 import io.grpc.StatusRuntimeException;
 import java.sql.Connection;
 import java.sql.ResultSet;

@@ -1,13 +1,13 @@
 package dev.refundfence.app.temporal;
 
 import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.engine.dispatch.StandstillCause;
+import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.failover.FailoverMonitor.CheckResult;
+import dev.refundfence.engine.failover.FailoverMonitor.State;
+import dev.refundfence.engine.failover.NamespaceBinding;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
-import dev.refundfence.store.job.StandstillCause;
-import dev.refundfence.store.operations.FailoverMonitor;
-import dev.refundfence.store.operations.FailoverMonitor.CheckResult;
-import dev.refundfence.store.operations.FailoverMonitor.State;
-import dev.refundfence.store.operations.NamespaceBinding;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.Objects;

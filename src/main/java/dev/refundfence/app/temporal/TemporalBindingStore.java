@@ -1,7 +1,7 @@
 package dev.refundfence.app.temporal;
 
 import com.google.protobuf.ByteString;
-import dev.refundfence.store.operations.NamespaceBinding;
+import dev.refundfence.engine.failover.NamespaceBinding;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.common.v1.Memo;

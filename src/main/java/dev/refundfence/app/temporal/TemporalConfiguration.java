@@ -1,18 +1,18 @@
 package dev.refundfence.app.temporal;
 
 import dev.refundfence.activity.PaymentActivityImpl;
-import dev.refundfence.activity.ProviderCall;
-import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundServiceImpl;
 import dev.refundfence.activity.StatusActivityImpl;
 import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.engine.calls.ProviderCall;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.job.Claims;
-import dev.refundfence.store.operations.FailoverMonitor;
-import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.workflow.AwaitWorkflowImpl;
 import dev.refundfence.workflow.PaymentWorkflowImpl;
 import dev.refundfence.workflow.RefundWorkflowImpl;

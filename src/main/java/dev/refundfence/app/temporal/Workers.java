@@ -1,9 +1,9 @@
 package dev.refundfence.app.temporal;
 
-import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.app.dispatch.Dispatcher;
+import dev.refundfence.engine.calls.ProviderCall;
+import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.sql.DatabaseFailedException;
-import dev.refundfence.store.job.Claims;
 import io.temporal.worker.WorkerFactory;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

@@ -2,6 +2,7 @@ package dev.refundfence.app.webhook;
 
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Caller;
+import dev.refundfence.engine.books.outbox.Outbox;
 import dev.refundfence.http.webhook.DueEvent;
 import dev.refundfence.http.webhook.EventSource;
 import dev.refundfence.http.webhook.HttpWebhookSender;
@@ -10,7 +11,6 @@ import dev.refundfence.http.webhook.Relays;
 import dev.refundfence.http.webhook.WebhookSender;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
-import dev.refundfence.store.outbox.Outbox;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

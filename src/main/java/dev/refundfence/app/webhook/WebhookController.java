@@ -1,8 +1,11 @@
 package dev.refundfence.app.webhook;
 
-import dev.refundfence.activity.Providers;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.inbox.EvidenceInbox.InboxAnswer;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -12,9 +15,6 @@ import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookReader;
-import dev.refundfence.store.evidence.Origin;
-import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.inbox.EvidenceInbox.InboxAnswer;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Collections;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package dev.refundfence.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.store.operations.ConsistencyCheck.Inconsistency;
+import dev.refundfence.engine.report.ConsistencyCheck.Inconsistency;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.refundfence.app.conventions;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -14,56 +14,61 @@ import dev.refundfence.services.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jooq.DSLContext;
 import org.junit.jupiter.api.Test;
 
 /** Checks which packages may depend on which, and where each library may be used. */
 class ArchitectureTest {
 
     private static final String BASE = "dev.refundfence";
-    private static final String STORE = BASE + ".store";
+    private static final String ENGINE = BASE + ".engine";
 
-    /** Lowest first. A package may use only the packages of lower levels. */
-    private static final List<List<String>> STORE_LEVELS = List.of(
-            List.of("database"),
-            List.of("evidence", "outbox"),
-            List.of("payment"),
-            List.of("job"),
-            List.of("inbox", "intake"),
-            List.of("review"),
-            List.of("query", "settlement", "batch"),
-            List.of("operations"));
+    /** The engine's features. Each may use only those before it (docs/explanation/architecture.md). */
+    private static final List<String> FEATURES = List.of(
+            "types",
+            "schema",
+            "db",
+            "trust",
+            "books",
+            "fence",
+            "dispatch",
+            "inbox",
+            "calls",
+            "intake",
+            "review",
+            "batch",
+            "settlement",
+            "failover",
+            "report",
+            "login");
 
-    /** Public only so that the store's other packages can use them. */
-    private static final List<String> STORE_INTERNALS = List.of(
-            "database.DatabaseClock",
-            "database.PlainSql",
-            "evidence.EvidenceFold",
-            "evidence.Observation",
-            "evidence.ObservationLog",
-            "evidence.OutcomeColumns",
-            "payment.PaymentTables",
-            "payment.DisputeReports",
-            "payment.Disputes",
-            "payment.Cases",
-            "payment.LockedOutflow",
-            "payment.Outflows",
-            "outbox.OutboxWriter",
-            "job.CancelRule",
-            "job.EvidenceApplier",
-            "job.Jobs",
-            "job.LockedRefund",
-            "job.LostCommits",
-            "job.RefundHistory",
-            "job.Transitions",
-            "job.WorkQueue");
+    /** Public only so that the engine's other features can use them. */
+    private static final List<String> ENGINE_INTERNALS = List.of(
+            "db.DatabaseClock",
+            "trust.LostCommits",
+            "books.PaymentTables",
+            "books.DisputeReports",
+            "books.Disputes",
+            "books.Cases",
+            "books.LockedOutflow",
+            "books.Outflows",
+            "books.outbox.OutboxWriter",
+            "fence.evidence.EvidenceFold",
+            "fence.evidence.Observation",
+            "fence.evidence.ObservationLog",
+            "fence.evidence.OutcomeColumns",
+            "fence.CancelRule",
+            "fence.EvidenceApplier",
+            "fence.Jobs",
+            "fence.LockedRefund",
+            "fence.RefundHistory",
+            "fence.Transitions",
+            "dispatch.WorkQueue");
 
-    private static final Pattern WRITES_REFUND_JOBS = Pattern.compile(
-            "(update|insertInto|mergeInto|deleteFrom|delete|truncate)\\s*\\(\\s*(Tables\\.)?REFUND_JOBS\\b"
-                    + "|(?i:\\b(update|insert\\s+into|replace\\s+into|delete\\s+from)\\s+refund_jobs\\b)");
+    private static final Pattern ENGINE_PACKAGE = Pattern.compile("dev\\.refundfence\\.engine\\.([a-z.]+)\\.[A-Z]");
 
     private static final JavaClasses CODE = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -74,13 +79,14 @@ class ArchitectureTest {
     void domain_types_use_only_the_jdk_and_no_clock_or_io() {
         noClasses()
                 .that()
-                .resideInAnyPackage(BASE + ".core", BASE + ".refund", BASE + ".rules")
+                .resideInAnyPackage(BASE + ".core", BASE + ".refund", ENGINE + ".types", ENGINE + "..rules")
                 .should()
                 .dependOnClassesThat()
                 .resideOutsideOfPackages(
                         BASE + ".core",
                         BASE + ".refund",
-                        BASE + ".rules",
+                        ENGINE + ".types",
+                        ENGINE + "..rules",
                         BASE + ".provider",
                         "java..",
                         "org.jspecify..")
@@ -110,7 +116,7 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
-                        BASE + ".store..",
+                        ENGINE + "..",
                         BASE + ".provider..",
                         BASE + ".activity..",
                         BASE + ".app..",
@@ -140,76 +146,51 @@ class ArchitectureTest {
     }
 
     @Test
-    void store_calls_no_provider_and_does_not_depend_on_temporal_or_the_application() {
-        noClasses()
-                .that()
-                .resideInAPackage(BASE + ".store..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(BASE + ".workflow..", BASE + ".activity..", BASE + ".app..", "io.temporal..")
-                .orShould()
-                .dependOnClassesThat()
-                .belongToAnyOf(ProviderGateway.class, SingleAttemptHttpClient.class)
-                .check(CODE);
+    void no_class_that_runs_sql_calls_a_provider() {
+        assertThat(CODE.stream()
+                        .filter(type -> uses(type, ProviderGateway.class) || uses(type, SingleAttemptHttpClient.class)))
+                .isNotEmpty()
+                .noneMatch(type -> uses(type, DSLContext.class));
     }
 
+    private static boolean uses(JavaClass user, Class<?> used) {
+        return user.getDirectDependenciesFromSelf().stream()
+                .anyMatch(use -> use.getTargetClass().isEquivalentTo(used));
+    }
+
+    // Reads the sources, because the compiler inlines constants, and ArchUnit then misses the dependency.
     @Test
-    void store_packages_depend_only_on_lower_levels() {
-        List<String> all = STORE_LEVELS.stream()
-                .flatMap(List::stream)
-                .map(name -> STORE + "." + name)
-                .toList();
-        classes()
-                .that()
-                .resideInAPackage(STORE + "..")
-                .should()
-                .resideInAnyPackage(all.toArray(String[]::new))
-                .check(CODE);
-        List<String> notLower = new ArrayList<>(all);
-        for (List<String> level : STORE_LEVELS) {
-            for (String name : level) {
-                String own = STORE + "." + name;
-                noClasses()
-                        .that()
-                        .resideInAPackage(own)
-                        .should()
-                        .dependOnClassesThat()
-                        .resideInAnyPackage(notLower.stream()
-                                .filter(other -> !other.equals(own))
-                                .toArray(String[]::new))
-                        .check(CODE);
-            }
-            level.forEach(name -> notLower.remove(STORE + "." + name));
+    void a_feature_of_the_engine_imports_only_earlier_features() throws IOException {
+        Path engine = Folders.home().resolve("engine/src/main/java/" + ENGINE.replace('.', '/'));
+        try (Stream<Path> files = Files.walk(engine)) {
+            assertThat(files.filter(Files::isRegularFile)).isNotEmpty().allSatisfy(file -> {
+                String feature = engine.relativize(file).getName(0).toString();
+                assertThat(ENGINE_PACKAGE
+                                .matcher(Files.readString(file))
+                                .results()
+                                .map(used -> used.group(1).replaceFirst("\\..*", "")))
+                        .isSubsetOf(FEATURES.subList(0, FEATURES.indexOf(feature) + 1));
+            });
         }
+        // The packages that jOOQ generates refer to each other.
+        slices().matching(ENGINE + ".(**)")
+                .should()
+                .beFreeOfCycles()
+                .check(CODE.that(JavaClass.Predicates.resideOutsideOfPackage(ENGINE + ".schema..")));
     }
 
     @Test
-    void store_internals_are_not_used_outside_the_store() {
-        Class<?>[] internals = STORE_INTERNALS.stream()
-                .map(name -> CODE.get(STORE + "." + name).reflect())
+    void engine_internals_are_not_used_outside_the_engine() {
+        Class<?>[] internals = ENGINE_INTERNALS.stream()
+                .map(name -> CODE.get(ENGINE + "." + name).reflect())
                 .toArray(Class<?>[]::new);
         noClasses()
                 .that()
-                .resideOutsideOfPackage(STORE + "..")
+                .resideOutsideOfPackage(ENGINE + "..")
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(internals)
                 .check(CODE);
-    }
-
-    // Reads the sources, because ArchUnit sees neither SQL text nor arguments.
-    @Test
-    void only_the_job_package_writes_refund_jobs() throws IOException {
-        Path store = Folders.home().resolve("activities/src/main/java/" + STORE.replace('.', '/'));
-        List<Path> writers = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(store)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (WRITES_REFUND_JOBS.matcher(Files.readString(file)).find()) {
-                    writers.add(store.relativize(file));
-                }
-            }
-        }
-        assertThat(writers).isNotEmpty().allMatch(file -> file.startsWith("job"), "in store.job");
     }
 
     @Test
@@ -224,10 +205,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void jooq_is_used_only_in_the_store_and_the_sql_module() {
+    void jooq_is_used_only_in_the_engine_and_the_sql_module() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(BASE + ".sql..", BASE + ".store..", BASE + ".schema..")
+                .resideOutsideOfPackages(BASE + ".sql..", ENGINE + "..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.jooq..")

@@ -3,25 +3,25 @@ package dev.refundfence.app.desk;
 import static dev.refundfence.app.desk.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.engine.batch.Batch;
+import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.batch.LineResult;
+import dev.refundfence.engine.batch.LineVerdict;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.dispatch.StandstillCause;
+import dev.refundfence.engine.fence.WaitingRefunds;
+import dev.refundfence.engine.review.MoneyEffect;
+import dev.refundfence.engine.settlement.DifferenceKind;
+import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.CaseReason;
-import dev.refundfence.rules.HoldReason;
-import dev.refundfence.rules.Outflow;
 import dev.refundfence.services.Folders;
-import dev.refundfence.store.batch.Batch;
-import dev.refundfence.store.batch.Batches;
-import dev.refundfence.store.batch.LineResult;
-import dev.refundfence.store.batch.LineVerdict;
-import dev.refundfence.store.database.OperatorActions;
-import dev.refundfence.store.job.StandstillCause;
-import dev.refundfence.store.job.WaitingRefunds;
-import dev.refundfence.store.review.MoneyEffect;
-import dev.refundfence.store.review.Resolution;
-import dev.refundfence.store.settlement.DifferenceKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
@@ -114,7 +114,7 @@ class BundlesTest {
 
     @Test
     void every_type_of_event_has_a_message() {
-        String store = text(HOME.resolve("activities/src/main/java"), ".java");
+        String store = text(HOME.resolve("engine/src/main/java"), ".java");
 
         assertThat(all("\"((?:refund|outside|batch)\\.[a-z_]+)\"", store))
                 .contains("refund.succeeded", "outside.booked", "batch.finished")
@@ -142,6 +142,7 @@ class BundlesTest {
         String sources = Stream.of(
                         ".",
                         "activities",
+                        "engine",
                         "libs/core",
                         "libs/http",
                         "providers/api",

@@ -3,11 +3,11 @@ package dev.refundfence.app.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient.Page;
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
-import dev.refundfence.store.Reports;
-import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.inbox.EvidenceInbox;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.settlement.DifferenceKind;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.store.settlement.DifferenceKind;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Collections;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient.Page;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.query.WorkList;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -5,15 +5,15 @@ import static dev.refundfence.app.desk.SampleRefund.held;
 import static dev.refundfence.app.desk.SampleRefund.inReview;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.engine.batch.Batch;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.report.QueuePositions.QueuePosition;
+import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.CaseReason;
-import dev.refundfence.rules.HoldReason;
-import dev.refundfence.rules.Outflow;
-import dev.refundfence.store.batch.Batch;
-import dev.refundfence.store.query.QueuePositions.QueuePosition;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 

@@ -2,12 +2,12 @@ package dev.refundfence.app.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.activity.Providers;
 import dev.refundfence.app.metrics.ProviderCallObserver;
 import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.ProcessingConfiguration;
 import dev.refundfence.app.startup.SharedTables;
+import dev.refundfence.engine.calls.Providers;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

@@ -3,11 +3,11 @@ package dev.refundfence.app.metrics;
 import static dev.refundfence.app.metrics.MetricNamesTest.found;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.engine.dispatch.StandstillCause;
+import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.CaseReason;
 import dev.refundfence.services.TemporalServer;
-import dev.refundfence.store.job.StandstillCause;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

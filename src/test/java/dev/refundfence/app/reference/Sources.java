@@ -24,7 +24,7 @@ final class Sources {
     static final Path HOME = Folders.home();
 
     private static final List<Path> FILES = Stream.of(
-                    "", "activities/", "libs/http/", "ledger/", "clients/spring-boot-starter/")
+                    "", "activities/", "engine/", "libs/http/", "ledger/", "clients/spring-boot-starter/")
             .flatMap(module -> filesIn(HOME.resolve(module + "src/main/java")).stream())
             .toList();
     private static final Map<Path, CompilationUnit> PARSED = new ConcurrentHashMap<>();

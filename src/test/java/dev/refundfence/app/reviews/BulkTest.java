@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.engine.review.Subject;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.store.review.Subject;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.settlement.SeededBooks;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.provider.Dispute;
-import dev.refundfence.store.Reports;
-import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.inbox.EvidenceInbox;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.refundfence.app.reviews;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.reviews.OperatorHttpClient.Response;
+import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.services.SchemaAccess;
-import dev.refundfence.store.operations.FailoverMonitor;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.engine.dispatch.StandstillCause;
+import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.failover.NamespaceBinding;
 import dev.refundfence.services.Stack;
-import dev.refundfence.store.job.StandstillCause;
-import dev.refundfence.store.operations.FailoverMonitor;
-import dev.refundfence.store.operations.NamespaceBinding;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payment;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.services.StackOperators.Operator;
-import dev.refundfence.store.payment.Payment;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -3,13 +3,13 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.client.RefundClient;
+import dev.refundfence.engine.db.DatabaseChecks;
+import dev.refundfence.engine.db.DatabaseLogin;
+import dev.refundfence.engine.db.Databases;
+import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.MysqlNode;
 import dev.refundfence.services.Router;
-import dev.refundfence.store.database.DatabaseChecks;
-import dev.refundfence.store.database.DatabaseLogin;
-import dev.refundfence.store.database.Databases;
-import dev.refundfence.store.database.Transactions;
 import dev.refundfence.workflow.contract.TemporalRefundClient;
 import io.temporal.client.WorkflowClient;
 import io.temporal.serviceclient.WorkflowServiceStubs;

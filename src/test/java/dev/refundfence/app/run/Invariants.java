@@ -1,13 +1,13 @@
 package dev.refundfence.app.run;
 
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.rules.RefundTransitions;
+import dev.refundfence.engine.report.ConsistencyCheck;
+import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.RefundTransitions;
-import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
-import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.operations.ConsistencyCheck;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;

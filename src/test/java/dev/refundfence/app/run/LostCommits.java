@@ -1,12 +1,12 @@
 package dev.refundfence.app.run;
 
+import dev.refundfence.engine.InMemoryBindingStore;
+import dev.refundfence.engine.db.DatabaseLogin;
+import dev.refundfence.engine.db.Databases;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
+import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.services.SchemaAccess;
-import dev.refundfence.store.InMemoryBindingStore;
-import dev.refundfence.store.database.DatabaseLogin;
-import dev.refundfence.store.database.Databases;
-import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.operations.FailoverMonitor;
-import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;

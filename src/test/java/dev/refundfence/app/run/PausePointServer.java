@@ -1,6 +1,6 @@
 package dev.refundfence.app.run;
 
-import dev.refundfence.store.database.ObservedApplication;
+import dev.refundfence.engine.db.ObservedApplication;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

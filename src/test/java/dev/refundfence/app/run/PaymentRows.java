@@ -2,10 +2,10 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.engine.db.DatabaseLogin;
+import dev.refundfence.engine.db.Databases;
+import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.services.SchemaAccess;
-import dev.refundfence.store.database.DatabaseLogin;
-import dev.refundfence.store.database.Databases;
-import dev.refundfence.store.database.Transactions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

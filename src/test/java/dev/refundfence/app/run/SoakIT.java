@@ -3,11 +3,11 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.engine.db.ObservedApplication;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
-import dev.refundfence.store.database.ObservedApplication;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

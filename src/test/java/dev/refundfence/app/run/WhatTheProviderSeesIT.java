@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payment;
 import dev.refundfence.fake.FakeProvider;
-import dev.refundfence.store.payment.Payment;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.util.List;

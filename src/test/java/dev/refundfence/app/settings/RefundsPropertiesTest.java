@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.metrics.ProviderCallObserver;
 import dev.refundfence.app.startup.ProcessingConfiguration;
+import dev.refundfence.engine.dispatch.PermitBalances;
 import dev.refundfence.http.webhook.Webhook;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.provider.stripe.StripeContract;
 import dev.refundfence.services.Folders;
-import dev.refundfence.store.job.PermitBalances;
 import io.micrometer.observation.ObservationRegistry;
 import java.io.IOException;
 import java.nio.file.Files;

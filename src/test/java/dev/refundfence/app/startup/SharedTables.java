@@ -1,9 +1,9 @@
 package dev.refundfence.app.startup;
 
+import dev.refundfence.engine.db.DatabaseLogin;
+import dev.refundfence.engine.db.Schema;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
-import dev.refundfence.store.database.DatabaseLogin;
-import dev.refundfence.store.database.Schema;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;

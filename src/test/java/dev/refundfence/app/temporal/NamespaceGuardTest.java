@@ -3,12 +3,12 @@ package dev.refundfence.app.temporal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.store.InMemoryBindingStore;
-import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.operations.FailoverMonitor;
-import dev.refundfence.store.operations.NamespaceBinding;
-import dev.refundfence.store.operations.ProviderControls;
+import dev.refundfence.engine.InMemoryBindingStore;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.failover.NamespaceBinding;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -2,8 +2,8 @@ package dev.refundfence.app.temporal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.engine.failover.NamespaceBinding;
 import dev.refundfence.services.TemporalServer;
-import dev.refundfence.store.operations.NamespaceBinding;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowStub;
 import io.temporal.serviceclient.WorkflowServiceStubs;

@@ -3,14 +3,14 @@ package dev.refundfence.app.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
+import dev.refundfence.engine.books.outbox.UndeliveredEvents;
+import dev.refundfence.engine.books.outbox.UndeliveredEvents.UndeliveredEvent;
 import dev.refundfence.http.webhook.HttpWebhookSender;
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.http.webhook.Receiver.Arrival;
 import dev.refundfence.http.webhook.Relay;
 import dev.refundfence.http.webhook.Relays;
 import dev.refundfence.http.webhook.WebhookSender;
-import dev.refundfence.store.outbox.UndeliveredEvents;
-import dev.refundfence.store.outbox.UndeliveredEvents.UndeliveredEvent;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;

@@ -1,5 +1,0 @@
-/** Batches: files of refunds that are stored, checked, approved once and then accepted line by line (docs/explanation/batches.md). */
-@NullMarked
-package dev.refundfence.store.batch;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Stores what providers and operators said about a refund, and combines it into one outcome. */
-@NullMarked
-package dev.refundfence.store.evidence;
-
-import org.jspecify.annotations.NullMarked;

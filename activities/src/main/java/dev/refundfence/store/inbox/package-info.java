@@ -1,5 +1,0 @@
-/** Stores webhooks and settlement lines as evidence and matches them to refunds. */
-@NullMarked
-package dev.refundfence.store.inbox;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Registers payments, accepts each refund request once, and cancels refunds that were never sent. */
-@NullMarked
-package dev.refundfence.store.intake;
-
-import org.jspecify.annotations.NullMarked;

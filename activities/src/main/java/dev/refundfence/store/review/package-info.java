@@ -1,5 +1,0 @@
-/** Lists what needs an operator, and applies the resolutions that operators propose and approve. */
-@NullMarked
-package dev.refundfence.store.review;
-
-import org.jspecify.annotations.NullMarked;

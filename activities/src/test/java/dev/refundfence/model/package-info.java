@@ -1,5 +1,0 @@
-/** A finite model of the protocol in docs/explanation/fencing.md, searched exhaustively to check the invariants and show what each guard prevents. */
-@NullMarked
-package dev.refundfence.model;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,52 @@
+package dev.refundfence.engine.batch;
+
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.refund.ValidPaymentRequest;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** One line of an uploaded file, as its parser has read it. Immutable. */
+public sealed interface BatchLine {
+    /** The line's number as a spreadsheet shows it; the header is line 1. */
+    long number();
+
+    /** The line's cells as they were uploaded, for the result file. */
+    List<String> cells();
+
+    record Parsed(long number, List<String> cells, Request request) implements BatchLine {}
+
+    /**
+     * A line with a validation error. Only this line is refused, not its file.
+     *
+     * @param key the line's operation key; null if that is invalid too. Any other line with the same key is also refused
+     * @param code a stable word of at most 32 characters, by which the operators' web pages translate the error
+     * @param message names the column and the fix
+     */
+    record Invalid(
+            long number, List<String> cells, @Nullable OperationKey key, String code, String message)
+            implements BatchLine {}
+
+    /**
+     * The refund that a line asks for.
+     *
+     * @param paymentId the caller's id of the payment; the provider's id if the line gives only that
+     * @param amountMinor null for all that is left of the payment
+     * @param currency upper-case ISO 4217 code; may be null only without an amount
+     * @param payment the payment to register under {@code paymentId}; null if the line has no provider columns, so that its payment must be
+     *     registered already
+     * @param reason at most 500 characters; null if none
+     */
+    record Request(
+            OperationKey key,
+            String paymentId,
+            @Nullable Long amountMinor,
+            @Nullable String currency,
+            @Nullable ValidPaymentRequest payment,
+            @Nullable String reason,
+            Map<String, String> metadata) {
+        public Request {
+            metadata = Map.copyOf(metadata);
+        }
+    }
+}

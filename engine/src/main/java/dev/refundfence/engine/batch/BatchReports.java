@@ -1,0 +1,360 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.schema.Tables.BATCHES;
+import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.fence.WaitingRefunds;
+import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
+import dev.refundfence.engine.schema.tables.records.BatchesRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.refund.RefundState;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Records;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a batch's preview, progress and line results. It takes no locks, counts from indexes alone, and reads lines a
+ * page at a time. Each method takes the id of an existing batch. Times are the database's, in UTC. Thread-safe.
+ */
+public record BatchReports(Transactions transactions, DailyLimits limits) {
+    private static final int LINES_PER_PAGE = 1_000;
+    private static final Duration PACE_WINDOW = Duration.ofMinutes(1);
+    static final List<String> CLOSED_STATES = Stream.of(RefundState.values())
+            .filter(RefundState::isClosed)
+            .map(RefundState::word)
+            .toList();
+
+    /**
+     * The payable lines of one provider and currency, as they were checked.
+     *
+     * @param balanceMinor the merchant's balance at that provider when the check ended; null if the provider does not show that
+     * @param seconds how long sending these lines takes if they get the provider's whole rate limit
+     */
+    public record Total(
+            String provider,
+            int lines,
+            Money amount,
+            @Nullable Long balanceMinor,
+            double seconds) {}
+
+    /**
+     * What the validation of the lines has found; incomplete while the batch is being checked.
+     *
+     * @param lines how many lines have each verdict, including counts of zero
+     * @param duration the least time that sending takes at the providers' rate limits
+     * @param dailyLimitLeft by currency, the minor units that the caller could still refund today if the batch started now; negative if the
+     *     batch exceeds the limit. Filled only if the caller has a limit and the batch waits for its start
+     */
+    public record Preview(
+            Batch batch,
+            List<Total> totals,
+            Map<LineVerdict, Integer> lines,
+            Duration duration,
+            Map<String, Long> dailyLimitLeft) {}
+
+    /**
+     * How far a batch has come.
+     *
+     * @param lines how many lines have each outcome, including counts of zero; the sum is the batch's number of lines
+     * @param needsPerson the lines of {@code NEEDS_PERSON} by cause, the most frequent first
+     * @param expectedEnd when no line will be waiting, at the last minute's pace; null unless the batch is running and lines wait
+     */
+    public record Progress(
+            Batch batch,
+            Map<LineResult.Outcome, Integer> lines,
+            List<CauseCount> needsPerson,
+            @Nullable Instant expectedEnd) {}
+
+    /** How many lines wait for one cause, such as {@code review_insufficient_balance}; see {@link WaitingRefunds}. */
+    public record CauseCount(String cause, int lines) {}
+
+    /** One point of the progress chart: how many refunds were paid by then, and how many had ended unpaid. */
+    public record ChartPoint(Instant at, int paid, int unpaid) {}
+
+    public Preview preview(long id) {
+        return transactions.read(sql -> {
+            BatchesRecord row = fetchBatchRow(sql, id);
+            Map<LineVerdict, Integer> lines = countByVerdict(sql, id);
+            return new Preview(
+                    Batch.of(row), BatchRows.totals(row), lines, minSendingTime(row), dailyLimitLeft(sql, row));
+        });
+    }
+
+    private Map<String, Long> dailyLimitLeft(DSLContext sql, BatchesRecord row) {
+        Map<String, Long> before =
+                BatchRows.state(row) == Batch.State.CHECKED ? limits.leftToday(sql, row.getCaller()) : Map.of();
+        Map<String, Long> after = new TreeMap<>();
+        for (Total total : BatchRows.totals(row)) {
+            String currency = total.amount().currency();
+            Long left = after.getOrDefault(currency, before.get(currency));
+            if (left != null) {
+                after.put(currency, left - total.amount().minor());
+            }
+        }
+        return after;
+    }
+
+    public Progress progress(long id) {
+        return transactions.read(sql -> progress(sql, fetchBatchRow(sql, id)));
+    }
+
+    static Progress progress(DSLContext sql, BatchesRecord row) {
+        Map<LineResult.Outcome, Integer> lines = new EnumMap<>(LineResult.Outcome.class);
+        Stream.of(LineResult.Outcome.values()).forEach(outcome -> lines.put(outcome, 0));
+        List<CauseCount> groups = sql.select(REFUND_JOBS.BATCH_STATUS, DSL.count())
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
+                .where(REFUND_JOBS.BATCH_ID.eq(row.getId()))
+                .groupBy(REFUND_JOBS.BATCH_STATUS)
+                .fetch(Records.mapping(CauseCount::new));
+        groups.forEach(group -> lines.merge(LineResult.Outcome.of(group.cause()), group.lines(), Integer::sum));
+        countByVerdict(sql, row.getId()).forEach((verdict, count) -> {
+            if (!verdict.isPayable()) {
+                lines.merge(outcomeOfUnpayable(verdict), count, Integer::sum);
+            }
+        });
+        int unaccepted = row.getLineCount()
+                - lines.values().stream().mapToInt(Integer::intValue).sum();
+        lines.merge(outcomeOfUnaccepted(row), unaccepted, Integer::sum);
+        List<CauseCount> needsPerson = groups.stream()
+                .filter(group -> LineResult.Outcome.of(group.cause()) == LineResult.Outcome.NEEDS_PERSON)
+                .sorted(Comparator.comparingInt(CauseCount::lines).reversed())
+                .toList();
+        int waiting = lines.getOrDefault(LineResult.Outcome.WAITING, 0);
+        boolean isSending = waiting > 0 && BatchRows.state(row) == Batch.State.RUNNING;
+        return new Progress(Batch.of(row), lines, needsPerson, isSending ? expectedEnd(sql, row, waiting) : null);
+    }
+
+    // Extrapolates the last minute's pace. If ten or fewer refunds have ended in that time, as just after a start or a
+    // resume, the provider's rate limit is used instead.
+    private static Instant expectedEnd(DSLContext sql, BatchesRecord row, int waiting) {
+        Instant now = DatabaseClock.read(sql);
+        Instant since = Collections.max(List.of(row.getChangedAt(), now.minus(PACE_WINDOW)));
+        int ended = sql.fetchCount(
+                REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
+                isClosedRefundOf(row.getId()),
+                REFUND_JOBS.CLOSED_AT.gt(since));
+        int payable = BatchRows.totals(row).stream().mapToInt(Total::lines).sum();
+        Duration timePerRefund = ended > BatchRows.TRIAL_LINES
+                ? Duration.between(since, now).dividedBy(ended)
+                : minSendingTime(row).dividedBy(Math.max(1, payable));
+        return now.plus(timePerRefund.multipliedBy(waiting));
+    }
+
+    /**
+     * The progress chart: {@code steps} + 1 evenly spaced points from the batch's start until now, or until its end.
+     * Empty before the start.
+     */
+    public List<ChartPoint> chartPoints(long id, int steps) {
+        return transactions.read(sql -> {
+            BatchesRecord row = fetchBatchRow(sql, id);
+            Instant start = row.getStartedAt();
+            if (start == null) {
+                return List.of();
+            }
+            Instant end = row.getEndedAt() == null ? DatabaseClock.read(sql) : row.getEndedAt();
+            long micros = Math.max(0, ChronoUnit.MICROS.between(start, end)) / steps + 1;
+            int[] paid = new int[steps];
+            int[] unpaid = new int[steps];
+            Field<Long> step = DSL.field(
+                            "TIMESTAMPDIFF(MICROSECOND, {0}, closed_at) DIV {1}",
+                            Long.class, DSL.val(start, REFUND_JOBS.CLOSED_AT), DSL.inline(micros))
+                    .as("step");
+            sql.select(REFUND_JOBS.BATCH_STATUS, step, DSL.count())
+                    .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
+                    .where(isClosedRefundOf(id))
+                    .groupBy(REFUND_JOBS.BATCH_STATUS, step)
+                    .forEach(group -> {
+                        int[] counts = LineResult.Outcome.of(group.value1()) == LineResult.Outcome.PAID ? paid : unpaid;
+                        counts[Math.clamp(group.value2(), 0, steps - 1)] += group.value3();
+                    });
+            List<ChartPoint> points = new ArrayList<>(List.of(new ChartPoint(start, 0, 0)));
+            for (int i = 0; i < steps; i++) {
+                ChartPoint last = points.getLast();
+                points.add(new ChartPoint(
+                        last.at().plus(micros, ChronoUnit.MICROS), last.paid() + paid[i], last.unpaid() + unpaid[i]));
+            }
+            return points;
+        });
+    }
+
+    /**
+     * The batches that have background work left, but that no {@link BatchRunner} has advanced after {@code since}: a step keeps failing, a
+     * thread has died, or a provider does not answer. A batch that waits for a person or for its refunds is not stuck.
+     */
+    public static List<Long> stuckBatchIds(DSLContext sql, Instant since) {
+        return sql
+                .selectFrom(BATCHES.forceIndex("ix_batches_open"))
+                .where(BATCHES.ENDED_AT.isNull(), BATCHES.CHANGED_AT.lt(since))
+                .and(BATCHES.STATE.in(
+                        Batch.State.CHECKING.word(), Batch.State.RUNNING.word(), Batch.State.CANCELLED.word()))
+                .and(BATCHES.RUNNER_UNTIL.isNull().or(BATCHES.RUNNER_UNTIL.lt(since)))
+                .fetch()
+                .stream()
+                .filter(row -> BatchRows.hasLinesToAcceptOrCancel(row) || !hadOpenRefundSince(sql, row.getId(), since))
+                .map(BatchesRecord::getId)
+                .toList();
+    }
+
+    private static boolean hadOpenRefundSince(DSLContext sql, long id, Instant since) {
+        return sql.fetchExists(
+                REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
+                DSL.or(
+                        REFUND_JOBS.BATCH_ID.eq(id).and(REFUND_JOBS.BATCH_STATUS.notIn(CLOSED_STATES)),
+                        isClosedRefundOf(id).and(REFUND_JOBS.CLOSED_AT.gt(since))));
+    }
+
+    /** The batch's oldest open refunds that wait for {@code cause}, so that operators can decide them together. */
+    public List<RefundKey> openRefundsByCause(long id, String cause, int limit) {
+        return transactions.read(sql -> sql.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
+                .where(REFUND_JOBS.BATCH_ID.eq(id), REFUND_JOBS.BATCH_STATUS.eq(cause), REFUND_JOBS.CLOSED_AT.isNull())
+                .orderBy(REFUND_JOBS.ID)
+                .limit(limit)
+                .fetch(Jobs::key));
+    }
+
+    /** Passes every checked line to {@code action}, in the file's order. No transaction is open while {@code action} runs. */
+    public void forEachLine(long id, Consumer<LineResult> action) {
+        for (List<LineResult> page = lines(id, null, 0, LINES_PER_PAGE);
+                !page.isEmpty();
+                page = lines(id, null, page.getLast().line(), LINES_PER_PAGE)) {
+            page.forEach(action);
+        }
+    }
+
+    /**
+     * At most {@code limit} checked lines, in the file's order.
+     *
+     * @param verdict selects only lines with this verdict; null selects all
+     * @param afterLine the {@link LineResult#line} of the previous page's last line; 0 for the first page
+     */
+    public List<LineResult> lines(long id, @Nullable LineVerdict verdict, int afterLine, int limit) {
+        return transactions.read(sql -> {
+            BatchesRecord batch = fetchBatchRow(sql, id);
+            List<CheckedLine> lines = CheckedLine.readPage(sql, id, verdict, afterLine, limit);
+            Map<String, RefundJobsRecord> refunds = Jobs.findAll(
+                    sql,
+                    batch.getCaller(),
+                    lines.stream()
+                            .flatMap(line -> Stream.ofNullable(line.key()))
+                            .toList());
+            return lines.stream()
+                    .map(line -> toLineResult(
+                            batch, line, line.verdict() == LineVerdict.REFUSED ? null : refunds.get(line.key())))
+                    .toList();
+        });
+    }
+
+    private static LineResult toLineResult(BatchesRecord batch, CheckedLine line, @Nullable RefundJobsRecord refund) {
+        BatchVerdictsRecord checked = line.checked();
+        LineResult.Outcome outcome;
+        if (!line.verdict().isPayable()) {
+            outcome = outcomeOfUnpayable(line.verdict());
+        } else if (refund != null && batch.getId().equals(refund.getBatchId())) {
+            outcome = LineResult.Outcome.of(refund.getBatchStatus());
+        } else {
+            outcome = outcomeOfUnaccepted(batch);
+        }
+        String code = checked.getCode();
+        String message = checked.getMessage();
+        if (refund != null) {
+            code = refund.getFailureCode() == null ? refund.getReviewReason() : refund.getFailureCode();
+        }
+        if (refund != null && line.verdict() == LineVerdict.KNOWN) {
+            boolean isUnpaid = refund.getClosedAt() != null
+                    && RefundState.of(refund.getState()) != RefundState.SUCCEEDED
+                    && !TransitionCause.PAID_ANOTHER_WAY.word().equals(code);
+            message = isUnpaid
+                    ? "operation_key: its refund is " + refund.getState()
+                            + " and stays so; if it is still owed, use a new key"
+                    : "operation_key: it was asked for before, and is not paid again";
+        }
+        return new LineResult(
+                checked.getLine(),
+                line.uploaded().getFileLine(),
+                cellsOrKeyIfErased(batch, line),
+                line.key(),
+                checked.getPaymentId(),
+                checked.getAmountMinor() == null ? null : line.amount(),
+                line.verdict(),
+                outcome,
+                code,
+                message,
+                refund == null ? null : RefundState.of(refund.getState()),
+                refund == null ? null : refund.getProviderRefundId());
+    }
+
+    /** The line's uploaded cells. After its personal content was erased, all but the operation key are empty. */
+    private static List<String> cellsOrKeyIfErased(BatchesRecord batch, CheckedLine line) {
+        if (line.uploaded().getContentSince() != null) {
+            return List.of(BatchRows.parseJson(line.uploaded().getCells(), String[].class));
+        }
+        return Stream.of(BatchRows.parseJson(batch.getHeader(), String[].class))
+                .map(column -> column.equals("operation_key") ? Objects.requireNonNullElse(line.key(), "") : "")
+                .toList();
+    }
+
+    private static LineResult.Outcome outcomeOfUnpayable(LineVerdict unpayable) {
+        return unpayable == LineVerdict.REFUSED ? LineResult.Outcome.REFUSED : LineResult.Outcome.SKIPPED;
+    }
+
+    private static LineResult.Outcome outcomeOfUnaccepted(BatchesRecord row) {
+        return row.getCancelledLines().equals(row.getLineCount())
+                ? LineResult.Outcome.CANCELLED
+                : LineResult.Outcome.WAITING;
+    }
+
+    private static Condition isClosedRefundOf(long id) {
+        return REFUND_JOBS.BATCH_ID.eq(id).and(REFUND_JOBS.BATCH_STATUS.in(CLOSED_STATES));
+    }
+
+    static Map<LineVerdict, Integer> countByVerdict(DSLContext sql, long id) {
+        Map<LineVerdict, Integer> lines = new EnumMap<>(LineVerdict.class);
+        Stream.of(LineVerdict.values()).forEach(verdict -> lines.put(verdict, 0));
+        sql.select(BATCH_VERDICTS.VERDICT, DSL.count())
+                .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_verdict"))
+                .where(BATCH_VERDICTS.BATCH_ID.eq(id))
+                .groupBy(BATCH_VERDICTS.VERDICT)
+                .forEach(group -> lines.put(LowerCaseEnum.parse(LineVerdict.class, group.value1()), group.value2()));
+        return lines;
+    }
+
+    // Refunds are sent to all providers in parallel, so the batch takes as long as its slowest provider.
+    private static Duration minSendingTime(BatchesRecord row) {
+        double seconds = BatchRows.totals(row).stream()
+                .collect(Collectors.toMap(Total::provider, Total::seconds, Double::sum))
+                .values()
+                .stream()
+                .reduce(0.0, Math::max);
+        return Duration.ofSeconds((long) Math.ceil(seconds));
+    }
+
+    private static BatchesRecord fetchBatchRow(DSLContext sql, long id) {
+        return sql.fetchSingle(BATCHES, BATCHES.ID.eq(id));
+    }
+}

@@ -1,0 +1,98 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.schema.Tables.BATCHES;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.Truncate;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.schema.tables.records.BatchesRecord;
+import dev.refundfence.engine.schema.tables.records.DatabaseIdentityRecord;
+import java.util.List;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and changes a row of {@code batches}, within a transaction that is already open. */
+final class BatchRows {
+    /** A batch starts with a trial: this many refunds are sent first, and the rest follow unless most of these fail. */
+    static final int TRIAL_LINES = 10;
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int MAX_TEXT_LENGTH = 500;
+
+    private BatchRows() {}
+
+    /** Locks the batch's row; null if there is none. Lock it before any payment, to avoid deadlocks. */
+    static @Nullable BatchesRecord lock(DSLContext sql, long id) {
+        return sql.selectFrom(BATCHES).where(BATCHES.ID.eq(id)).forUpdate().fetchOne();
+    }
+
+    static Batch.State state(BatchesRecord row) {
+        return LowerCaseEnum.parse(Batch.State.class, row.getState());
+    }
+
+    static Batch.@Nullable PauseReason pauseReason(BatchesRecord row) {
+        return row.getPause() == null ? null : LowerCaseEnum.parse(Batch.PauseReason.class, row.getPause());
+    }
+
+    /** Whether the batch's refunds may be sent. A pause for the daily limit only keeps further lines from becoming refunds. */
+    static boolean maySend(BatchesRecord row) {
+        return state(row) == Batch.State.RUNNING || pauseReason(row) == Batch.PauseReason.DAILY_LIMIT;
+    }
+
+    static boolean hasLinesToAcceptOrCancel(BatchesRecord row) {
+        int handledLines = state(row) == Batch.State.CANCELLED ? row.getCancelledLines() : row.getAcceptedLines();
+        return handledLines < row.getLineCount();
+    }
+
+    /** Changes the state of a locked row, and writes all its changed columns. */
+    static void changeState(DSLContext sql, BatchesRecord row, Batch.State state, String actor, @Nullable String note) {
+        row.setState(state.word());
+        if (state != Batch.State.PAUSED) {
+            row.setPause(null);
+        }
+        row.setNote(truncate(note));
+        row.setChangedBy(actor);
+        row.setChangedAt(DatabaseClock.read(sql));
+        row.update();
+    }
+
+    static void changeToPaused(
+            DSLContext sql, BatchesRecord row, Batch.PauseReason pause, String actor, @Nullable String note) {
+        row.setPause(pause.word());
+        changeState(sql, row, Batch.State.PAUSED, actor, note);
+    }
+
+    /** Cuts a text to what the columns for notes and error messages hold. */
+    static @Nullable String truncate(@Nullable String text) {
+        return Truncate.textOrNull(text, MAX_TEXT_LENGTH);
+    }
+
+    static List<BatchReports.Total> totals(BatchesRecord row) {
+        return List.of(parseJson(row.getTotals(), BatchReports.Total[].class));
+    }
+
+    static String toJson(Object value) {
+        return JSON.valueToTree(value).toString();
+    }
+
+    static <T> T parseJson(String json, Class<T> type) {
+        try {
+            return JSON.readValue(json, type);
+        } catch (JsonProcessingException e) {
+            // The parser's exception is left out, because it quotes the line, which may hold personal data.
+            throw new IllegalStateException("a batch's stored " + type.getSimpleName() + " is unreadable");
+        }
+    }
+
+    /**
+     * Whether a failover may have lost the batch's start, or sends of its lines. {@code database} is null if that row does not exist yet.
+     */
+    static boolean mayHaveRunUnrecorded(BatchesRecord row, @Nullable DatabaseIdentityRecord database) {
+        return database != null
+                && (database.getUnadopted()
+                        || (database.getLostUntil() != null
+                                && database.getLostUntil().isAfter(row.getCreatedAt())));
+    }
+}

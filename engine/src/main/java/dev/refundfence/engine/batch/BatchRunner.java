@@ -1,0 +1,156 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.schema.Tables.BATCHES;
+import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
+import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.CancelRule;
+import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.schema.tables.records.BatchesRecord;
+import dev.refundfence.engine.schema.tables.records.DatabaseIdentityRecord;
+import dev.refundfence.sql.TransactionResult;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jooq.impl.DSL;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Does the background work of all open batches, one bounded step of each in turn (docs/explanation/batches.md). It
+ * remembers nothing between steps. A step commits only if the batch's line cursor is still the one that it has read. So
+ * a process may die at any point, and any number may run at once. A failed step is retried, and
+ * {@link BatchReports#stuckBatchIds} reports a batch whose steps keep failing. Thread-safe.
+ */
+public final class BatchRunner {
+    private static final Logger LOG = LoggerFactory.getLogger(BatchRunner.class);
+    private static final int LINES_PER_CANCEL_CHUNK = 100;
+
+    private final Transactions transactions;
+    private final RefundIntake intake;
+    private final ProviderAccess providers;
+    private final Duration lease;
+    private final String runnerId = UUID.randomUUID().toString();
+
+    /** Other runners leave a batch alone for {@code lease} after this one has advanced it. That saves work; safety does not need it. */
+    public BatchRunner(Transactions transactions, RefundIntake intake, ProviderAccess providers, Duration lease) {
+        this.transactions = transactions;
+        this.intake = intake;
+        this.providers = providers;
+        this.lease = lease;
+    }
+
+    /**
+     * Checks one chunk of each uploaded batch, and deletes one chunk of each abandoned upload. May wait for providers.
+     * Returns whether any batch made progress, so that the next call should follow at once. Throws only if the batches
+     * cannot be listed.
+     */
+    public boolean checkUploadedBatches() {
+        return stepEachBatch(
+                List.of(Batch.State.UPLOADING, Batch.State.CHECKING),
+                batch -> BatchRows.state(batch) == Batch.State.CHECKING
+                        ? new BatchCheck(transactions, intake, providers, batch).checkChunk()
+                        : new BatchUploads(transactions).deleteChunkIfAbandoned(batch.getId()));
+    }
+
+    /** Gives each started batch a due state change, or accepts or cancels a chunk. Calls no provider. True if any batch made progress. */
+    public boolean advanceStartedBatches() {
+        return stepEachBatch(
+                List.of(Batch.State.RUNNING, Batch.State.PAUSED, Batch.State.CANCELLED), this::advanceStartedBatch);
+    }
+
+    private boolean stepEachBatch(List<Batch.State> states, Predicate<BatchesRecord> step) {
+        List<BatchesRecord> open = transactions.read(sql -> sql.selectFrom(BATCHES.forceIndex("ix_batches_open"))
+                .where(
+                        BATCHES.ENDED_AT.isNull(),
+                        BATCHES.STATE.in(states.stream().map(Batch.State::word).toList()))
+                .and(DSL.or(
+                        BATCHES.RUNNER.isNull(),
+                        BATCHES.RUNNER.eq(runnerId),
+                        BATCHES.RUNNER_UNTIL.le(DatabaseClock.NOW)))
+                .fetch());
+        boolean moved = false;
+        for (BatchesRecord batch : open) {
+            try {
+                if (step.test(batch)) {
+                    moved = true;
+                    takeLease(batch);
+                }
+            } catch (RuntimeException e) {
+                // One batch must not stop the others.
+                LOG.warn("a step of batch {} failed, and will be repeated", batch.getId(), e);
+            }
+        }
+        return moved;
+    }
+
+    private boolean advanceStartedBatch(BatchesRecord batch) {
+        DatabaseIdentityRecord database =
+                transactions.read(sql -> sql.fetchOptional(DATABASE_IDENTITY)).orElse(null);
+        if (database != null && database.getUnadopted()) {
+            return false;
+        }
+        boolean changed = transactions.run(sql -> {
+            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
+            return new BatchStateMonitor(sql, row).applyDueChange(database == null ? 0 : database.getEpoch())
+                    ? TransactionResult.commit(true)
+                    : TransactionResult.rollBack(false);
+        });
+        if (changed) {
+            return true;
+        }
+        var acceptance = new BatchAcceptance(transactions, intake);
+        boolean hasLinesToAccept = batch.getAcceptedLines() < batch.getLineCount();
+        boolean mayHaveLostLines = hasLinesToAccept && BatchRows.mayHaveRunUnrecorded(batch, database);
+        if (BatchRows.state(batch) != Batch.State.CANCELLED) {
+            return BatchRows.maySend(batch) && hasLinesToAccept && acceptance.acceptChunk(batch, mayHaveLostLines);
+        }
+        if (batch.getCancelledLines().equals(batch.getLineCount())) {
+            return false;
+        }
+        // The remaining lines may have been paid in commits that a failover has lost, so they become refunds despite
+        // the cancel. They are never sent, but the provider is asked about each before it is closed as cancelled.
+        return (mayHaveLostLines && acceptance.acceptChunk(batch, true)) || cancelChunk(batch);
+    }
+
+    /**
+     * Cancels the unsent refunds of the next lines. Each refund is cancelled under its row's lock, so no worker can start to send it
+     * meanwhile. Returns whether {@code cancelled_lines} has advanced.
+     */
+    private boolean cancelChunk(BatchesRecord batch) {
+        int from = batch.getCancelledLines();
+        int until = Math.min(from + LINES_PER_CANCEL_CHUNK, batch.getAcceptedLines());
+        List<Long> unsent = transactions.read(sql -> sql.selectDistinct(REFUND_JOBS.ID)
+                .from(BATCH_LINES.forceIndex("PRIMARY"))
+                .straightJoin(REFUND_JOBS.forceIndex("uk_refund_jobs_caller_operation_key"))
+                .on(REFUND_JOBS.CALLER.eq(batch.getCaller()), REFUND_JOBS.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY))
+                .where(BATCH_LINES.BATCH_ID.eq(batch.getId()), BATCH_LINES.LINE.between(from + 1, until))
+                .and(REFUND_JOBS.BATCH_ID.eq(batch.getId()))
+                .and(REFUND_JOBS.FIRST_SENT_AT.isNull())
+                .and(REFUND_JOBS.CLOSED_AT.isNull())
+                .fetch(REFUND_JOBS.ID));
+        unsent.forEach(id -> transactions.write(sql -> CancelRule.cancelWithBatch(LockedRefund.lock(sql, id))));
+        int cursor = until == batch.getAcceptedLines() ? batch.getLineCount() : until;
+        return transactions.write(sql -> sql.update(BATCHES)
+                        .set(BATCHES.CANCELLED_LINES, cursor)
+                        .where(BATCHES.ID.eq(batch.getId()), BATCHES.CANCELLED_LINES.eq(from))
+                        .and(BATCHES.ACCEPTED_LINES.eq(batch.getAcceptedLines()))
+                        .execute())
+                == 1;
+    }
+
+    // Called only after a step has made progress, so that a runner whose steps fail does not keep others from trying.
+    private void takeLease(BatchesRecord batch) {
+        transactions.writeHousekeeping(sql -> sql.update(BATCHES)
+                .set(BATCHES.RUNNER, runnerId)
+                .set(BATCHES.RUNNER_UNTIL, DatabaseClock.nowPlus(lease))
+                .where(BATCHES.ID.eq(batch.getId()))
+                .execute());
+    }
+}

@@ -1,0 +1,154 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.refundfence.engine.books.outbox.OutboxWriter;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.LowBalances;
+import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.schema.tables.records.BatchesRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.Lane;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.RefundState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The automatic state changes of a started batch. It pauses after a failover or for a low balance, resumes after a top-up, and ends with
+ * its last refund. It also ends the batch's <em>trial</em>: only the first ten refunds are sent until it is clear that most of them do not
+ * fail for the same cause.
+ *
+ * @param row the batch's row, locked in the transaction of {@code sql}
+ */
+record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
+    private static final Logger LOG = LoggerFactory.getLogger(BatchStateMonitor.class);
+
+    /**
+     * Makes the first state change that is due, and returns whether there was one.
+     *
+     * @param epoch how often operators have accepted a database that may have lost commits. If that number has risen since the batch's
+     *     start or resume, a pause or a cancel may be lost, so the batch is paused
+     */
+    boolean applyDueChange(long epoch) {
+        if (row.getEndedAt() != null) {
+            return false;
+        }
+        if (areAllLinesFinal()) {
+            endAndPublishEvent();
+            return true;
+        }
+        Batch.PauseReason pause = BatchRows.pauseReason(row);
+        if (BatchRows.state(row) == Batch.State.CANCELLED
+                || pause == Batch.PauseReason.OPERATOR
+                || pause == Batch.PauseReason.FAILOVER) {
+            return false;
+        }
+        if (epoch > row.getEpoch()) {
+            return pause(Batch.PauseReason.FAILOVER, null);
+        }
+        if (pause == Batch.PauseReason.LOW_BALANCE
+                && LowBalances.providerLackingBalance(sql, row.getId(), Instant.EPOCH) == null) {
+            BatchRows.changeState(sql, row, Batch.State.RUNNING, Transitions.SYSTEM_ACTOR, null);
+            return true;
+        }
+        if (!BatchRows.maySend(row)) {
+            return false;
+        }
+        // Count only the sends that were refused for a low balance after the batch's last state change. Older refusals
+        // would pause a resumed batch at once.
+        String providerLackingBalance = LowBalances.providerLackingBalance(sql, row.getId(), row.getChangedAt());
+        return providerLackingBalance == null
+                ? row.getTrialUntil() != null && endTrialIfDecided()
+                : pause(Batch.PauseReason.LOW_BALANCE, providerLackingBalance);
+    }
+
+    /**
+     * Ends the trial as soon as its result is certain. For example, six of the first ten refunds are in review because the provider has
+     * captured less than the file says: the batch pauses. Once no single cause can account for six failures, the batch's other refunds may
+     * be sent. Refunds that are retried during an outage do not count as failed.
+     */
+    private boolean endTrialIfDecided() {
+        Instant until = row.getTrialUntil();
+        List<RefundJobsRecord> trialRefunds = sql.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_batch_created"))
+                .where(REFUND_JOBS.BATCH_ID.eq(row.getId()), REFUND_JOBS.CREATED_AT.le(until))
+                .fetch();
+        Map.Entry<String, Long> commonest = trialRefunds.stream()
+                .flatMap(refund -> Stream.ofNullable(
+                        refund.getFailureCode() == null ? refund.getReviewReason() : refund.getFailureCode()))
+                .filter(cause -> !cause.equals(ReviewReason.INSUFFICIENT_BALANCE.word()))
+                .collect(Collectors.groupingBy(cause -> cause, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .max(Map.Entry.comparingByValue())
+                .orElse(Map.entry("", 0L));
+        long awaitingResult = trialRefunds.stream()
+                .filter(refund -> mustTrialWaitFor(refund, until))
+                .count();
+        boolean mostFailedForOneCause = commonest.getValue() > BatchRows.TRIAL_LINES / 2;
+        if (!mostFailedForOneCause && commonest.getValue() + awaitingResult > BatchRows.TRIAL_LINES / 2) {
+            return false;
+        }
+        row.setOnTrial(false);
+        row.setTrialUntil(null);
+        return mostFailedForOneCause ? pause(Batch.PauseReason.EARLY_FAILURES, commonest.getKey()) : row.update() == 1;
+    }
+
+    // Until the trial ends, the dispatcher starts no refund that became due after trialUntil. The trial must not wait
+    // for such a refund, or it would never end.
+    private static boolean mustTrialWaitFor(RefundJobsRecord refund, Instant trialUntil) {
+        return switch (RefundState.of(refund.getState())) {
+            case RUNNING -> true;
+            case READY ->
+                refund.getLane().equals(Lane.ADMITTED.word())
+                        || (refund.getLane().equals(Lane.BULK.word())
+                                && !refund.getDueAt().isAfter(trialUntil));
+            case MANUAL_REVIEW, SUCCEEDED, FAILED, RETURNED, CANCELLED -> false;
+        };
+    }
+
+    private boolean pause(Batch.PauseReason pause, @Nullable String note) {
+        BatchRows.changeToPaused(sql, row, pause, Transitions.SYSTEM_ACTOR, note);
+        Transactions.afterCommit(
+                sql, () -> LOG.warn("batch_paused: batch {} has paused itself: {}", row.getId(), pause.word()));
+        return true;
+    }
+
+    private boolean areAllLinesFinal() {
+        return !BatchRows.hasLinesToAcceptOrCancel(row)
+                && !sql.fetchExists(
+                        REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
+                        REFUND_JOBS.BATCH_ID.eq(row.getId()),
+                        REFUND_JOBS.BATCH_STATUS.notIn(BatchReports.CLOSED_STATES));
+    }
+
+    private void endAndPublishEvent() {
+        row.setEndedAt(DatabaseClock.read(sql));
+        row.setTrialUntil(null);
+        if (BatchRows.state(row) == Batch.State.CANCELLED) {
+            row.update();
+        } else {
+            BatchRows.changeState(sql, row, Batch.State.FINISHED, Transitions.SYSTEM_ACTOR, null);
+        }
+        ObjectNode event = JsonNodeFactory.instance.objectNode();
+        event.put("batch_id", row.getId());
+        event.put("caller", row.getCaller());
+        event.put("state", row.getState());
+        event.put("lines", row.getLineCount());
+        ObjectNode outcomes = event.putObject("outcomes");
+        BatchReports.progress(sql, row).lines().forEach((outcome, lines) -> outcomes.put(outcome.word(), lines));
+        event.put("created_at", row.getCreatedAt().toString());
+        event.put("ended_at", row.getEndedAt().toString());
+        OutboxWriter.publishBatch(sql, "batch.finished", row.getCaller(), event, row.getEndedAt());
+    }
+}

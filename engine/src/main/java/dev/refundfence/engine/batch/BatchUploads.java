@@ -1,0 +1,197 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.schema.Tables.BATCHES;
+import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.core.Truncate;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.PlainSql;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
+import dev.refundfence.engine.schema.tables.records.BatchesRecord;
+import dev.refundfence.sql.DuplicateKeyException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores uploaded files as batches, a chunk of lines at a time, so that memory does not grow with the file. Nothing is checked or paid
+ * before the last line is stored. Thread-safe.
+ */
+public record BatchUploads(Transactions transactions) {
+    /** The most lines that a file may have, without its header. */
+    public static final int MAX_LINES = 1_000_000;
+
+    /** The most characters that all cells of one line may have together. */
+    public static final int MAX_LINE_LENGTH = 8_000;
+
+    private static final int LINES_PER_CHUNK = 500;
+    private static final int MAX_NAME_LENGTH = 200;
+    private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
+
+    /**
+     * What is known of a file before its lines.
+     *
+     * @param operator the uploader, whose role is already checked; null if the caller itself uploads
+     * @param header the cells of the first row
+     * @param format the column separator, which the result file reuses
+     */
+    public record FileInfo(Caller caller, @Nullable String operator, String name, List<String> header, String format) {}
+
+    /** {@code isNew} is false if the caller had already uploaded an identical file; {@code batch} is then that earlier batch. */
+    public record Uploaded(Batch batch, boolean isNew) {}
+
+    /**
+     * Stores the lines, and leaves the batch to be checked in the background. If {@code lines} or the database throws,
+     * the upload never becomes a batch, and can simply be repeated.
+     *
+     * @param lines 1 to {@link #MAX_LINES} lines of at most {@link #MAX_LINE_LENGTH} characters
+     * @param sha256 of the file's bytes, in lower-case hex
+     */
+    public Uploaded upload(FileInfo file, Iterator<BatchLine> lines, String sha256) {
+        Optional<Uploaded> earlier = findByFileHash(file.caller(), sha256);
+        if (earlier.isPresent()) {
+            return earlier.get();
+        }
+        long id = transactions.write(sql -> insertBatch(sql, file));
+        int stored = 0;
+        while (lines.hasNext()) {
+            List<BatchLinesRecord> chunk = new ArrayList<>();
+            while (chunk.size() < LINES_PER_CHUNK && lines.hasNext()) {
+                chunk.add(toLineRow(file.caller(), id, stored + chunk.size() + 1, lines.next()));
+            }
+            stored = appendLines(id, stored, chunk);
+        }
+        try {
+            return finishUpload(id, stored, sha256);
+        } catch (DuplicateKeyException uploadedMeanwhile) {
+            return findByFileHash(file.caller(), sha256).orElseThrow(() -> uploadedMeanwhile);
+        }
+    }
+
+    private Optional<Uploaded> findByFileHash(Caller caller, String sha256) {
+        return transactions
+                .read(sql -> sql.fetchOptional(BATCHES, BATCHES.CALLER.eq(caller.value()), BATCHES.SHA256.eq(sha256)))
+                .map(first -> new Uploaded(Batch.of(first), false));
+    }
+
+    private static long insertBatch(DSLContext sql, FileInfo file) {
+        Instant now = DatabaseClock.read(sql);
+        BatchesRecord row = sql.newRecord(BATCHES);
+        row.setCaller(file.caller().value());
+        row.setName(Truncate.text(file.name(), MAX_NAME_LENGTH));
+        row.setUploadedBy(file.operator());
+        row.setHeader(BatchRows.toJson(file.header()));
+        row.setFormat(file.format());
+        row.setState(Batch.State.UPLOADING.word());
+        row.setTotals("[]");
+        row.setNeedsApproval(file.operator() != null);
+        row.setCreatedAt(now);
+        row.setChangedBy(new Batches.Actor(file.caller(), file.operator()).name());
+        row.setChangedAt(now);
+        row.insert();
+        return row.getId();
+    }
+
+    private static BatchLinesRecord toLineRow(Caller caller, long id, int position, BatchLine line) {
+        var row = new BatchLinesRecord();
+        row.setBatchId(id);
+        row.setLine(position);
+        row.setFileLine(line.number());
+        row.setCells(BatchRows.toJson(line.cells()));
+        switch (line) {
+            case BatchLine.Parsed parsed -> {
+                BatchLine.Request request = parsed.request();
+                if (request.payment() != null && !request.payment().caller().equals(caller)) {
+                    throw new IllegalArgumentException("a line carries a payment of another caller");
+                }
+                row.setOperationKey(request.key().value());
+                row.setRequest(BatchRows.toJson(request));
+                row.setFingerprint(fingerprint(request));
+            }
+            case BatchLine.Invalid faulty -> {
+                row.setOperationKey(faulty.key() == null ? null : faulty.key().value());
+                row.setErrorCode(faulty.code());
+                row.setErrorMessage(BatchRows.truncate(faulty.message()));
+                row.setFingerprint("");
+            }
+        }
+        return row;
+    }
+
+    // Equal for two lines that ask for the same refund. As for a single request, reason and metadata are not compared.
+    private static String fingerprint(BatchLine.Request request) {
+        List<@Nullable Object> values =
+                Arrays.asList(request.paymentId(), request.amountMinor(), request.currency(), request.payment());
+        return Sha256.hex(BatchRows.toJson(values)).substring(0, 32);
+    }
+
+    /** Returns the number of lines that are stored now. */
+    private int appendLines(long id, int stored, List<BatchLinesRecord> chunk) {
+        return transactions.writeHousekeeping(sql -> {
+            BatchesRecord row = lockIntactUpload(sql, id, stored);
+            PlainSql.insertAll(sql, chunk);
+            row.setLineCount(stored + chunk.size());
+            row.setChangedAt(DatabaseClock.read(sql));
+            row.update();
+            return row.getLineCount();
+        });
+    }
+
+    private Uploaded finishUpload(long id, int stored, String sha256) {
+        return transactions.write(sql -> {
+            BatchesRecord row = lockIntactUpload(sql, id, stored);
+            row.setSha256(sha256);
+            BatchRows.changeState(sql, row, Batch.State.CHECKING, row.getChangedBy(), null);
+            if (row.getUploadedBy() != null) {
+                Batches.auditIfByOperator(sql, row, row.getUploadedBy(), OperatorActions.Kind.UPLOAD_BATCH, null);
+            }
+            return new Uploaded(Batch.of(row), true);
+        });
+    }
+
+    // Throws if lines are missing: a failover has lost a chunk, or the runner has begun to delete a stalled upload.
+    private static BatchesRecord lockIntactUpload(DSLContext sql, long id, int stored) {
+        BatchesRecord row = BatchRows.lock(sql, id);
+        if (row == null || BatchRows.state(row) != Batch.State.UPLOADING || row.getLineCount() != stored) {
+            throw new IllegalStateException("upload " + id + " has lost lines and pays nothing; upload the file again");
+        }
+        return row;
+    }
+
+    /** Deletes a chunk of an upload that has been unfinished for an hour. Returns whether lines are left to delete. */
+    boolean deleteChunkIfAbandoned(long id) {
+        return transactions.writeHousekeeping(sql -> {
+            BatchesRecord row = BatchRows.lock(sql, id);
+            Instant now = DatabaseClock.read(sql);
+            if (row == null || !isAbandoned(row, now)) {
+                return false;
+            }
+            int left = Math.max(0, row.getLineCount() - LINES_PER_CHUNK);
+            sql.deleteFrom(BATCH_LINES)
+                    .where(BATCH_LINES.BATCH_ID.eq(id), BATCH_LINES.LINE.gt(left))
+                    .execute();
+            if (left == 0) {
+                row.delete();
+            } else {
+                row.setLineCount(left);
+                row.update();
+            }
+            return left > 0;
+        });
+    }
+
+    static boolean isAbandoned(BatchesRecord row, Instant now) {
+        return BatchRows.state(row) == Batch.State.UPLOADING
+                && row.getChangedAt().plus(ABANDONED_AFTER).isBefore(now);
+    }
+}

@@ -1,0 +1,276 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.schema.Tables.BATCHES;
+import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.review.OperatorPermissions;
+import dev.refundfence.engine.schema.tables.records.BatchesRecord;
+import dev.refundfence.sql.CommitUnknownException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds batches, and carries out what people and callers decide about them. Each command is one write to the batch's row, however many
+ * lines it has, and is idempotent, also after a {@link CommitUnknownException}. Thread-safe.
+ */
+public record Batches(Transactions transactions, OperatorPermissions permissions) {
+    private static final Condition UPLOAD_IS_COMPLETE = BATCHES.STATE.ne(Batch.State.UPLOADING.word());
+
+    /** Who gives a command: an operator, or a caller if {@code operator} is null. A caller sees only its batches. */
+    public record Actor(@Nullable Caller caller, @Nullable String operator) {
+        public static Actor caller(Caller caller) {
+            return new Actor(caller, null);
+        }
+
+        public static Actor operator(String name) {
+            return new Actor(null, name);
+        }
+
+        String name() {
+            return operator == null ? "caller " + caller : operator;
+        }
+    }
+
+    public sealed interface Answer {
+        /** The command has taken effect, now or earlier. */
+        record Done(Batch batch) implements Answer {}
+
+        /** Nothing was changed. {@code message} names the fix, in English. */
+        record Refused(RefusalReason reason, String message) implements Answer {}
+    }
+
+    public enum RefusalReason implements LowerCaseEnum {
+        /** There is no such batch, or it is another caller's. */
+        NOT_FOUND,
+        /** The operator lacks the role, or only an operator may do this. */
+        NOT_ALLOWED,
+        /** The operator who wants to approve the batch is its uploader, so another operator must approve it. */
+        OWN_BATCH,
+        /** The operator who has uploaded the batch is no longer a reviewer. */
+        AUTHOR_REMOVED,
+        /** A caller wants to start a batch that needs an approver. */
+        APPROVAL_REQUIRED,
+        /** The digest in the command differs from {@link Batch#digest}, so the actor has seen another preview. */
+        DIGEST_DIFFERS,
+        WRONG_STATE
+    }
+
+    /** Empty if there is no such batch. The batch may be any caller's, so check that before showing it to a caller. */
+    public Optional<Batch> find(long id) {
+        return transactions
+                .read(sql -> sql.fetchOptional(BATCHES, BATCHES.ID.eq(id), UPLOAD_IS_COMPLETE))
+                .filter(row -> VisibleCallers.isVisible(row.getCaller()))
+                .map(Batch::of);
+    }
+
+    /**
+     * At most {@code limit} batches, the newest first.
+     *
+     * @param caller null for all callers
+     * @param beforeId the id of the previous page's last batch; null for the first page
+     */
+    public List<Batch> list(@Nullable Caller caller, @Nullable Long beforeId, int limit) {
+        return list(
+                DSL.and(
+                        caller == null ? DSL.noCondition() : BATCHES.CALLER.eq(caller.value()),
+                        beforeId == null ? DSL.noCondition() : BATCHES.ID.lt(beforeId)),
+                limit);
+    }
+
+    /** At most {@code limit} batches that have not ended, of all callers, the newest first. */
+    public List<Batch> listOpen(int limit) {
+        return list(BATCHES.ENDED_AT.isNull(), limit);
+    }
+
+    private List<Batch> list(Condition which, int limit) {
+        return transactions.read(sql -> sql.selectFrom(BATCHES)
+                .where(which, UPLOAD_IS_COMPLETE, VisibleCallers.condition(BATCHES.CALLER))
+                .orderBy(BATCHES.ID.desc())
+                .limit(limit)
+                .fetch(Batch::of));
+    }
+
+    /**
+     * Starts a checked batch. An operator approves it, and must be an approver who has not uploaded it. Its uploader must still be a
+     * reviewer. A caller can start only a batch that needs no approval.
+     *
+     * @param digest the {@link Batch#digest} of the preview that the actor has seen
+     */
+    public Answer start(long id, Actor actor, String digest) {
+        return runCommand(id, actor, (sql, row) -> {
+            String operator = actor.operator();
+            if (operator != null && !permissions.hasRole(operator, OperatorPermissions.Role.APPROVER)) {
+                return refuse(RefusalReason.NOT_ALLOWED, "approving a batch needs the role approver");
+            }
+            if (operator != null && operator.equalsIgnoreCase(row.getUploadedBy())) {
+                return refuse(
+                        RefusalReason.OWN_BATCH, "you have uploaded this batch; another operator must approve it");
+            }
+            if (row.getDigest() == null || BatchRows.state(row) == Batch.State.CANCELLED) {
+                return wrongState(row, "started");
+            }
+            if (!row.getDigest().equals(digest)) {
+                return refuse(
+                        RefusalReason.DIGEST_DIFFERS, "digest: it does not match this batch; read the preview again");
+            }
+            if (row.getStartedAt() != null) {
+                return null;
+            }
+            if (operator == null && row.getNeedsApproval()) {
+                return refuse(
+                        RefusalReason.APPROVAL_REQUIRED, "an operator with the role approver must approve this batch");
+            }
+            if (row.getUploadedBy() != null
+                    && !permissions.hasRole(row.getUploadedBy(), OperatorPermissions.Role.REVIEWER)) {
+                return refuse(
+                        RefusalReason.AUTHOR_REMOVED,
+                        row.getUploadedBy()
+                                + " is no longer a reviewer; cancel the batch, and if it is right, have a reviewer upload it anew");
+            }
+            row.setApprovedBy(operator);
+            row.setStartedAt(DatabaseClock.read(sql));
+            row.setEpoch(readDatabaseEpoch(sql));
+            BatchRows.changeState(sql, row, Batch.State.RUNNING, actor.name(), null);
+            auditIfByOperator(sql, row, operator, OperatorActions.Kind.APPROVE_BATCH, null);
+            return null;
+        });
+    }
+
+    /** Pauses a started batch: no further send begins. Refunds that may have been sent already are still followed to their outcome. */
+    public Answer pause(long id, Actor actor, @Nullable String reason) {
+        return runCommand(id, actor, (sql, row) -> {
+            if (!isRunningOrPaused(row)) {
+                return wrongState(row, "paused");
+            }
+            Batch.PauseReason pause = actor.operator() == null ? Batch.PauseReason.CALLER : Batch.PauseReason.OPERATOR;
+            // A caller must not replace a pause that only an operator can end, or it could then resume the batch.
+            if (BatchRows.pauseReason(row) != pause && (actor.operator() != null || !onlyOperatorMayResume(row))) {
+                BatchRows.changeToPaused(sql, row, pause, actor.name(), reason);
+                auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.PAUSE_BATCH, reason);
+            }
+            return null;
+        });
+    }
+
+    /** Ends a pause. The batch pauses again if another send is refused for a low balance, or the daily limit is still reached. */
+    public Answer resume(long id, Actor actor) {
+        return runCommand(id, actor, (sql, row) -> {
+            if (BatchRows.state(row) != Batch.State.PAUSED) {
+                return isRunningOrPaused(row) ? null : wrongState(row, "resumed");
+            }
+            if (actor.operator() != null) {
+                row.setEpoch(readDatabaseEpoch(sql));
+            } else if (onlyOperatorMayResume(row)) {
+                return refuse(RefusalReason.NOT_ALLOWED, "only an operator can end this pause");
+            }
+            BatchRows.changeState(sql, row, Batch.State.RUNNING, actor.name(), null);
+            auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.RESUME_BATCH, null);
+            return null;
+        });
+    }
+
+    /**
+     * Cancels every line whose send has not begun; before the approval, this rejects the batch. No such line is sent
+     * after this has returned, and {@link BatchRunner} closes their refunds in the background.
+     */
+    public Answer cancel(long id, Actor actor, @Nullable String reason) {
+        return runCommand(id, actor, (sql, row) -> switch (BatchRows.state(row)) {
+            case UPLOADING, FINISHED -> wrongState(row, "cancelled");
+            case CANCELLED -> null;
+            case CHECKING, CHECKED, RUNNING, PAUSED -> {
+                boolean mayHaveRun = row.getStartedAt() != null
+                        || BatchRows.mayHaveRunUnrecorded(row, sql.fetchOne(DATABASE_IDENTITY));
+                if (mayHaveRun && row.getDigest() == null) {
+                    yield refuse(
+                            RefusalReason.WRONG_STATE,
+                            "a failover may have lost this batch's start, so its lines must be looked up: cancel it when"
+                                    + " its check has ended");
+                }
+                row.setSha256(null);
+                row.setOnTrial(false);
+                row.setTrialUntil(null);
+                row.setCancelledLines(mayHaveRun ? 0 : row.getLineCount());
+                BatchRows.changeState(sql, row, Batch.State.CANCELLED, actor.name(), reason);
+                auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.CANCEL_BATCH, reason);
+                yield null;
+            }
+        });
+    }
+
+    private interface Command {
+        /** Changes the locked row. Returns null on success, or a refusal if it has written nothing. */
+        @Nullable
+        Answer apply(DSLContext sql, BatchesRecord row);
+    }
+
+    // A repeated command commits too, although it changes nothing. An instance can detect only the loss of commits that
+    // it has seen succeed, and the first try's COMMIT may have got no reply, so a failover could lose it unnoticed.
+    private Answer runCommand(long id, Actor actor, Command command) {
+        if (actor.operator() != null && !permissions.mayReject(actor.operator())) {
+            return refuse(RefusalReason.NOT_ALLOWED, "changing a batch needs the role reviewer or approver");
+        }
+        return transactions.write(sql -> {
+            BatchesRecord row = BatchRows.lock(sql, id);
+            if (row == null
+                    || !VisibleCallers.isVisible(row.getCaller())
+                    || (actor.operator() == null && !new Caller(row.getCaller()).equals(actor.caller()))) {
+                return refuse(RefusalReason.NOT_FOUND, "there is no batch " + id);
+            }
+            Answer refusal = command.apply(sql, row);
+            return refusal == null ? new Answer.Done(Batch.of(row)) : refusal;
+        });
+    }
+
+    private static boolean isRunningOrPaused(BatchesRecord row) {
+        return BatchRows.state(row) == Batch.State.RUNNING || BatchRows.state(row) == Batch.State.PAUSED;
+    }
+
+    private static boolean onlyOperatorMayResume(BatchesRecord row) {
+        Batch.PauseReason pause = BatchRows.pauseReason(row);
+        return pause == Batch.PauseReason.OPERATOR
+                || pause == Batch.PauseReason.FAILOVER
+                || (pause == Batch.PauseReason.EARLY_FAILURES && row.getUploadedBy() != null);
+    }
+
+    private static long readDatabaseEpoch(DSLContext sql) {
+        return sql.select(DATABASE_IDENTITY.EPOCH)
+                .from(DATABASE_IDENTITY)
+                .fetchOptional(DATABASE_IDENTITY.EPOCH)
+                .orElse(0L);
+    }
+
+    private static Answer wrongState(BatchesRecord row, String wanted) {
+        return refuse(RefusalReason.WRONG_STATE, "the batch is " + row.getState() + ", so it cannot be " + wanted);
+    }
+
+    private static Answer refuse(RefusalReason refusalReason, String message) {
+        return new Answer.Refused(refusalReason, message);
+    }
+
+    /** Does nothing if {@code operator} is null, because callers' commands are not written to the audit log. */
+    static void auditIfByOperator(
+            DSLContext sql,
+            BatchesRecord row,
+            @Nullable String operator,
+            OperatorActions.Kind kind,
+            @Nullable String reason) {
+        if (operator != null) {
+            String detail = "batch " + row.getId() + " of " + row.getCaller() + ", " + row.getLineCount() + " lines"
+                    + BatchRows.totals(row).stream()
+                            .map(total -> ", " + total.amount() + " at " + total.provider())
+                            .collect(Collectors.joining());
+            OperatorActions.record(sql, new OperatorActions.Action(operator, kind, null, detail, reason));
+        }
+    }
+}

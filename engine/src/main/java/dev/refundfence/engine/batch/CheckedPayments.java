@@ -1,0 +1,227 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.schema.Tables.BATCHES;
+import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
+import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.engine.books.KnownPayments;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Records;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The payments that the check of a batch sees, as they will be once the batch's earlier lines are accepted. For
+ * example, if line 1 registers a payment of 100.00 and refunds 30.00, line 2 finds that payment with 70.00 left.
+ * Nothing is written. Used for one chunk of lines, and not thread-safe.
+ */
+final class CheckedPayments implements KnownPayments {
+    private static final List<String> PAYABLE_VERDICTS = Stream.of(LineVerdict.values())
+            .filter(LineVerdict::isPayable)
+            .map(LineVerdict::word)
+            .toList();
+
+    private final Transactions transactions;
+    private final long batchId;
+    private final String caller;
+    private final Set<String> loadedPaymentIds = new HashSet<>();
+    private final Set<String> loadedProviderIds = new HashSet<>();
+    private final Map<String, ProjectedPayment> byPaymentId = new HashMap<>();
+    private final Map<Payment.ProviderRef, ProjectedPayment> byProviderPayment = new HashMap<>();
+    private final Set<UnacceptedLine> linesOfOtherBatches = new HashSet<>();
+
+    private record UnacceptedLine(String paymentId, long amountMinor) {}
+
+    /** One payment, with what the batch's earlier lines will do to it. Changes of {@code row} are never saved. */
+    static final class ProjectedPayment {
+        final PaymentsRecord row;
+        /** The payment's refunds, and all money that has left it; null if the payment is not registered yet. */
+        final @Nullable PaymentBooks books;
+        /** The sum that the batch's earlier lines refund from this payment. */
+        long earlierLinesMinor;
+
+        ProjectedPayment(PaymentsRecord row, @Nullable PaymentBooks books) {
+            this.row = row;
+            this.books = books;
+        }
+
+        ProjectedPayment withCapturedAtLeast(long capturedMinor) {
+            PaymentsRecord copy = row.into(PAYMENTS);
+            copy.setCapturedMinor(Math.max(capturedMinor, row.getCapturedMinor()));
+            var grown = new ProjectedPayment(copy, books);
+            grown.earlierLinesMinor = earlierLinesMinor;
+            return grown;
+        }
+
+        long newestRefundId() {
+            return books == null
+                    ? 0
+                    : books.refunds().stream()
+                            .mapToLong(PaymentBooks.Refund::id)
+                            .max()
+                            .orElse(0);
+        }
+
+        private boolean hasPaidOrPendingAmountOf(long amountMinor) {
+            if (books == null) {
+                return row.getOutsideMinor() == amountMinor;
+            }
+            return books.refunds().stream()
+                            .anyMatch(refund -> refund.amountMinor() == amountMinor
+                                    && (refund.isReportedToCallerAsPaid()
+                                            || !refund.state().isClosed()))
+                    || books.outflows().stream()
+                            .anyMatch(outflow -> outflow.lowersBalance() && books.countedMinor(outflow) == amountMinor);
+        }
+    }
+
+    CheckedPayments(Transactions transactions, long batchId, String caller) {
+        this.transactions = transactions;
+        this.batchId = batchId;
+        this.caller = caller;
+    }
+
+    @Override
+    public Optional<StoredPayment> find(Payment.ProviderRef at) {
+        if (!loadedProviderIds.contains(at.providerPaymentId())) {
+            load(List.of(), List.of(at.providerPaymentId()));
+        }
+        return Optional.ofNullable(byProviderPayment.get(at)).map(entry -> StoredPayment.of(entry.row));
+    }
+
+    @Override
+    public Optional<StoredPayment> find(Caller own, String paymentId) {
+        return Optional.ofNullable(findProjected(paymentId)).map(entry -> StoredPayment.of(entry.row));
+    }
+
+    /** Null if the payment is not registered, and no earlier payable line of the batch will register it. */
+    @Nullable
+    ProjectedPayment findProjected(String paymentId) {
+        if (!loadedPaymentIds.contains(paymentId)) {
+            load(List.of(paymentId), List.of());
+        }
+        return byPaymentId.get(paymentId);
+    }
+
+    /**
+     * Whether exactly this amount has left the payment or is about to: by one of our refunds, by something made elsewhere, such as a refund
+     * in the provider's dashboard, or by a line of another open batch.
+     */
+    boolean isSameAmountPaidOrPlanned(ProjectedPayment payment, long amountMinor) {
+        return payment.hasPaidOrPendingAmountOf(amountMinor)
+                || linesOfOtherBatches.contains(new UnacceptedLine(payment.row.getPaymentId(), amountMinor));
+    }
+
+    /** Makes the entry visible to the chunk's later lines. */
+    void put(ProjectedPayment entry) {
+        byPaymentId.put(entry.row.getPaymentId(), entry);
+        byProviderPayment.put(PaymentTables.providerRef(entry.row), entry);
+    }
+
+    void load(List<String> paymentIds, List<String> providerPaymentIds) {
+        Set<String> ids = new HashSet<>(paymentIds);
+        List<ProjectedPayment> entries = transactions.read(sql -> {
+            for (PaymentsRecord row : sql.fetch(PAYMENTS, PAYMENTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds))) {
+                if (row.getCaller().equals(caller)) {
+                    ids.add(row.getPaymentId());
+                } else {
+                    byProviderPayment.put(PaymentTables.providerRef(row), new ProjectedPayment(row, null));
+                }
+            }
+            ids.addAll(sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID)
+                    .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_provider_payment"))
+                    .where(isPayableLineOfThisBatch(), BATCH_VERDICTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds))
+                    .fetch(BATCH_VERDICTS.PAYMENT_ID));
+            ids.removeAll(loadedPaymentIds);
+            // Read other batches' lines before the payments' refunds. A line that becomes a refund between the two
+            // queries is then seen by at least one of them.
+            linesOfOtherBatches.addAll(readPendingLinesOfOtherBatches(sql, ids));
+            return readPaymentsAfterEarlierLines(sql, ids);
+        });
+        entries.forEach(this::put);
+        loadedPaymentIds.addAll(ids);
+        loadedProviderIds.addAll(providerPaymentIds);
+    }
+
+    /**
+     * The lines for these payments that the caller's other open batches have not accepted yet. A line whose key is in
+     * this batch too is left out, because one key is paid only once.
+     */
+    private List<UnacceptedLine> readPendingLinesOfOtherBatches(DSLContext sql, Set<String> ids) {
+        Map<Long, Integer> acceptedLines = sql.select(BATCHES.ID, BATCHES.ACCEPTED_LINES)
+                .from(BATCHES.forceIndex("ix_batches_open"))
+                .where(BATCHES.ENDED_AT.isNull(), BATCHES.CALLER.eq(caller), BATCHES.ID.ne(batchId))
+                .and(BATCHES.STATE.ne(Batch.State.CANCELLED.word()))
+                .and(BATCHES.ACCEPTED_LINES.lt(BATCHES.CHECKED_LINES))
+                .fetchMap(BATCHES.ID, BATCHES.ACCEPTED_LINES);
+        var own = BATCH_LINES.as("own");
+        List<UnacceptedLine> pendingLines = new ArrayList<>();
+        acceptedLines.forEach((other, accepted) ->
+                pendingLines.addAll(sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.AMOUNT_MINOR)
+                        .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
+                        .straightJoin(BATCH_LINES.forceIndex("PRIMARY"))
+                        .on(BATCH_LINES.BATCH_ID.eq(other), BATCH_LINES.LINE.eq(BATCH_VERDICTS.LINE))
+                        .where(BATCH_VERDICTS.BATCH_ID.eq(other), BATCH_VERDICTS.PAYMENT_ID.in(ids))
+                        .and(BATCH_VERDICTS.LINE.gt(accepted))
+                        .and(BATCH_VERDICTS.VERDICT.in(PAYABLE_VERDICTS))
+                        .andNotExists(DSL.selectOne()
+                                .from(own.forceIndex("ix_batch_lines_key"))
+                                .where(own.BATCH_ID.eq(batchId), own.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY)))
+                        .fetch(Records.mapping(UnacceptedLine::new))));
+        return pendingLines;
+    }
+
+    private List<ProjectedPayment> readPaymentsAfterEarlierLines(DSLContext sql, Set<String> ids) {
+        List<PaymentsRecord> rows = PaymentTables.findAll(sql, caller, ids);
+        Map<String, PaymentBooks> books = rows.isEmpty() ? Map.of() : PaymentTables.readBooks(sql, caller, rows);
+        Map<String, ProjectedPayment> entries = new HashMap<>();
+        rows.forEach(row -> entries.put(row.getPaymentId(), new ProjectedPayment(row, books.get(row.getPaymentId()))));
+        List<Field<String>> paymentColumns = List.of(
+                BATCH_VERDICTS.PAYMENT_ID,
+                BATCH_VERDICTS.PROVIDER,
+                BATCH_VERDICTS.PROVIDER_ACCOUNT,
+                BATCH_VERDICTS.PROVIDER_PAYMENT_ID,
+                BATCH_VERDICTS.CURRENCY);
+        Field<BigDecimal> refundedByLines = DSL.sum(BATCH_VERDICTS.AMOUNT_MINOR);
+        sql.select(paymentColumns)
+                .select(
+                        DSL.coalesce(DSL.max(BATCH_VERDICTS.CAPTURED_MINOR), 0L).as(BATCH_VERDICTS.CAPTURED_MINOR),
+                        refundedByLines)
+                .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
+                .where(isPayableLineOfThisBatch(), BATCH_VERDICTS.PAYMENT_ID.in(ids))
+                .groupBy(paymentColumns)
+                .forEach(group -> {
+                    Payment linePayment = CheckedLine.paymentToRegister(caller, group.into(BATCH_VERDICTS));
+                    ProjectedPayment entry = entries.getOrDefault(
+                                    linePayment.paymentId(),
+                                    new ProjectedPayment(PaymentTables.newRow(linePayment), null))
+                            .withCapturedAtLeast(linePayment.captured().minor());
+                    entry.earlierLinesMinor += group.get(refundedByLines).longValueExact();
+                    entries.put(linePayment.paymentId(), entry);
+                });
+        return List.copyOf(entries.values());
+    }
+
+    private Condition isPayableLineOfThisBatch() {
+        return BATCH_VERDICTS.BATCH_ID.eq(batchId).and(BATCH_VERDICTS.VERDICT.in(PAYABLE_VERDICTS));
+    }
+}

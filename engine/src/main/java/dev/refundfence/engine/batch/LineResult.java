@@ -1,0 +1,77 @@
+package dev.refundfence.engine.batch;
+
+import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.fence.WaitingRefunds;
+import dev.refundfence.engine.fence.Waits;
+import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefusalCode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A checked line with what has become of it. Immutable.
+ *
+ * @param line its position among the batch's lines, from 1; used to ask for the next page
+ * @param number its row number in the file, as a spreadsheet shows it
+ * @param key null if the line has no valid key
+ * @param paymentId the id under which its payment is registered, or will be; null if that is unknown
+ * @param amount the amount to refund, also for a line that asks for all that is left; null if that is unknown
+ * @param code for a refused line a {@link RefusalCode}'s word, the code of its {@link BatchLine.Invalid}, {@link #KEY_REPEATED} or
+ *     {@link #KEY_CONFLICT}; otherwise its refund's failure code or review reason; null if there is none
+ * @param message for a refused line the field and the fix, in English; otherwise an explanation or null
+ * @param state the state of the refund that has the line's key; null for a refused line, and while there is no such refund
+ */
+public record LineResult(
+        int line,
+        long number,
+        List<String> cells,
+        @Nullable String key,
+        @Nullable String paymentId,
+        @Nullable Money amount,
+        LineVerdict verdict,
+        Outcome outcome,
+        @Nullable String code,
+        @Nullable String message,
+        @Nullable RefundState state,
+        @Nullable String providerRefundId) {
+    /** The code of a line whose key is also on another line, with other values. */
+    public static final String KEY_REPEATED = "key_repeated";
+
+    /** The code of a line whose key already names a refund of another payment or amount. */
+    public static final String KEY_CONFLICT = "operation_key_conflict";
+
+    public enum Outcome implements LowerCaseEnum {
+        /** The line's refund was created by this batch, and has succeeded. */
+        PAID,
+        /** The line is not accepted yet, or its refund is queued or in progress. */
+        WAITING,
+        /** Its refund is in review, or waits for an operator's approval or a top-up of the merchant's balance. */
+        NEEDS_PERSON,
+        /** The provider did not pay the refund, or the money came back. */
+        FAILED,
+        /** The batch or the refund was cancelled before any send. */
+        CANCELLED,
+        /** The line was refused when it was checked, or later when it was to become a refund. */
+        REFUSED,
+        /** The line repeats an existing refund or an earlier line. {@link LineResult#state} says whether that refund is paid. */
+        SKIPPED;
+
+        /** Maps a value of {@code refund_jobs.batch_status}: a closed refund's state, or what an open one waits for. */
+        static Outcome of(String status) {
+            return switch (status) {
+                case "succeeded" -> PAID;
+                case "failed", "returned" -> FAILED;
+                case "cancelled" -> CANCELLED;
+                default ->
+                    status.startsWith(WaitingRefunds.REVIEW_PREFIX)
+                                    || status.equals(WaitingRefunds.TOP_UP)
+                                    || status.equals(Waits.waitsForValue(HoldReason.APPROVAL))
+                                    || status.equals(Waits.waitsForValue(HoldReason.WEBHOOK_GAP))
+                            ? NEEDS_PERSON
+                            : WAITING;
+            };
+        }
+    }
+}

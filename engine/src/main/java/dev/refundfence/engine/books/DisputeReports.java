@@ -1,0 +1,232 @@
+package dev.refundfence.engine.books;
+
+import static dev.refundfence.engine.schema.Tables.DISPUTE_REPORTS;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.schema.tables.records.DisputeReportsRecord;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.Dispute.Status;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.BinaryOperator;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Result;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores and reads what providers report about disputes, and derives a dispute's current status. A dispute has one row for each status
+ * (open, won, lost), with the newest report of that status, because a dispute can be lost, won and lost again.
+ */
+public final class DisputeReports {
+    /** The payment id of the reports that name no payment, such as Adyen's later events of a dispute. */
+    private static final String NO_PAYMENT = "";
+
+    private DisputeReports() {}
+
+    /** The date of the newest webhook for each dispute and status of the payment. Reports that we fetched ourselves do not count. */
+    public static List<Instant> webhookDates(DSLContext sql, PaymentsRecord payment) {
+        return sql.select(DISPUTE_REPORTS.EVENT_AT)
+                .from(DISPUTE_REPORTS)
+                .where(
+                        PaymentTables.isPayment(DISPUTE_REPORTS, PaymentTables.providerRef(payment)),
+                        DISPUTE_REPORTS.EVENT_AT.isNotNull())
+                .orderBy(DISPUTE_REPORTS.EVENT_AT)
+                .fetch(DISPUTE_REPORTS.EVENT_AT);
+    }
+
+    /**
+     * Stores the report, unless the stored report of the same status is at least as new. Returns whether it was stored.
+     *
+     * @param fromRead true if the report comes from reading the payment at the provider, and so is the newest; false for a webhook
+     * @param earlier the dispute's stored reports
+     */
+    static boolean saveIfNewest(
+            DSLContext sql,
+            Payment.ProviderRef at,
+            Dispute dispute,
+            boolean fromRead,
+            List<DisputeReportsRecord> earlier) {
+        Money amount = dispute.amount();
+        Instant reportedAt = fromRead ? timeAfterAllReports(earlier, DatabaseClock.read(sql)) : dispute.reportedAt();
+        var report = new DisputeReportsRecord();
+        report.setAmountMinor(amount == null ? null : amount.minor());
+        report.setCurrency(amount == null ? null : amount.currency());
+        report.setReportedAt(reportedAt);
+        report.setClosed(false);
+        if (!fromRead) {
+            report.setEventAt(reportedAt);
+        }
+        boolean isFirst = find(earlier, dispute.status()) == null;
+        if (isFirst) {
+            // An unregistered payment has no row to lock, so a concurrent report may have inserted this row first.
+            sql.execute(
+                    "{0} ON DUPLICATE KEY UPDATE closed = closed",
+                    sql.insertInto(DISPUTE_REPORTS)
+                            .set(report)
+                            .set(DISPUTE_REPORTS.PROVIDER, at.provider())
+                            .set(DISPUTE_REPORTS.PROVIDER_ACCOUNT, at.account())
+                            .set(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID, at.providerPaymentId())
+                            .set(DISPUTE_REPORTS.DISPUTE_ID, dispute.id())
+                            .set(DISPUTE_REPORTS.STATUS, dispute.status().word())
+                            .set(DISPUTE_REPORTS.RECEIVED_AT, DatabaseClock.NOW));
+        }
+        int renewed = sql.update(DISPUTE_REPORTS)
+                .set(report)
+                .set(DISPUTE_REPORTS.RECEIVED_AT, DatabaseClock.NOW)
+                .where(ofDisputeWithStatus(at, dispute.id(), dispute.status()))
+                .and(fromRead ? DSL.noCondition() : DISPUTE_REPORTS.REPORTED_AT.lt(reportedAt))
+                .execute();
+        return isFirst || renewed == 1;
+    }
+
+    /** Stores a report that names no payment. Returns the provider's payment ids that the dispute's other reports name, if any. */
+    public static List<String> saveWithoutPayment(DSLContext sql, String provider, String account, Dispute dispute) {
+        var noPayment = new Payment.ProviderRef(provider, account, NO_PAYMENT);
+        saveIfNewest(sql, noPayment, dispute, false, findAll(sql, noPayment, dispute.id()));
+        List<String> known = paymentIds(sql, provider, account, dispute.id());
+        return known.isEmpty()
+                ? List.copyOf(fetchWithSharedLock(sql, reportsNamingAPayment(provider, account, dispute.id()))
+                        .intoSet(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID))
+                : known;
+    }
+
+    /** The stored reports of the dispute {@code named} that name no payment, each completed with the payment ids that {@code named} has. */
+    public static List<Dispute> findWithoutPayment(DSLContext sql, String provider, String account, Dispute named) {
+        return fetchWithSharedLock(sql, ofDispute(new Payment.ProviderRef(provider, account, NO_PAYMENT), named.id()))
+                .map(kept -> new Dispute(
+                        named.id(), named.providerPaymentIds(), status(kept), amount(kept), kept.getReportedAt()));
+    }
+
+    /** The ids by which the provider has named the payment of this dispute. */
+    public static List<String> paymentIds(DSLContext sql, String provider, String account, String disputeId) {
+        return sql.selectDistinct(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID)
+                .from(DISPUTE_REPORTS)
+                .where(reportsNamingAPayment(provider, account, disputeId))
+                .fetch(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID);
+    }
+
+    private static Condition reportsNamingAPayment(String provider, String account, String disputeId) {
+        return DSL.and(
+                DISPUTE_REPORTS.PROVIDER.eq(provider),
+                DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(account),
+                DISPUTE_REPORTS.DISPUTE_ID.eq(disputeId),
+                DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.ne(NO_PAYMENT));
+    }
+
+    static Condition ofDisputeWithStatus(Payment.ProviderRef payment, String disputeId, Status status) {
+        return ofDispute(payment, disputeId).and(DISPUTE_REPORTS.STATUS.eq(status.word()));
+    }
+
+    static Condition ofDispute(Payment.ProviderRef payment, String disputeId) {
+        return PaymentTables.isPayment(DISPUTE_REPORTS, payment).and(DISPUTE_REPORTS.DISPUTE_ID.eq(disputeId));
+    }
+
+    static List<DisputeReportsRecord> findAll(DSLContext sql, Payment.ProviderRef payment, String disputeId) {
+        return sql.fetch(DISPUTE_REPORTS, ofDispute(payment, disputeId));
+    }
+
+    static Collection<Result<DisputeReportsRecord>> findGroupedByDispute(DSLContext sql, PaymentsRecord payment) {
+        return sql.fetch(DISPUTE_REPORTS, PaymentTables.isPayment(DISPUTE_REPORTS, PaymentTables.providerRef(payment)))
+                .intoGroups(DISPUTE_REPORTS.DISPUTE_ID)
+                .values();
+    }
+
+    /**
+     * Reads reports with a shared lock, which waits for transactions that are storing one. This replaces the payment's lock where the
+     * payment is not known or not registered. If two transactions wait for each other's report, the database rolls one back, and its retry
+     * sees the other's report.
+     */
+    static Result<DisputeReportsRecord> fetchWithSharedLock(DSLContext sql, Condition which) {
+        // MariaDB does not support jOOQ's FOR SHARE.
+        return sql.resultQuery(
+                        "{0} LOCK IN SHARE MODE",
+                        sql.selectFrom(DISPUTE_REPORTS).where(which))
+                .coerce(DISPUTE_REPORTS)
+                .fetch();
+    }
+
+    /** The newest report of each dispute of the payment that is open, and that operators have not closed. */
+    public static List<DisputeReportsRecord> openReports(DSLContext sql, PaymentsRecord payment) {
+        return findGroupedByDispute(sql, payment).stream()
+                .filter(reports -> currentStatus(reports) == Status.OPEN)
+                .flatMap(List::stream)
+                .filter(report -> hasStatus(report, Status.OPEN) && !report.getClosed())
+                .toList();
+    }
+
+    public static @Nullable Money amount(DisputeReportsRecord report) {
+        return report.getAmountMinor() == null ? null : new Money(report.getAmountMinor(), report.getCurrency());
+    }
+
+    /** OPEN if the dispute's OPEN report is newer than its WON and LOST reports; otherwise the status of the {@link #decidingReport}. */
+    static Status currentStatus(List<DisputeReportsRecord> reports) {
+        DisputeReportsRecord open = find(reports, Status.OPEN);
+        boolean isNewest = open != null
+                && reports.stream().allMatch(other -> hasStatus(other, Status.OPEN) || isNewer(open, other));
+        return isNewest ? Status.OPEN : status(decidingReport(reports));
+    }
+
+    // The report that says who has the money: "lost" or "won", or "open" if there is neither. A bank may reverse a loss
+    // (Stripe's "late win"), but a win beats a loss only if it is known to be newer.
+    static DisputeReportsRecord decidingReport(List<DisputeReportsRecord> reports) {
+        DisputeReportsRecord won = find(reports, Status.WON);
+        DisputeReportsRecord lost = find(reports, Status.LOST);
+        if (lost == null) {
+            return won == null ? reports.getFirst() : won;
+        }
+        return won != null && isNewer(won, lost) ? won : lost;
+    }
+
+    /**
+     * Whether we must ask the provider how the dispute ended. That is so if its win or loss has the same date as the report "open" (Stripe
+     * dates events to the second, so either may be the later), or if less was won than was disputed.
+     */
+    static boolean isResultAmbiguous(List<DisputeReportsRecord> reports) {
+        DisputeReportsRecord result = decidingReport(reports);
+        Long won = hasStatus(result, Status.WON) ? result.getAmountMinor() : null;
+        return !hasStatus(result, Status.OPEN)
+                && reports.stream()
+                        .anyMatch(other -> (hasStatus(other, Status.OPEN)
+                                        && reportedOrReceivedAt(other).equals(reportedOrReceivedAt(result)))
+                                || (won != null && other.getAmountMinor() != null && won < other.getAmountMinor()));
+    }
+
+    private static boolean isNewer(DisputeReportsRecord report, DisputeReportsRecord than) {
+        return report.getReportedAt() != null && report.getReportedAt().isAfter(reportedOrReceivedAt(than));
+    }
+
+    static Instant reportedOrReceivedAt(DisputeReportsRecord report) {
+        return Objects.requireNonNullElse(report.getReportedAt(), report.getReceivedAt());
+    }
+
+    static @Nullable DisputeReportsRecord find(List<DisputeReportsRecord> reports, Status status) {
+        return reports.stream()
+                .filter(report -> hasStatus(report, status))
+                .findAny()
+                .orElse(null);
+    }
+
+    static boolean hasStatus(DisputeReportsRecord report, Status status) {
+        return status(report) == status;
+    }
+
+    static Status status(DisputeReportsRecord report) {
+        return Status.valueOf(report.getStatus().toUpperCase(Locale.ROOT));
+    }
+
+    /** Now, or just after the newest report if that is later: events are dated by the provider's clock, which may be ahead of ours. */
+    private static Instant timeAfterAllReports(List<DisputeReportsRecord> reports, Instant now) {
+        return reports.stream()
+                .map(report -> reportedOrReceivedAt(report).plus(1, ChronoUnit.MICROS))
+                .reduce(now, BinaryOperator.maxBy(Comparator.naturalOrder()));
+    }
+}

@@ -1,0 +1,13 @@
+package dev.refundfence.engine.books;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import java.util.Optional;
+
+/** Finds registered payments. While an uploaded file is validated, it also finds the payments that its earlier lines will register. */
+public interface KnownPayments {
+    /** Finds a payment by its id at the provider, whichever caller has registered it. */
+    Optional<StoredPayment> find(Payment.ProviderRef at);
+
+    Optional<StoredPayment> find(Caller caller, String paymentId);
+}

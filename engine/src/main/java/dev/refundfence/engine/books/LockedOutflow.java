@@ -1,0 +1,533 @@
+package dev.refundfence.engine.books;
+
+import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.OutflowStatus;
+import dev.refundfence.engine.db.PlainSql;
+import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The row of an outflow (a refund, chargeback or transfer that took money from a payment), locked for one transaction after its
+ * {@link LockedPayment}. Change it, then {@link #save} it. Not thread-safe.
+ *
+ * <p>A <em>proof</em> is a report that we trust, such as the reply to our own call. A <em>hint</em>, such as most webhooks or a settlement
+ * file's line, must be checked by a look-up at the provider.
+ */
+public final class LockedOutflow {
+
+    private static final String SELECT_WHERE =
+            "SELECT " + PlainSql.columns(OUTFLOWS) + ", UTC_TIMESTAMP(6) FROM outflows WHERE ";
+
+    private final DSLContext sql;
+    private final OutflowsRecord row;
+    private final Instant now;
+    private final OutflowsRecord rowAsLocked;
+
+    private boolean needsNewLookUp;
+
+    private LockedOutflow(DSLContext sql, ResultSet selected) throws SQLException {
+        this.sql = sql;
+        this.row = PlainSql.fill(sql.newRecord(OUTFLOWS), selected, 0);
+        this.now = selected.getTimestamp(row.size() + 1).toInstant();
+        this.rowAsLocked = row.original();
+    }
+
+    /** Locks by an id that was read from this database, so the row exists. */
+    public static LockedOutflow lock(DSLContext sql, long id) {
+        lockPayment(sql, sql.fetchSingle(OUTFLOWS, OUTFLOWS.ID.eq(id)));
+        return Objects.requireNonNull(lock(sql, "id = ?", id));
+    }
+
+    /** Locks the outflow, or inserts it as one that does not lower the balance yet. First lock the payment that it should belong to. */
+    public static LockedOutflow lockOrAdd(DSLContext sql, Origin origin, Outflow.Kind kind, String reference) {
+        String which = "provider = ? AND provider_account = ? AND kind = ? AND reference = ?";
+        LockedOutflow known = lock(sql, which, origin.provider(), origin.account(), kind.word(), reference);
+        if (known != null) {
+            return known;
+        }
+        // The update changes nothing, but takes the exclusive lock. INSERT IGNORE would take a shared one and deadlock.
+        PlainSql.execute(
+                sql,
+                "INSERT INTO outflows (provider, provider_account, kind, reference, source, state)"
+                        + " VALUES (?, ?, ?, ?, ?, 'reversed') ON DUPLICATE KEY UPDATE attempt = attempt",
+                origin.provider(),
+                origin.account(),
+                kind.word(),
+                reference,
+                origin.source().word());
+        return Objects.requireNonNull(lock(sql, which, origin.provider(), origin.account(), kind.word(), reference));
+    }
+
+    private static @Nullable LockedOutflow lock(DSLContext sql, String which, Object... values) {
+        LockedPayment.noteLockAndMayWait(sql);
+        LockedOutflow outflow =
+                PlainSql.query(sql, SELECT_WHERE + which + " FOR UPDATE", rows -> new LockedOutflow(sql, rows), values);
+        if (outflow != null) {
+            lockPayment(sql, outflow.row);
+        }
+        return outflow;
+    }
+
+    private static @Nullable LockedPayment lockPayment(DSLContext sql, OutflowsRecord row) {
+        return row.getCaller() == null ? null : LockedPayment.lockExisting(sql, row.getCaller(), row.getPaymentId());
+    }
+
+    /** Fast path for a succeeded refund: inserts its confirmed outflow in one statement. Returns false if that outflow exists already. */
+    public static boolean tryInsertSucceededRefund(
+            LockedPayment payment, RefundJobsRecord job, Outflow.Source source, Instant now) {
+        OutflowsRecord row = new OutflowsRecord();
+        row.setProvider(job.getProvider());
+        row.setProviderAccount(job.getProviderAccount());
+        row.setKind(Outflow.Kind.REFUND.word());
+        row.setReference(job.getProviderRefundId());
+        row.setCaller(job.getCaller());
+        row.setPaymentId(job.getPaymentId());
+        row.setJobId(job.getId());
+        row.setAssigned(false);
+        row.setAmountMinor(job.getAmountMinor());
+        row.setCurrency(job.getCurrency());
+        row.setSource(source.word());
+        row.setWatched(false);
+        Outflows.setStatus(row, new OutflowStatus(Outflow.State.CONFIRMED, Status.SUCCEEDED, false, null));
+        row.setCountedAt(now);
+        row.setConfirmedAt(now);
+        row.setBookedAt(now);
+        List<@Nullable Object> values = new ArrayList<>();
+        String text = "INSERT INTO outflows" + PlainSql.buildSetClause(values, row)
+                + " ON DUPLICATE KEY UPDATE attempt = attempt + 1";
+        payment.books(job.getId());
+        // The server counts an inserted row as one and a changed row as two.
+        boolean isNew = PlainSql.execute(payment.sql, text, values.toArray()) == 1;
+        if (isNew) {
+            // A placeholder id is enough: the balance of a payment with only our own refunds is updated without
+            // comparing outflow ids, and for any other payment all rows are loaded again.
+            row.setId(0L);
+            payment.applyRefundChange(job.getId(), books -> books.with(Outflows.toOutflow(row)));
+        }
+        return isNew;
+    }
+
+    /** The outflow's row. Do not change it directly; use the other methods. */
+    public OutflowsRecord row() {
+        return row;
+    }
+
+    public Outflow outflow() {
+        return Outflows.toOutflow(row);
+    }
+
+    public Instant now() {
+        return now;
+    }
+
+    /**
+     * Applies a report about this outflow. A hint may only add to what is known, while a proof replaces it.
+     *
+     * @param job the locked refund that the report names; null if it names none
+     * @return false if the provider has proven before that this outflow pays another refund; the report then only causes a look-up
+     */
+    public boolean applyReport(ReportedRefund report, Origin origin, @Nullable RefundJobsRecord job) {
+        OutflowStatus status = outflow().status();
+        boolean refutable = origin.source().isSettlementFileOrOperator();
+        keepEarliestCreationTime(report.createdNoLaterThan());
+        if (job != null && isLinkedToAnotherRefund(job) && status.proven() != null && !row.getAssigned()) {
+            setStatusAfterHint(status.afterHint(Status.UNKNOWN, refutable, true, now));
+            return false;
+        }
+        // A settlement line may have the right payment and a wrong refund id. So if the outflow moves away from the
+        // payment that a file or an operator named, we ask the provider for that payment's refunds.
+        boolean mayBeMisplaced =
+                status.proven() == null && (refutable || outflow().source().isSettlementFileOrOperator());
+        List<String> namedBefore = mayBeMisplaced ? Outflows.paymentIds(row) : List.of();
+        if (origin.grade() == Origin.Grade.HINT || report.status() == Status.UNKNOWN) {
+            Money stored = outflow().amount();
+            if (status.proven() == null) {
+                takePaymentAndAmountFromHint(report, origin, job);
+                PaymentReads.requestForOtherNamedPayments(sql, row, namedBefore);
+                PaymentReads.requestForOtherNamedPayments(
+                        sql, row, refutable ? report.providerPaymentIds() : List.of());
+            }
+            // An unchecked "succeeded" with another payment or amount than operators decided on does not back their
+            // decision. It is stored as "unknown", which causes a look-up.
+            boolean differs = !paymentKey(rowAsLocked).equals(paymentKey(row))
+                    || !Objects.equals(stored, outflow().amount());
+            Status hintedStatus = status.overruled() && differs && report.status() == Status.SUCCEEDED
+                    ? Status.UNKNOWN
+                    : report.status();
+            setStatusAfterHint(status.afterHint(hintedStatus, refutable, origin.failureIsFinal(), now));
+            return true;
+        }
+        linkToPayment(report.providerPaymentIds(), job, true);
+        PaymentReads.requestForOtherNamedPayments(sql, row, namedBefore);
+        if (report.amount() != null) {
+            setAmount(report.amount());
+        }
+        // If operators have dismissed a refund and a webhook then says that it succeeded, it must lower the balance
+        // again. afterProof ignores a success that the provider has confirmed before, so call afterHint first.
+        if (origin.source() == Outflow.Source.EVENT
+                && outflow().kind() == Outflow.Kind.REFUND
+                && status.overruled()
+                && status.proven() == Status.SUCCEEDED
+                && report.status() == Status.SUCCEEDED) {
+            status = status.afterHint(Status.SUCCEEDED, false, origin.failureIsFinal(), now);
+        }
+        setStatus(status.afterProof(
+                report.status(), origin.grade() == Origin.Grade.LATEST_PROOF, origin.failureIsFinal(), now));
+        // The reply to our call may be older than the stored status. If one says "pending" and the other "succeeded",
+        // only a new look-up tells which is current.
+        boolean mayBeOutdated = origin.source() == Outflow.Source.SEND
+                || (origin.source() == Outflow.Source.LOOKUP && origin.grade() != Origin.Grade.LATEST_PROOF);
+        boolean disagree = report.status() == Status.SUCCEEDED
+                ? status.proven() == Status.PENDING
+                : report.status() == Status.PENDING && status.proven() == Status.SUCCEEDED && status.openHint() == null;
+        if (mayBeOutdated && disagree) {
+            requestLookUp(origin);
+        }
+        return true;
+    }
+
+    /** Requests another look-up of the outflow at the provider, because the provider's last answer may be out of date. */
+    public void requestLookUp(Origin origin) {
+        setStatusAfterHint(outflow().status().afterHint(Status.PENDING, false, origin.failureIsFinal(), now));
+    }
+
+    /**
+     * Takes the payment and the amount from an unchecked report, which fills in what is unknown and may raise the amount. The provider's
+     * report also replaces what a settlement file or an operator said: if a file has 30.00 and the webhook 25.00, the amount is 25.00. A
+     * file's line changes nothing that two operators have decided, and sets no amount that the provider has left unknown.
+     */
+    private void takePaymentAndAmountFromHint(ReportedRefund report, Origin origin, @Nullable RefundJobsRecord job) {
+        boolean fromProvider = !origin.source().isSettlementFileOrOperator();
+        boolean onlyFromFileOrOperator = outflow().source().isSettlementFileOrOperator() && !row.getOverruled();
+        boolean namesPayment = job != null || !report.providerPaymentIds().isEmpty();
+        boolean corrects = fromProvider && onlyFromFileOrOperator && namesPayment;
+        // A report that names our refund but no payment does not move an outflow that the provider put on another
+        // payment.
+        boolean staysOnItsPayment = job != null
+                && report.providerPaymentIds().isEmpty()
+                && !onlyFromFileOrOperator
+                && row.getCaller() != null
+                && !paymentKey(row).equals(List.of(job.getCaller(), job.getPaymentId()));
+        // A settlement line with only one of the payment's two provider ids must not erase the other, which may be
+        // registered later.
+        boolean addsNoId = job == null
+                && row.getCaller() == null
+                && Outflows.paymentIds(row).containsAll(report.providerPaymentIds());
+        boolean maySetPayment = fromProvider
+                ? mayProviderReportChangePayment(report)
+                : !addsNoId && maySettlementLineChangePayment(report, onlyFromFileOrOperator);
+        if (namesPayment && !staysOnItsPayment && maySetPayment) {
+            boolean preferPaymentIds = fromProvider
+                    && job != null
+                    && Outflows.namesAnotherRegisteredPayment(sql, row, report, job.getCaller(), job.getPaymentId());
+            linkToPayment(report.providerPaymentIds(), job, preferPaymentIds);
+        }
+        boolean correctsOperators = fromProvider && row.getOverruled();
+        corrects |= correctsOperators && !paymentKey(rowAsLocked).equals(paymentKey(row));
+        Money stored = outflow().amount();
+        Money amount = report.amount();
+        boolean mayChange = fromProvider || onlyFromFileOrOperator || (stored != null && !row.getOverruled());
+        if (amount != null
+                && mayChange
+                && (stored == null
+                        || corrects
+                        || (correctsOperators && outflow().lowersBalance())
+                        || (stored.currency().equals(amount.currency()) && stored.minor() < amount.minor()))) {
+            setAmount(amount);
+        }
+        if (corrects) {
+            row.setSource(origin.source().word());
+        }
+    }
+
+    /**
+     * Whether an unchecked webhook or list may change the outflow's payment. An outflow that operators have confirmed moves only to another
+     * registered payment: they may have entered the id of a refund of that other payment, whose balance must then fall and sends stop.
+     */
+    private boolean mayProviderReportChangePayment(ReportedRefund report) {
+        return !row.getOverruled()
+                || !outflow().lowersBalance()
+                || (row.getCaller() != null
+                        && Outflows.namesAnotherRegisteredPayment(
+                                sql, row, report, row.getCaller(), row.getPaymentId()));
+    }
+
+    /**
+     * Whether a settlement line may change the outflow's payment. A line never takes an outflow off a registered payment whose balance it
+     * lowers. The line of a failed refund does not take such an outflow off an unregistered payment either.
+     */
+    private boolean maySettlementLineChangePayment(ReportedRefund report, boolean onlyFromFileOrOperator) {
+        boolean mayMove = onlyFromFileOrOperator
+                && (!outflow().lowersBalance() || (row.getCaller() == null && report.status() != Status.FAILED));
+        return mayMove
+                || (!row.getOverruled()
+                        && row.getCaller() == null
+                        && Outflows.paymentIds(row).isEmpty());
+    }
+
+    /** Links the outflow to {@code job}, or else to the payment with these ids. If both are given and disagree, the flag decides. */
+    private void linkToPayment(List<String> paymentIds, @Nullable RefundJobsRecord job, boolean preferPaymentIds) {
+        boolean onItsPayment = job != null
+                && (!preferPaymentIds
+                        || paymentIds.isEmpty()
+                        || paymentIds.contains(LockedPayment.lockExisting(sql, job.getCaller(), job.getPaymentId())
+                                .row
+                                .getProviderPaymentId()));
+        if (onItsPayment) {
+            linkToRefund(Objects.requireNonNull(job));
+        } else if (!paymentIds.isEmpty()) {
+            row.setProviderPaymentId(paymentIds.getFirst());
+            row.setOtherPaymentId(paymentIds.size() < 2 ? null : paymentIds.getLast());
+            // Write the ids before looking for the payment. A concurrent registration that we miss then waits for this
+            // row, and attaches the outflow itself.
+            sql.update(OUTFLOWS)
+                    .set(OUTFLOWS.PROVIDER_PAYMENT_ID, row.getProviderPaymentId())
+                    .set(OUTFLOWS.OTHER_PAYMENT_ID, row.getOtherPaymentId())
+                    .where(OUTFLOWS.ID.eq(row.getId()))
+                    .execute();
+            List<LockedPayment> named =
+                    LockedPayment.lock(sql, row.getProvider(), row.getProviderAccount(), paymentIds);
+            setPayment(named.isEmpty() ? null : named.getFirst().row);
+            if (!Outflows.isRefundLinkTrusted(rowAsLocked)) {
+                unlinkFromRefund();
+            }
+        }
+    }
+
+    /** Moves the outflow to this payment, which unlinks it from any refund of another payment. Null for an unregistered payment. */
+    public void setPayment(@Nullable PaymentsRecord payment) {
+        boolean same = payment != null
+                && payment.getCaller().equals(row.getCaller())
+                && payment.getPaymentId().equals(row.getPaymentId());
+        if (!same) {
+            unlinkFromRefund();
+            row.setCaller(payment == null ? null : payment.getCaller());
+            row.setPaymentId(payment == null ? null : payment.getPaymentId());
+        }
+    }
+
+    /** Takes the outflow off a payment whose provider id is being corrected. A payment later registered under this old id gets it. */
+    void detachFromPayment(String providerPaymentId) {
+        if (row.getProviderPaymentId() == null) {
+            row.setProviderPaymentId(providerPaymentId);
+        }
+        setPayment(null);
+    }
+
+    /** Marks it as an earlier refund that the caller declared: it lowers the balance, but stops no new refund as a possible duplicate. */
+    public void markAsDeclaredEarlierRefund() {
+        row.setSource(Outflow.Source.HISTORY.word());
+    }
+
+    /** Records that this outflow, which we did not send, pays {@code job}. Undoes {@link #markAsDeclaredEarlierRefund}. */
+    public void assignTo(RefundJobsRecord job) {
+        if (outflow().isHistory()) {
+            row.setSource(Outflow.Source.CALLER.word());
+        }
+        linkToRefund(job);
+        row.setAssigned(true);
+        // Operators may have decided (both_owed) that the customer is owed this outflow and the refund separately. Such
+        // a decision applies only to money that was counted before it, so a new counted_at cancels it.
+        row.setCountedAt(now);
+    }
+
+    /** Records that this outflow is the money paid for {@code job}, which must be locked. */
+    public void linkToRefund(RefundJobsRecord job) {
+        if (isLinkedToAnotherRefund(job)) {
+            unlinkFromRefund();
+        }
+        row.setJobId(job.getId());
+        row.setCaller(job.getCaller());
+        row.setPaymentId(job.getPaymentId());
+    }
+
+    private boolean isLinkedToAnotherRefund(RefundJobsRecord job) {
+        return row.getJobId() != null && !row.getJobId().equals(job.getId());
+    }
+
+    private void unlinkFromRefund() {
+        row.setJobId(null);
+        row.setAssigned(false);
+        row.setBookedAt(null);
+    }
+
+    /** Records this outflow as the money by which the locked refund succeeded, in place of any outflow that was recorded so before. */
+    public void recordAsPayoutOf(RefundJobsRecord job, Instant at) {
+        boolean madeOutside = row.getJobId() == null && outflow().lowersBalance();
+        linkToRefund(job);
+        row.setAssigned(row.getAssigned() || madeOutside);
+        Outflows.clearPayoutMarkOfRefund(sql, job);
+        row.setBookedAt(at);
+    }
+
+    public void setAmount(@Nullable Money amount) {
+        row.setAmountMinor(amount == null ? null : amount.minor());
+        row.setCurrency(amount == null ? null : amount.currency());
+    }
+
+    /** Sets the status after an unchecked report. If that report contradicts our records, {@link #save} makes a look-up due. */
+    public void setStatusAfterHint(OutflowStatus status) {
+        needsNewLookUp |= status.hasContradictingHint();
+        setStatus(status);
+    }
+
+    /** From now on the outflow is looked up periodically, even after the provider has confirmed it. */
+    public void startPolling() {
+        row.setWatched(true);
+        needsNewLookUp |= row.getNextLookUpAt() == null;
+    }
+
+    public void setStatus(OutflowStatus status) {
+        Outflows.setStatus(row, status);
+    }
+
+    /** Ends the current look-up, and schedules the next after {@code wait}. If {@code wait} is null, it schedules none. */
+    public void lookUpAgainAfter(@Nullable Duration wait) {
+        needsNewLookUp = false;
+
+        row.setNextLookUpAt(wait == null ? null : now.plus(wait));
+    }
+
+    /** Claims a look-up: raises {@code attempt}, which invalidates earlier claims, and postpones the next look-up by {@code lease}. */
+    public void claimLookUp(Duration lease) {
+        row.setAttempt(row.getAttempt() + 1);
+        row.setNextLookUpAt(now.plus(lease));
+    }
+
+    /** Whether the outflow's payment is registered, or a look-up may still show that it is. */
+    public boolean mayBelongToRegisteredPayment() {
+        List<String> ids = Outflows.paymentIds(row);
+        return row.getCaller() != null
+                || (row.getProven() == null
+                        && (ids.isEmpty()
+                                || Outflows.mayLackSecondPaymentId(outflow().source(), ids)));
+    }
+
+    /**
+     * Writes the row, updates the payment's balance and publishes the caller's event. Call it once. Returns whether a fact has changed on
+     * which the balance, a question for operators or an operator's decision depends.
+     */
+    public boolean save() {
+        Outflow was = Outflows.toOutflow(rowAsLocked);
+        // We may hear of an outflow long before it lowers the balance, so remember the earliest time at which it is
+        // known to exist.
+        if (was.kind() == Outflow.Kind.REFUND) {
+            keepEarliestCreationTime(rowAsLocked.getHintedAt());
+            keepEarliestCreationTime(
+                    was.countedAt() == null ? Outflows.unexplainedAmountSince(sql, row) : was.countedAt());
+        } else if (was.kind() == Outflow.Kind.TRANSFER) {
+            keepEarliestCreationTime(was.countedAt());
+        }
+        Outflow is = outflow();
+        boolean moved = !paymentKey(rowAsLocked).equals(paymentKey(row));
+        boolean changed = moved
+                || !was.fingerprint().equals(is.fingerprint())
+                || was.isReversedButContradicted() != is.isReversedButContradicted()
+                || was.status().isOverdue() != is.status().isOverdue()
+                || (hasEarlierCreationTime(was, is)
+                        && (row.getBookedAt() == null
+                                || !Objects.requireNonNull(payment()).row.getPlain()))
+                || !Objects.equals(rowAsLocked.getBookedAt(), row.getBookedAt());
+        // An outflow that has moved or changed its amount is treated as a new one, so that operators' earlier decisions
+        // about it no longer apply.
+        boolean isNew = moved
+                || (was.isConfirmed() && was.amount() != null && !was.amount().equals(is.amount()));
+
+        if (is.lowersBalance() && (!was.lowersBalance() || isNew)) {
+            row.setCountedAt(now);
+            row.setReversedAt(null);
+        }
+        if (is.isConfirmed() && (!was.isConfirmed() || isNew || is.isNewlySucceeded(was))) {
+            row.setConfirmedAt(now);
+        }
+        if (was.lowersBalance() && !is.lowersBalance()) {
+            row.setReversedAt(now);
+        }
+        // An earlier refund that the caller declared stops no send. It loses that exemption once it comes back or
+        // changes. For example, it comes back, the caller asks for the money again, and the provider then pays the old
+        // refund after all.
+        if (was.isHistory() && was.lowersBalance() && (!is.lowersBalance() || isNew)) {
+            row.setSource(Outflow.Source.CALLER.word());
+        }
+        boolean hadNoLookUpScheduled =
+                rowAsLocked.getNextLookUpAt() == null && !was.status().isOverdue();
+        if (!is.needsLookUp() || !mayBelongToRegisteredPayment()) {
+            row.setNextLookUpAt(null);
+        } else if (needsNewLookUp || moved || (hadNoLookUpScheduled && (changed || !was.needsLookUp()))) {
+            row.setNextLookUpAt(now);
+        }
+        // Raising attempt discards the result of a look-up that is under way, which may be older than this change.
+        if (changed || needsNewLookUp) {
+            row.setAttempt(row.getAttempt() + 1);
+        }
+        if (!row.equals(rowAsLocked)) {
+            updatePaymentBalances(changed, moved);
+            row.update();
+        }
+        OutsideMoneyEvents.publish(sql, rowAsLocked, row, moved, now);
+        return changed;
+    }
+
+    private void updatePaymentBalances(boolean changed, boolean moved) {
+        LockedPayment previous = lockPayment(sql, rowAsLocked);
+        if (previous != null && moved) {
+            previous.markForRecount();
+        }
+        LockedPayment payment = payment();
+        if (payment == null) {
+            return;
+        }
+        Long pays = row.getJobId();
+        if (!changed) {
+            payment.invalidateBooks();
+        } else if (pays != null && (previous == null || pays.equals(rowAsLocked.getJobId()))) {
+            payment.applyRefundChange(pays, books -> books.with(outflow()));
+        } else {
+            payment.markForRecount();
+        }
+    }
+
+    private static boolean hasEarlierCreationTime(Outflow was, Outflow is) {
+        Instant createdBy = is.createdNoLaterThan();
+        return createdBy != null && is.isConfirmed() && !was.wasPaidOrKnownBefore(createdBy.plusNanos(1));
+    }
+
+    private void keepEarliestCreationTime(@Nullable Instant time) {
+        if (time != null && time.isBefore(Objects.requireNonNullElse(row.getCreatedNoLaterThan(), now))) {
+            row.setCreatedNoLaterThan(time);
+        }
+    }
+
+    /** After {@link #save}: whether it changed no fact and requested no look-up. Either would have raised {@code attempt}. */
+    public boolean isUnchanged() {
+        return row.getAttempt().equals(rowAsLocked.getAttempt());
+    }
+
+    public boolean isNewlyReversed() {
+        return Outflows.toOutflow(rowAsLocked).isConfirmed() && !outflow().lowersBalance();
+    }
+
+    /** Null if the outflow's payment is unknown or not registered. */
+    public @Nullable LockedPayment payment() {
+        return lockPayment(sql, row);
+    }
+
+    private static List<String> paymentKey(OutflowsRecord row) {
+        return row.getCaller() == null ? List.of() : List.of(row.getCaller(), row.getPaymentId());
+    }
+}

@@ -1,0 +1,403 @@
+package dev.refundfence.engine.books;
+
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.PlainSql;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.sql.DuplicateKeyException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jooq.DSLContext;
+import org.jooq.exception.DataAccessException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A payment, locked for one transaction. Every transaction that can move or stop money takes this lock first, and decides from the
+ * payment's <em>books</em>: its refunds and its outflows (all money that has left it). Before the commit, {@link #flush} stores the
+ * resulting balance and <em>cases</em> (questions for operators). Not thread-safe.
+ *
+ * <p>A payment is <em>plain</em> if only the caller's own refunds have taken money from it, each as it was sent, and it has no case.
+ *
+ * <p>A transaction waits only for its first lock, so two transactions cannot deadlock. For example, a webhook moves a refund from one
+ * payment to another, and the second payment is busy. The transaction then starts again, and locks both in the order of their ids.
+ */
+public final class LockedPayment {
+
+    /** The columns that a query must select first, so that {@link #fromLockedRow(DSLContext, ResultSet)} can read its rows. */
+    public static final String COLUMNS = PlainSql.columns(PAYMENTS) + ", UTC_TIMESTAMP(6)";
+
+    // The errors of FOR UPDATE NOWAIT on a locked row: 3572 in MySQL, and a lock-wait time-out in MariaDB.
+    private static final Set<Integer> LOCK_BUSY_ERRORS = Set.of(3572, Transactions.LOCK_WAIT_TIMEOUT);
+
+    public final DSLContext sql;
+
+    /** The payment's row. Changes to it are written before the commit. */
+    public final PaymentsRecord row;
+
+    /** The database's time just before the lock was taken. */
+    public final Instant lockedAt;
+
+    private @Nullable PaymentBooks books;
+    private boolean needsRecount;
+
+    private LockedPayment(DSLContext sql, PaymentsRecord row, Instant lockedAt) {
+        this.sql = sql;
+        this.row = row;
+        this.lockedAt = lockedAt;
+    }
+
+    private static final class TransactionLocks {
+        final Map<Payment.ProviderRef, LockedPayment> held = new HashMap<>();
+        boolean isFirstLock = true;
+
+        static TransactionLocks of(DSLContext sql) {
+            return (TransactionLocks) sql.data().computeIfAbsent(TransactionLocks.class, key -> new TransactionLocks());
+        }
+    }
+
+    /** Call it before taking a row lock. Returns true for the transaction's first lock, which is the only one that it may wait for. */
+    public static boolean noteLockAndMayWait(DSLContext sql) {
+        TransactionLocks locks = TransactionLocks.of(sql);
+        boolean isFirstLock = locks.isFirstLock;
+        locks.isFirstLock = false;
+        return isFirstLock;
+    }
+
+    /** Locks the payment; null if this caller has no such payment. */
+    public static @Nullable LockedPayment lock(DSLContext sql, String caller, String paymentId) {
+        for (LockedPayment held : TransactionLocks.of(sql).held.values()) {
+            if (held.row.getCaller().equals(caller) && held.row.getPaymentId().equals(paymentId)) {
+                return held;
+            }
+        }
+        Supplier<List<Payment.ProviderRef>> lockOnRestart =
+                () -> Stream.ofNullable(PaymentTables.find(sql, caller, paymentId))
+                        .map(PaymentTables::providerRef)
+                        .toList();
+        List<LockedPayment> found =
+                lock(sql, "payments WHERE caller = ? AND payment_id = ?", List.of(caller, paymentId), lockOnRestart);
+        return found.isEmpty() ? null : found.getFirst();
+    }
+
+    /** Locks these payments of the caller, and skips those that are unregistered or locked by others. Returns them by payment id. */
+    public static Map<String, LockedPayment> lockSkippingBusy(DSLContext sql, String caller, List<String> paymentIds) {
+        noteLockAndMayWait(sql);
+        return PlainSql.list(
+                        sql,
+                        "SELECT " + COLUMNS
+                                + " FROM payments FORCE INDEX (PRIMARY) WHERE caller = ? AND payment_id IN ("
+                                + PlainSql.placeholders(paymentIds.size()) + ") FOR UPDATE SKIP LOCKED",
+                        row -> fromLockedRow(sql, row),
+                        Stream.concat(Stream.of(caller), paymentIds.stream()).toArray())
+                .stream()
+                .collect(Collectors.toMap(payment -> payment.row.getPaymentId(), payment -> payment));
+    }
+
+    public static LockedPayment lockExisting(DSLContext sql, String caller, String paymentId) {
+        return Objects.requireNonNull(lock(sql, caller, paymentId), "payments are never deleted");
+    }
+
+    /** Locks the payment with this id at the provider; null if it is not registered. */
+    public static @Nullable LockedPayment lock(DSLContext sql, Payment.ProviderRef at) {
+        List<LockedPayment> found = lock(sql, at.provider(), at.account(), List.of(at.providerPaymentId()));
+        return found.isEmpty() ? null : found.getFirst();
+    }
+
+    /** Locks those of an account's payments that are registered. An uncommitted registration counts as a lock held by others. */
+    public static List<LockedPayment> lock(
+            DSLContext sql, String provider, String account, Collection<String> providerPaymentIds) {
+        Map<Payment.ProviderRef, LockedPayment> held = TransactionLocks.of(sql).held;
+        List<Payment.ProviderRef> named = providerPaymentIds.stream()
+                .distinct()
+                .sorted()
+                .map(id -> new Payment.ProviderRef(provider, account, id))
+                .toList();
+        List<Payment.ProviderRef> missing =
+                named.stream().filter(at -> !held.containsKey(at)).toList();
+        if (!missing.isEmpty()) {
+            List<String> values = new ArrayList<>(List.of(provider, account));
+            missing.forEach(at -> values.add(at.providerPaymentId()));
+            String from = "payments FORCE INDEX (uk_payments_one_owner) WHERE provider = ? AND provider_account = ?"
+                    + " AND provider_payment_id IN (" + PlainSql.placeholders(missing.size())
+                    + ")";
+            lock(sql, from, values, () -> missing);
+        }
+        return named.stream().filter(held::containsKey).map(held::get).toList();
+    }
+
+    private static List<LockedPayment> lock(
+            DSLContext sql, String from, List<String> values, Supplier<List<Payment.ProviderRef>> lockOnRestart) {
+        boolean mayWait = noteLockAndMayWait(sql);
+        try {
+            return PlainSql.list(
+                    sql,
+                    "SELECT " + COLUMNS + " FROM " + from + (mayWait ? " FOR UPDATE" : " FOR UPDATE NOWAIT"),
+                    row -> fromLockedRow(sql, row),
+                    values.toArray());
+        } catch (DataAccessException e) {
+            if (mayWait || !LOCK_BUSY_ERRORS.contains(Transactions.errorCode(e))) {
+                throw e;
+            }
+            // All payments of one transaction belong to the same provider account.
+            List<Payment.ProviderRef> all = Stream.concat(
+                            lockOnRestart.get().stream(), TransactionLocks.of(sql).held.keySet().stream())
+                    .toList();
+            List<String> ids =
+                    all.stream().map(Payment.ProviderRef::providerPaymentId).toList();
+            throw new Transactions.RestartTransactionException(
+                    again -> lock(
+                            again, all.getFirst().provider(), all.getFirst().account(), ids),
+                    e);
+        }
+    }
+
+    /** The payment in a row that this transaction has selected for update, and that begins with the {@link #COLUMNS}. */
+    public static LockedPayment fromLockedRow(DSLContext sql, ResultSet selected) throws SQLException {
+        PaymentsRecord row = PlainSql.fill(new PaymentsRecord(), selected, 0);
+        Instant now = selected.getTimestamp(row.size() + 1).toInstant();
+        return TransactionLocks.of(sql).held.computeIfAbsent(PaymentTables.providerRef(row), at -> {
+            var payment = new LockedPayment(sql, row, now);
+            Transactions.beforeCommit(sql, payment::flush);
+            return payment;
+        });
+    }
+
+    /**
+     * Stores a new payment, and applies what the provider reported about it before its registration, such as refunds and disputes. Throws
+     * {@link DuplicateKeyException} if the caller's id or the provider's id of the payment is registered already.
+     */
+    public static StoredPayment insert(DSLContext sql, Payment payment) {
+        noteLockAndMayWait(sql);
+        PaymentsRecord row = PaymentTables.newRow(payment);
+        sql.insertInto(PAYMENTS)
+                .set(row)
+                .set(PAYMENTS.CREATED_AT, DatabaseClock.NOW)
+                .execute();
+        return applyEarlierReports(sql, payment.providerRef())
+                ? lockExisting(sql, row.getCaller(), row.getPaymentId()).snapshot()
+                : new StoredPayment(payment, 0, 0, 0, 0, false);
+    }
+
+    /** As {@link #insert}, for many payments of one account. Only a payment with earlier reports needs statements of its own. */
+    public static void insertAll(DSLContext sql, List<Payment> payments) {
+        noteLockAndMayWait(sql);
+        Instant now = DatabaseClock.read(sql);
+        List<PaymentsRecord> rows = payments.stream().map(PaymentTables::newRow).toList();
+        rows.forEach(row -> row.setCreatedAt(now));
+        PlainSql.insertAll(sql, rows);
+        Set<String> reported = idsWithEarlierReports(
+                sql, payments.stream().map(Payment::providerRef).toList());
+        payments.stream()
+                .map(Payment::providerRef)
+                .filter(at -> reported.contains(at.providerPaymentId()))
+                .forEach(at -> applyEarlierReports(sql, at));
+    }
+
+    /** The provider ids for which {@link #applyEarlierReports} may find something. FOR UPDATE waits for reports that are being stored. */
+    private static Set<String> idsWithEarlierReports(DSLContext sql, List<Payment.ProviderRef> payments) {
+        Payment.ProviderRef account = payments.getFirst();
+        Object[] ids =
+                payments.stream().map(Payment.ProviderRef::providerPaymentId).toArray();
+        Object[] accountAndIds = Stream.concat(Stream.of(account.provider(), account.account()), Stream.of(ids))
+                .toArray();
+        String among = " IN (" + PlainSql.placeholders(ids.length) + ") FOR UPDATE";
+        Set<String> reported = new HashSet<>();
+        Map.of("provider_payment_id", "ix_outflows_provider_payment", "other_payment_id", "ix_outflows_other_payment")
+                .forEach((column, index) -> reported.addAll(PlainSql.list(
+                        sql,
+                        "SELECT " + column + " FROM outflows FORCE INDEX (" + index + ") WHERE " + column + among,
+                        row -> row.getString(1),
+                        ids)));
+        for (String table : List.of("read_requests", "dispute_reports")) {
+            reported.addAll(PlainSql.list(
+                    sql,
+                    "SELECT provider_payment_id FROM " + table + " FORCE INDEX (PRIMARY)"
+                            + " WHERE provider = ? AND provider_account = ? AND provider_payment_id" + among,
+                    row -> row.getString(1),
+                    accountAndIds));
+        }
+        return reported;
+    }
+
+    /** Applies what was reported about this provider id before it was registered. Returns whether there was anything. */
+    private static boolean applyEarlierReports(DSLContext sql, Payment.ProviderRef at) {
+        boolean any = Outflows.attachEarlierOutflows(sql, at);
+        any |= PaymentReads.applyRequestFromBeforeRegistration(sql, at);
+        any |= Disputes.applyEarlierReports(sql, at);
+        return any;
+    }
+
+    static void copyRegistrationToRow(PaymentsRecord row, Payment payment) {
+        row.setProvider(payment.providerRef().provider());
+        row.setProviderAccount(payment.providerRef().account());
+        row.setProviderPaymentId(payment.providerRef().providerPaymentId());
+        row.setCurrency(payment.captured().currency());
+        row.setCapturedMinor(payment.captured().minor());
+    }
+
+    /**
+     * Replaces the registration. If the provider's id changes, the payment loses the outflows and disputes of the old id, and gets those of
+     * the new id. Throws {@link DuplicateKeyException} if the new id is registered already.
+     */
+    public void replaceRegistration(Payment payment) {
+        boolean moves = !payment.providerRef().equals(providerRef());
+        if (moves) {
+            for (Outflow reported : allBooks().outflows()) {
+                LockedOutflow outflow = LockedOutflow.lock(sql, reported.id());
+                outflow.detachFromPayment(row.getProviderPaymentId());
+                outflow.save();
+            }
+            row.setDisputeOpen(false);
+            row.setIdCorrectedAt(DatabaseClock.read(sql));
+            // We may be fetching the old id's refunds from the provider right now. That answer must not allow a send.
+            PaymentReads.invalidateRunningReads(this);
+            TransactionLocks.of(sql).held.remove(providerRef());
+            TransactionLocks.of(sql).held.put(payment.providerRef(), this);
+        }
+        copyRegistrationToRow(row, payment);
+        markForRecount();
+        flush();
+        if (moves) {
+            applyEarlierReports(sql, payment.providerRef());
+        }
+    }
+
+    /** The payment and its balance, as this transaction has left them so far. */
+    public StoredPayment snapshot() {
+        flush();
+        return StoredPayment.of(row);
+    }
+
+    public Payment.ProviderRef providerRef() {
+        return PaymentTables.providerRef(row);
+    }
+
+    public Origin origin(Outflow.Source source, Origin.Grade grade, boolean failureIsFinal) {
+        return new Origin(row.getProvider(), row.getProviderAccount(), source, grade, failureIsFinal);
+    }
+
+    /** The payment's refunds and outflows. For a {@linkplain PaymentBooks#isPlain plain} payment, most refunds are only given as a sum. */
+    public PaymentBooks books() {
+        return books == null ? loadBooks(null) : books;
+    }
+
+    /** As {@link #books()}, but this refund is listed individually. */
+    public PaymentBooks books(long refundId) {
+        return books == null || books.findRefund(refundId) == null ? loadBooks(refundId) : books;
+    }
+
+    /** As {@link #books()}, but every refund is listed individually. */
+    public PaymentBooks allBooks() {
+        return canLoadRefundsAsSum() ? PaymentTables.readBooks(sql, row) : books();
+    }
+
+    private PaymentBooks loadBooks(@Nullable Long refundId) {
+        books = canLoadRefundsAsSum()
+                ? PaymentTables.booksWithMostRefundsAsSum(sql, row, refundId)
+                : PaymentTables.readBooks(sql, row);
+        return books;
+    }
+
+    private boolean canLoadRefundsAsSum() {
+        return row.getPlain() && !needsRecount;
+    }
+
+    /** Builds the {@link #books} from this refund, to avoid a query. Use it only if the payment has no other refund and no outflow. */
+    public void preloadOnlyRefund(PaymentBooks.Refund stored) {
+        if (books == null && canLoadRefundsAsSum()) {
+            books = PaymentTables.booksWithMostRefundsAsSum(row, List.of(stored), List.of());
+        }
+    }
+
+    public void reserve(long amountMinor) {
+        row.setReservedMinor(row.getReservedMinor() + amountMinor);
+        books = null;
+    }
+
+    /**
+     * Applies a change of one refund or of its outflows to the balance. Call it just before the changed row is written, because the books
+     * may have to be read as they were.
+     */
+    public void applyRefundChange(long refundId, UnaryOperator<PaymentBooks> change) {
+        PaymentBooks after = canLoadRefundsAsSum() ? change.apply(books(refundId)) : null;
+        if (after != null && after.isPlain()) {
+            books = after;
+            PaymentTables.setBalance(row, after);
+        } else {
+            markForRecount();
+        }
+    }
+
+    /** Makes {@link #flush} recompute the balance and cases from all rows. For changes that {@link #applyRefundChange} cannot apply. */
+    public void markForRecount() {
+        needsRecount = true;
+        books = null;
+    }
+
+    /** Drops the cached books, after a change that affects neither the balance nor a case. */
+    void invalidateBooks() {
+        books = null;
+    }
+
+    /** Performs the pending {@link #markForRecount}s of several payments of one caller, reading all their books with the same queries. */
+    public static void recountTogether(DSLContext sql, String caller, Collection<LockedPayment> payments) {
+        List<LockedPayment> pending =
+                payments.stream().filter(payment -> payment.needsRecount).toList();
+        if (pending.isEmpty()) {
+            return;
+        }
+        Map<String, PaymentBooks> all = PaymentTables.readBooks(
+                sql, caller, pending.stream().map(payment -> payment.row).toList());
+        for (LockedPayment payment : pending) {
+            PaymentBooks books = Objects.requireNonNull(all.get(payment.row.getPaymentId()));
+            // Skip the query if the payment had no question for operators (it was plain), and has none now.
+            if (!payment.row.getPlain() || !books.cases().isEmpty()) {
+                Cases.replaceStoredCases(sql, payment.row, books.cases());
+            }
+            payment.storeRecountedBalance(books);
+        }
+    }
+
+    private void storeRecountedBalance(PaymentBooks all) {
+        PaymentTables.setBalance(row, all);
+        needsRecount = false;
+        books = row.getPlain() ? null : all;
+    }
+
+    /** Writes the balance and the cases. It runs before every commit; call it earlier only to read them in the same transaction. */
+    public void flush() {
+        if (needsRecount) {
+            PaymentBooks all = books();
+            Cases.replaceStoredCases(sql, row, all.cases());
+            storeRecountedBalance(all);
+        }
+        PaymentReads.pollWhileDisputed(this);
+        if (row.touched()) {
+            List<@Nullable Object> values = new ArrayList<>();
+            String text =
+                    "UPDATE payments" + PlainSql.buildSetClause(values, row) + " WHERE caller = ? AND payment_id = ?";
+            Collections.addAll(values, row.getCaller(), row.getPaymentId());
+            PlainSql.execute(sql, text, values.toArray());
+            row.touched(false);
+        }
+    }
+}

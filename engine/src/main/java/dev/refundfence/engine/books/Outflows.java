@@ -1,0 +1,364 @@
+package dev.refundfence.engine.books;
+
+import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.OutflowStatus;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.WebhookMessage;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds, converts and adds rows of {@code outflows}, in the current transaction. An outflow is money that went from a payment back to its
+ * customer, such as a refund or a chargeback. An <em>unexplained</em> outflow is an amount that the provider reports as gone, without
+ * naming a refund or dispute. To <em>read</em> a payment is to fetch its refunds and disputes from the provider. Rows are changed through
+ * {@link LockedOutflow}.
+ */
+public final class Outflows {
+
+    /** Joins a refund in {@code refund_jobs} with the outflow that was recorded as paying it, even if that money came back later. */
+    public static final Condition JOIN_REFUND_TO_ITS_PAYOUT = OUTFLOWS.CALLER
+            .eq(REFUND_JOBS.CALLER)
+            .and(OUTFLOWS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+            .and(OUTFLOWS.JOB_ID.eq(REFUND_JOBS.ID))
+            .and(OUTFLOWS.BOOKED_AT.isNotNull());
+
+    private Outflows() {}
+
+    public static Condition hasReference(String provider, String account, Outflow.Kind kind, String reference) {
+        return ofAccount(provider, account, kind).and(OUTFLOWS.REFERENCE.eq(reference));
+    }
+
+    public static Condition ofAccount(String provider, String account, Outflow.Kind kind) {
+        return OUTFLOWS.PROVIDER
+                .eq(provider)
+                .and(OUTFLOWS.PROVIDER_ACCOUNT.eq(account))
+                .and(OUTFLOWS.KIND.eq(kind.word()));
+    }
+
+    public static Condition ofPayment(String caller, String paymentId) {
+        return OUTFLOWS.CALLER.eq(caller).and(OUTFLOWS.PAYMENT_ID.eq(paymentId));
+    }
+
+    /** The provider's refund of that id, read without a lock; null if we never heard of it. */
+    public static @Nullable OutflowsRecord findRefund(DSLContext sql, String provider, String account, String id) {
+        return sql.fetchOne(OUTFLOWS, hasReference(provider, account, Outflow.Kind.REFUND, id));
+    }
+
+    /**
+     * The account's newest confirmed refund that we did not send, if it was confirmed at or after {@code since}; else null. An outflow that
+     * was later assigned to one of our refunds is included. An earlier refund that the caller declared when registering the payment is not.
+     */
+    public static @Nullable OutflowsRecord newestRefundNotSentByUs(
+            DSLContext sql, String provider, String account, Instant since) {
+        // One statement for unassigned outflows and one for assigned ones, so that each reads one range of the index.
+        return Stream.of(OUTFLOWS.ASSIGNED.eq(false).and(OUTFLOWS.JOB_ID.isNull()), OUTFLOWS.ASSIGNED.eq(true))
+                .flatMap(outside -> Stream.ofNullable(newestConfirmedRefund(sql, provider, account, outside, since)))
+                .max(Comparator.comparing(OutflowsRecord::getConfirmedAt))
+                .orElse(null);
+    }
+
+    private static @Nullable OutflowsRecord newestConfirmedRefund(
+            DSLContext sql, String provider, String account, Condition which, Instant since) {
+        return sql.select(OUTFLOWS.fields())
+                .from(OUTFLOWS.forceIndex("ix_outflows_outside"))
+                .where(
+                        ofAccount(provider, account, Outflow.Kind.REFUND),
+                        OUTFLOWS.STATE.eq(Outflow.State.CONFIRMED.word()))
+                .and(which)
+                .and(OUTFLOWS.CONFIRMED_AT.ge(since))
+                .and(OUTFLOWS.SOURCE.ne(Outflow.Source.HISTORY.word()))
+                .and(OUTFLOWS.CALLER.isNotNull())
+                .orderBy(OUTFLOWS.CONFIRMED_AT.desc())
+                .limit(1)
+                .fetchOneInto(OUTFLOWS);
+    }
+
+    /** Whether we can rely on the outflow's {@code job_id}: the provider or operators back it, and not only an unchecked report. */
+    public static boolean isRefundLinkTrusted(OutflowsRecord row) {
+        return row.getProven() != null
+                || row.getBookedAt() != null
+                || row.getAssigned()
+                || !toOutflow(row).source().isSettlementFileOrOperator();
+    }
+
+    static boolean namesAnotherRegisteredPayment(
+            DSLContext sql, OutflowsRecord row, ReportedRefund report, String caller, String paymentId) {
+        return sql.fetchExists(
+                PAYMENTS,
+                PAYMENTS.PROVIDER.eq(row.getProvider()),
+                PAYMENTS.PROVIDER_ACCOUNT.eq(row.getProviderAccount()),
+                PAYMENTS.PROVIDER_PAYMENT_ID.in(report.providerPaymentIds()),
+                PaymentTables.isPayment(caller, paymentId).not());
+    }
+
+    /** For a refund that we did not send: since when its payment has an unexplained amount, which may be that refund. Null if none. */
+    static @Nullable Instant unexplainedAmountSince(DSLContext sql, OutflowsRecord row) {
+        return row.getJobId() != null || row.getCaller() == null
+                ? null
+                : sql.fetchValue(
+                        OUTFLOWS.COUNTED_AT,
+                        ofPayment(row.getCaller(), row.getPaymentId())
+                                .and(OUTFLOWS.KIND.eq(Outflow.Kind.UNEXPLAINED.word()))
+                                .and(OUTFLOWS.STATE.ne(Outflow.State.REVERSED.word()))
+                                .and(OUTFLOWS.AMOUNT_MINOR.isNotNull()));
+    }
+
+    /** A provider may have two ids for a payment. If a settlement line gives only one, the payment may be registered under the other. */
+    static boolean mayLackSecondPaymentId(Outflow.Source source, List<String> providerPaymentIds) {
+        return source == Outflow.Source.SETTLEMENT && providerPaymentIds.size() == 1;
+    }
+
+    public static List<String> paymentIds(OutflowsRecord row) {
+        return Stream.of(row.getProviderPaymentId(), row.getOtherPaymentId())
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    public static Outflow toOutflow(OutflowsRecord row) {
+        OutflowStatus.OpenHint hint = row.getHint() == null
+                ? null
+                : new OutflowStatus.OpenHint(
+                        Status.of(row.getHint()),
+                        row.getHintRefutable(),
+                        row.getHintedAt(),
+                        row.getDenials(),
+                        row.getOverdue());
+        return new Outflow(
+                row.getId(),
+                LowerCaseEnum.parse(Outflow.Kind.class, row.getKind()),
+                row.getReference(),
+                row.getJobId(),
+                row.getAssigned(),
+                row.getAmountMinor() == null ? null : new Money(row.getAmountMinor(), row.getCurrency()),
+                new OutflowStatus(
+                        LowerCaseEnum.parse(Outflow.State.class, row.getState()),
+                        row.getProven() == null ? null : Status.of(row.getProven()),
+                        row.getOverruled(),
+                        hint),
+                LowerCaseEnum.parse(Outflow.Source.class, row.getSource()),
+                row.getWatched(),
+                row.getCreatedNoLaterThan(),
+                row.getCountedAt(),
+                row.getConfirmedAt());
+    }
+
+    static void setStatus(OutflowsRecord row, OutflowStatus status) {
+        OutflowStatus.OpenHint hint = status.openHint();
+        row.setState(status.state().word());
+        row.setProven(status.proven() == null ? null : status.proven().word());
+        row.setOverruled(status.overruled());
+        row.setWatched(row.getWatched() || status.overruled());
+        row.setHint(hint == null ? null : hint.reportedStatus().word());
+        row.setHintRefutable(hint != null && hint.refutable());
+        row.setHintedAt(hint == null ? null : hint.since());
+        row.setDenials(hint == null ? 0 : hint.denials());
+
+        row.setOverdue(hint != null && hint.overdue());
+    }
+
+    /** Removes the mark that an outflow is the money by which this refund succeeded. The refund must be locked. */
+    public static void clearPayoutMarkOfRefund(DSLContext sql, RefundJobsRecord job) {
+        sql.update(OUTFLOWS)
+                .setNull(OUTFLOWS.BOOKED_AT)
+                .where(ofPayment(job.getCaller(), job.getPaymentId()), OUTFLOWS.JOB_ID.eq(job.getId()))
+                .and(OUTFLOWS.BOOKED_AT.isNotNull())
+                .execute();
+    }
+
+    /**
+     * Marks as doubtful the lost disputes that only the caller has reported. For example, the caller reports a loss of 40.00, and then so
+     * does the provider. That may be one dispute or two. The provider cannot tell us, so operators end up being asked.
+     */
+    public static void markCallerReportedChargebacksDoubtful(LockedPayment payment) {
+        for (Outflow loss : payment.books().outflows()) {
+            if (loss.isCallerReportedChargeback() && loss.lowersBalance()) {
+                LockedOutflow outflow = LockedOutflow.lock(payment.sql, loss.id());
+                outflow.setStatusAfterHint(
+                        outflow.outflow().status().afterHint(ReportedRefund.Status.FAILED, false, true, outflow.now()));
+                outflow.save();
+            }
+        }
+    }
+
+    /**
+     * Applies a report that money has left the payment, which names no refund. For example, the provider's refunded total is 50.00 and our
+     * records have 30.00, so 20.00 become an unexplained outflow. If our records cover the total, sends stop until the provider is asked.
+     * Returns false, and stops nothing, if the total only repeats refunds that the provider has confirmed.
+     */
+    public static boolean applyPaymentHint(LockedPayment locked, Origin origin, PaymentHint hint) {
+        PaymentsRecord payment = locked.row;
+        Money total = hint.refunded();
+        Money unexplained = total;
+        if (total != null && total.currency().equals(payment.getCurrency())) {
+            if (ignoreTotalIfAlreadyAccountedFor(locked, total.minor())) {
+                return false;
+            }
+            unexplained = new Money(
+                    Math.min(locked.books().unexplainedMinor(total.minor()), Money.MAX_MINOR), total.currency());
+        }
+        // Our records cover the provider's total, but a refund may have come back: the total is then lower than ours,
+        // or a new refund has made up the difference. Only the provider's list of refunds can tell.
+        if (unexplained != null && unexplained.minor() == 0) {
+            PaymentReads.requestAndStopSends(locked);
+            return true;
+        }
+        String reference = Outflow.unexplainedReference(payment.getProviderPaymentId(), hint.disputeId());
+        recordUnexplainedOutflow(
+                locked, hint.disputeId() == null ? origin : origin.with(Outflow.Source.BANK), reference, unexplained);
+        return true;
+    }
+
+    /**
+     * Whether a refunded total only repeats refunds that the provider has confirmed. For example, 500 refunds of one payment cause 500
+     * webhooks, most with an outdated total. An outdated total schedules a background read, but must not stop the payment's other sends.
+     */
+    private static boolean ignoreTotalIfAlreadyAccountedFor(LockedPayment locked, long totalMinor) {
+        PaymentsRecord payment = locked.row;
+        if (totalMinor == 0) {
+            return false;
+        }
+        if (payment.getPlain() && payment.getReservedMinor() == 0 && totalMinor == payment.getRefundedMinor()) {
+            return true;
+        }
+        PaymentBooks books = locked.books();
+        if (totalMinor == books.confirmedRefundedMinor() && !books.mayRefundedTotalChange()) {
+            return true;
+        }
+        boolean isOutdated = books.isPlain() && totalMinor <= books.confirmedRefundedMinor();
+        if (isOutdated) {
+            PaymentReads.scheduleInBackground(locked);
+        }
+        return isOutdated;
+    }
+
+    /**
+     * Checks the payment's refunded total in the provider's reply to our send. For example, we refunded 10.00 earlier and have just sent
+     * 30.00, but the provider's total is 70.00. Somebody else has refunded 30.00, which our checks before the send did not see. The
+     * customer may have been paid twice for the same thing, so operators are asked at once.
+     */
+    public static void escalateUnexplainedTotal(LockedPayment payment, Origin origin, Money total) {
+        if (payment.books().hasUndecidedUnexplainedAmount(total)) {
+            applyPaymentHint(payment, origin, new PaymentHint(List.of(), total));
+            LockedOutflow excess = LockedOutflow.lockOrAdd(
+                    payment.sql, origin, Outflow.Kind.UNEXPLAINED, payment.row.getProviderPaymentId());
+            excess.setStatus(excess.outflow().status().withOverdueHint());
+            excess.save();
+        }
+    }
+
+    /**
+     * Handles the event that a payment was never collected, by counting the whole payment as an outflow so that nothing is refunded. If the
+     * payment is not registered, the outflow waits for its registration.
+     */
+    public static void recordUncollected(DSLContext sql, Origin from, WebhookMessage.Uncollected event) {
+        Origin origin = from.with(Outflow.Source.UNCOLLECTED);
+        String id = event.providerPaymentId();
+        String reference = Outflow.unexplainedReference(id, event.eventType());
+        LockedPayment payment =
+                LockedPayment.lock(sql, new Payment.ProviderRef(origin.provider(), origin.account(), id));
+        if (payment != null && !isUncapturedRemainder(event.amount(), payment.row)) {
+            recordUnexplainedOutflow(payment, origin, reference, null);
+        } else if (payment == null && event.wasAuthorised()) {
+            LockedOutflow orphan = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, reference);
+            orphan.applyReport(
+                    new ReportedRefund(reference, List.of(id), event.amount(), Status.UNKNOWN), origin, null);
+            orphan.save();
+        }
+    }
+
+    /** Reverses the outflow that {@link #recordUncollected} has added, even if operators have confirmed it meanwhile. */
+    public static void reverseUncollected(
+            DSLContext sql, String provider, String account, WebhookMessage.Collected event) {
+        String reference = Outflow.unexplainedReference(event.providerPaymentId(), event.eventType());
+        Long id = sql.fetchValue(OUTFLOWS.ID, hasReference(provider, account, Outflow.Kind.UNEXPLAINED, reference));
+        if (id != null) {
+            LockedOutflow outflow = LockedOutflow.lock(sql, id);
+            outflow.setStatus(OutflowStatus.NONE);
+            outflow.save();
+        }
+    }
+
+    /**
+     * Whether the event is only about the part of an authorisation that was not captured. For example, a caller authorises 100.00, and
+     * captures and registers 60.00. The event that releases the rest names 40.00 or 100.00, and must not stop refunds of the 60.00.
+     */
+    private static boolean isUncapturedRemainder(@Nullable Money uncollected, PaymentsRecord payment) {
+        return uncollected != null
+                && uncollected.currency().equals(payment.getCurrency())
+                && uncollected.minor() != payment.getCapturedMinor();
+    }
+
+    private static void recordUnexplainedOutflow(
+            LockedPayment payment, Origin origin, String reference, @Nullable Money unexplained) {
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.UNEXPLAINED, reference);
+        Outflow was = outflow.outflow();
+        outflow.setPayment(payment.row);
+        if (!was.lowersBalance()
+                || unexplained == null
+                || (was.amount() != null && was.amount().minor() < unexplained.minor())) {
+            outflow.setAmount(unexplained);
+        }
+        // All reports with this reference share one row. Start from a fresh status if that row is reversed, so that
+        // this report lowers the balance even if operators dismissed an earlier one.
+        OutflowStatus status = was.lowersBalance() ? was.status() : OutflowStatus.NONE;
+        outflow.setStatusAfterHint(status.afterHint(Status.UNKNOWN, false, true, outflow.now()));
+        outflow.save();
+    }
+
+    /** Attaches the outflows that were reported before this transaction registered the payment. Returns whether there are any. */
+    static boolean attachEarlierOutflows(DSLContext sql, Payment.ProviderRef at) {
+        // FOR UPDATE waits for an outflow that is being stored. UNION instead of OR, so that each half locks by its own
+        // index.
+        String half = "(SELECT id, provider, provider_account, caller FROM outflows WHERE %s = ? FOR UPDATE)";
+        List<Long> ids = sql
+                .fetch(
+                        half.formatted("provider_payment_id") + " UNION " + half.formatted("other_payment_id"),
+                        at.providerPaymentId(),
+                        at.providerPaymentId())
+                .stream()
+                .filter(row ->
+                        at.provider().equals(row.get(1)) && at.account().equals(row.get(2)) && row.get(3) == null)
+                .map(row -> row.get(0, Long.class))
+                .toList();
+        for (long id : ids) {
+            LockedOutflow outflow = LockedOutflow.lock(sql, id);
+            LockedPayment locked = Objects.requireNonNull(LockedPayment.lock(sql, at));
+            PaymentsRecord payment = locked.row;
+            boolean isUncollected = outflow.outflow().source() == Outflow.Source.UNCOLLECTED;
+            if (isUncollected && isUncapturedRemainder(outflow.outflow().amount(), payment)) {
+                continue;
+            }
+            outflow.setPayment(payment);
+            if (isUncollected) {
+                outflow.setAmount(null);
+            }
+            outflow.save();
+
+            // A settlement file has reversed a chargeback that we never saw. It may have reversed only a part, so read
+            // the payment.
+            if (outflow.outflow().kind() == Outflow.Kind.DISPUTE
+                    && outflow.row().getCountedAt() == null) {
+                PaymentReads.requestAndStopSends(locked);
+            }
+        }
+        return !ids.isEmpty();
+    }
+}

@@ -1,0 +1,42 @@
+package dev.refundfence.engine.books;
+
+import dev.refundfence.engine.books.outbox.OutboxWriter;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
+import java.time.Instant;
+import java.util.Objects;
+import org.jooq.DSLContext;
+
+/** Tells the caller of money that left its payment other than by its refunds: {@code outside.booked} and {@code outside.reversed}. */
+final class OutsideMoneyEvents {
+
+    private OutsideMoneyEvents() {}
+
+    /** {@code moved}: whether the outflow (a refund, chargeback or transfer) now belongs to another payment than before. */
+    static void publish(DSLContext sql, OutflowsRecord before, OutflowsRecord after, boolean moved, Instant now) {
+        if (Outflows.toOutflow(after).isHistory()) {
+            // The caller declared this earlier refund itself, so it needs no event.
+            return;
+        }
+        boolean wasOutside = isAnnouncedAsOutsideMoney(before);
+        boolean isOutside = isAnnouncedAsOutsideMoney(after);
+        if (wasOutside && (!isOutside || moved)) {
+            OutboxWriter.publish(sql, "outside.reversed", before, Outflow.State.REVERSED, now);
+        }
+        Outflow is = Outflows.toOutflow(after);
+        if (isOutside
+                && (!wasOutside
+                        || moved
+                        || !Objects.equals(Outflows.toOutflow(before).amount(), is.amount()))) {
+            OutboxWriter.publish(sql, "outside.booked", after, is.state(), now);
+        }
+    }
+
+    /** False for the provider's refund that pays a refund request of the caller, because that request has its own events. */
+    private static boolean isAnnouncedAsOutsideMoney(OutflowsRecord row) {
+        Outflow outflow = Outflows.toOutflow(row);
+        return row.getCaller() != null
+                && outflow.isConfirmed()
+                && (outflow.paysRefundId() == null || outflow.kind() != Outflow.Kind.REFUND);
+    }
+}

@@ -1,0 +1,40 @@
+package dev.refundfence.engine.books;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.provider.PaymentQuery;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A caller's captured payment, as it is registered now.
+ *
+ * @param caller the service that registered it, such as a web shop
+ * @param paymentId the caller's own id of the payment; the same characters are allowed as in a refund's operation key
+ * @param providerRef the payment's identity at its provider
+ * @param captured the amount taken from the customer; more than zero, at most {@link Money#MAX_MINOR}
+ */
+public record Payment(Caller caller, String paymentId, ProviderRef providerRef, Money captured) {
+
+    /**
+     * Identifies a payment at its provider.
+     *
+     * @param provider the provider's name, as configured
+     * @param account the merchant account, mode and region that it was taken with
+     * @param providerPaymentId the provider's id of it
+     */
+    public record ProviderRef(String provider, String account, String providerPaymentId) {}
+
+    /** The query for fetching this payment from its provider. {@link PaymentQuery} explains the parameters. */
+    public PaymentQuery query(long amountMinor, @Nullable ProviderKey key, @Nullable Long knownRefundedMinor) {
+        var amount = new Money(amountMinor, captured.currency());
+        return new PaymentQuery(
+                providerRef.provider(),
+                providerRef.account(),
+                providerRef.providerPaymentId(),
+                amount,
+                key,
+                knownRefundedMinor,
+                captured);
+    }
+}

@@ -1,0 +1,272 @@
+package dev.refundfence.engine.books;
+
+import static dev.refundfence.engine.schema.Tables.READ_REQUESTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.engine.books.rules.Backoff;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Schedules <em>reads</em>: calls that fetch a payment's refunds and disputes from its provider (docs/explanation/outflows.md). The read
+ * before each send is not scheduled here.
+ *
+ * <p>For example, a webhook gives a payment's refunded total as 10.00, and our records have 30.00, so a refund may have come back. {@link
+ * #requestAndStopSends} then makes a read due. It also raises the payment's read version, so that a read which began
+ * before the webhook cannot let the sends resume.
+ *
+ * <p>The static methods run in the current transaction. The others are thread-safe, also across processes.
+ */
+public final class PaymentReads {
+    private static final Duration DISPUTE_POLL_INTERVAL = Duration.ofHours(6);
+
+    private final Transactions transactions;
+    private final Duration lease;
+
+    /** {@code lease}: how long after a claim the read is due again, in case its holder dies. */
+    public PaymentReads(Transactions transactions, Duration lease) {
+        this.transactions = transactions;
+        this.lease = lease;
+    }
+
+    /** Makes a read due and stops the payment's sends, until a read accounts for all its money or operators let them resume. */
+    public static void requestAndStopSends(LockedPayment payment) {
+        insertRequest(payment.sql, payment.providerRef());
+        invalidateRunningReads(payment);
+        scheduleInBackground(payment);
+        payment.markForRecount();
+    }
+
+    /** As {@link #requestAndStopSends}, for a payment just found to be unregistered. It takes effect when it is registered. */
+    public static void requestOnceRegistered(DSLContext sql, Payment.ProviderRef at) {
+        insertRequest(sql, at);
+        // Look for the payment again, because a concurrent registration may have missed this request.
+        Optional.ofNullable(LockedPayment.lock(sql, at)).ifPresent(PaymentReads::requestAndStopSends);
+    }
+
+    /**
+     * Requests a read of each payment with these ids, except the one on which the refund or chargeback {@code row} is stored. Reports
+     * disagree about which payment lost that money, and only the stored one's balance is lowered.
+     */
+    static void requestForOtherNamedPayments(DSLContext sql, OutflowsRecord row, List<String> providerPaymentIds) {
+        List<LockedPayment> named =
+                LockedPayment.lock(sql, row.getProvider(), row.getProviderAccount(), providerPaymentIds);
+        named.stream()
+                .filter(payment -> !(payment.row.getCaller().equals(row.getCaller())
+                        && payment.row.getPaymentId().equals(row.getPaymentId())))
+                .forEach(PaymentReads::requestAndStopSends);
+        if (named.isEmpty()) {
+            providerPaymentIds.stream()
+                    .filter(id -> !Outflows.paymentIds(row).contains(id))
+                    .forEach(id -> requestOnceRegistered(
+                            sql, new Payment.ProviderRef(row.getProvider(), row.getProviderAccount(), id)));
+        }
+    }
+
+    /** Applies a {@link #requestOnceRegistered} to the payment that this transaction has registered. Returns whether there was one. */
+    static boolean applyRequestFromBeforeRegistration(DSLContext sql, Payment.ProviderRef at) {
+        // FOR UPDATE waits for a request that another transaction is storing.
+        boolean isRequested = sql.selectOne()
+                        .from(READ_REQUESTS)
+                        .where(PaymentTables.isPayment(READ_REQUESTS, at))
+                        .forUpdate()
+                        .fetchOne()
+                != null;
+        if (isRequested) {
+            requestAndStopSends(Objects.requireNonNull(LockedPayment.lock(sql, at)));
+        }
+        return isRequested;
+    }
+
+    /** Makes a background read due. Unlike {@link #requestAndStopSends}, it stops no send. */
+    public static void scheduleInBackground(LockedPayment payment) {
+        payment.row.setReadDueAt(payment.lockedAt);
+    }
+
+    /** Raises the read version, so that reads which have already begun cannot allow a send. */
+    static void invalidateRunningReads(LockedPayment payment) {
+        payment.row.setReadVersion(payment.row.getReadVersion() + 1);
+    }
+
+    /** The event that ends a dispute may be lost, so a payment with an open dispute always has a read scheduled. */
+    static void pollWhileDisputed(LockedPayment payment) {
+        PaymentsRecord row = payment.row;
+        if (row.getReadDueAt() == null && row.getDisputeOpen()) {
+            row.setReadDueAt(payment.lockedAt.plus(DISPUTE_POLL_INTERVAL));
+        }
+    }
+
+    /** Undoes {@link #requestAndStopSends}, so that the payment's refunds can be sent again. */
+    public static void endRequestAndResumeSends(LockedPayment payment) {
+        if (payment.sql
+                        .deleteFrom(READ_REQUESTS)
+                        .where(PaymentTables.isPayment(READ_REQUESTS, payment.providerRef()))
+                        .execute()
+                > 0) {
+            payment.markForRecount();
+        }
+    }
+
+    static PaymentBooks.ReadState readRequestState(DSLContext sql, PaymentsRecord payment) {
+        // Requesting a read raises read_version, so a payment with version 0 has no read request and needs no query.
+        Boolean overdue = payment.getReadVersion() == 0
+                ? null
+                : sql.fetchValue(
+                        READ_REQUESTS.OVERDUE,
+                        PaymentTables.isPayment(READ_REQUESTS, PaymentTables.providerRef(payment)));
+        if (overdue == null) {
+            return PaymentBooks.ReadState.NOT_NEEDED;
+        }
+        return overdue ? PaymentBooks.ReadState.OVERDUE : PaymentBooks.ReadState.AWAITED;
+    }
+
+    /** A read that is under way. {@code version}: the payment's read version at the claim. {@code leaseUntil}: when it is due again. */
+    public record Claim(Payment payment, long version, Instant leaseUntil) {}
+
+    /** Empty if no read is due, or if the provider offers no such call. In the second case a requested read goes to operators. */
+    public Optional<Claim> claim(String caller, String paymentId, ProviderContract contract) {
+        return transactions.write(sql -> {
+            LockedPayment payment = LockedPayment.lockExisting(sql, caller, paymentId);
+            PaymentsRecord row = payment.row;
+            Instant now = DatabaseClock.read(sql);
+            if (row.getReadDueAt() == null || row.getReadDueAt().isAfter(now)) {
+                return Optional.empty();
+            }
+            // A provider that only lists refunds cannot show disputes. So it is read if a requested read is
+            // stopping the payment's sends, but not to poll a dispute.
+            if (!contract.capabilities().readsPayment()
+                    && (!contract.canReadRefundsOfPayment()
+                            || readRequestState(sql, row) == PaymentBooks.ReadState.NOT_NEEDED)) {
+                row.setReadDueAt(null);
+                markRequestOverdue(payment);
+                return Optional.empty();
+            }
+            row.setReadDueAt(now.plus(Collections.max(List.of(lease, contract.longestCallTimeout()))));
+            return Optional.of(new Claim(PaymentTables.toPayment(row), row.getReadVersion(), row.getReadDueAt()));
+        });
+    }
+
+    /**
+     * Call it after storing a read's findings. Resumes sends if the read is current and explains all money. May schedule another.
+     *
+     * @param mayAnswerLater whether the read failed for a temporary cause. A payment that the provider does not know is not read again
+     */
+    public void finish(Claim claim, PaymentRead read, boolean mayAnswerLater, ProviderContract contract) {
+        transactions.write(sql -> {
+            LockedPayment payment = LockedPayment.lock(sql, claim.payment().providerRef());
+            if (payment == null) {
+                // The caller has corrected the payment's provider id during the read.
+                return false;
+            }
+            if (read instanceof PaymentRead.Described shown
+                    && shown.coverage() != PaymentRead.RefundCoverage.EXPLAINED) {
+                recordUnlistedAmount(payment, shown.hint());
+            } else if (read instanceof PaymentRead.Described && payment.row.getReadVersion() == claim.version()) {
+                endRequestAndResumeSends(payment);
+            }
+            Instant now = DatabaseClock.read(sql);
+            Instant requestedAt = sql.fetchValue(
+                    READ_REQUESTS.REQUESTED_AT,
+                    PaymentTables.isPayment(READ_REQUESTS, claim.payment().providerRef()));
+            if (requestedAt != null
+                    && !now.isBefore(requestedAt.plus(contract.timeLimits().unknownFor()))) {
+                markRequestOverdue(payment);
+            }
+            // If the due time has changed since our claim, a newer report or claim has set it, and it stays.
+            if (claim.leaseUntil().equals(payment.row.getReadDueAt())) {
+                Duration pause = delayUntilNextRead(payment, requestedAt, read, mayAnswerLater, contract, now);
+                payment.row.setReadDueAt(pause == null ? null : now.plus(pause));
+            }
+            return true;
+        });
+    }
+
+    /** Lowers the balance by the part of the provider's refunded total that neither our records nor its list of refunds explain. */
+    private static void recordUnlistedAmount(LockedPayment payment, @Nullable PaymentHint seen) {
+        if (seen != null && payment.books().hasUndecidedUnexplainedAmount(seen.refunded())) {
+            Outflows.applyPaymentHint(payment, payment.origin(Outflow.Source.LOOKUP, Origin.Grade.HINT, true), seen);
+        }
+    }
+
+    /** The time until the next read; null if none is needed. {@code requestedAt} is null if there is no open read request. */
+    private static @Nullable Duration delayUntilNextRead(
+            LockedPayment payment,
+            @Nullable Instant requestedAt,
+            PaymentRead read,
+            boolean mayAnswerLater,
+            ProviderContract contract,
+            Instant now) {
+        ProviderContract.TimeLimits limits = contract.timeLimits();
+
+        if (requestedAt != null || mayAnswerLater) {
+            Duration longest = limits.polling().getLast();
+            Duration waited = requestedAt == null ? longest : Duration.between(requestedAt, now);
+            return Backoff.atLeastRetryAfter(
+                    Collections.max(List.of(limits.polling().getFirst(), Collections.min(List.of(waited, longest)))),
+                    read instanceof PaymentRead.NoAnswer missing ? missing.notSent() : null);
+        }
+        // At a provider without idempotency keys, no webhook tells us of a second payout: a send that is executed after
+        // we gave it up, or a dashboard refund for what a bank transfer has paid. So read once the send can no longer
+        // arrive, and then at growing intervals.
+        Instant since = contract.looksUpByDifference() ? lastUnpaidSendOrTransfer(payment) : null;
+        return since == null || now.isAfter(since.plus(limits.pendingFor()))
+                ? null
+                : Collections.max(List.of(contract.sendVisibleWithin(), Duration.between(since, now)));
+    }
+
+    /** The latest time at which a bank transfer was confirmed, or a refund ended unpaid although its send may yet be executed; or null. */
+    private static @Nullable Instant lastUnpaidSendOrTransfer(LockedPayment payment) {
+        PaymentBooks books = payment.allBooks();
+        Stream<Instant> sends = payment
+                .sql
+                .select(REFUND_JOBS.ID, REFUND_JOBS.CLOSED_AT)
+                .from(REFUND_JOBS)
+                .where(PaymentTables.refundsOf(payment.row), REFUND_JOBS.CLOSED_AT.isNotNull())
+                .fetch()
+                .stream()
+                .filter(job -> books.refund(job.value1()).mayBePaidLate())
+                .map(job -> job.value2());
+        Stream<Instant> transfers = books.outflows().stream()
+                .filter(outflow -> outflow.kind() == Outflow.Kind.TRANSFER)
+                .flatMap(transfer -> Stream.ofNullable(transfer.confirmedAt()));
+        return Stream.concat(sends, transfers).max(Comparator.naturalOrder()).orElse(null);
+    }
+
+    private static void markRequestOverdue(LockedPayment payment) {
+        int marked = payment.sql
+                .update(READ_REQUESTS)
+                .set(READ_REQUESTS.OVERDUE, true)
+                .where(PaymentTables.isPayment(READ_REQUESTS, payment.providerRef()), READ_REQUESTS.OVERDUE.isFalse())
+                .execute();
+        if (marked > 0) {
+            payment.markForRecount();
+        }
+    }
+
+    private static void insertRequest(DSLContext sql, Payment.ProviderRef at) {
+        // The update changes nothing, but takes the exclusive lock. INSERT IGNORE would take a shared one and deadlock.
+        sql.execute(
+                "INSERT INTO read_requests (provider, provider_account, provider_payment_id, requested_at)"
+                        + " VALUES (?, ?, ?, UTC_TIMESTAMP(6)) ON DUPLICATE KEY UPDATE overdue = overdue",
+                at.provider(),
+                at.account(),
+                at.providerPaymentId());
+    }
+}

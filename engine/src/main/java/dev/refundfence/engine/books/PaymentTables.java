@@ -1,0 +1,335 @@
+package dev.refundfence.engine.books;
+
+import static dev.refundfence.engine.schema.Tables.LOST_PERIODS;
+import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
+import static dev.refundfence.engine.schema.Tables.SUSPECT_ANSWERS;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.PlainSql;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.trust.rules.LostPeriod;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.refund.RefundState;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.DataType;
+import org.jooq.Field;
+import org.jooq.Record;
+import org.jooq.Table;
+import org.jooq.impl.DSL;
+import org.jooq.impl.SQLDataType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads a payment's <em>books</em> (its refunds, and all money that has left it) from their tables, in the current transaction. Changes go
+ * through {@link LockedPayment}.
+ */
+public final class PaymentTables {
+
+    public static final Condition IS_APPROVED_SEND =
+            REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.SEND.word()).and(REVIEW_RESOLUTIONS.APPROVED_BY.isNotNull());
+
+    private static final Field<Long> NEWEST_REFUND_SHOWN_TO_APPROVER = DSL.coalesce(
+                    DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.NEWEST_ID_SHOWN_TO_APPROVER))
+                            .from(REVIEW_RESOLUTIONS)
+                            .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID))),
+                    REFUND_JOBS.NEWEST_CHECKED)
+            .as("newest_id_shown_to_approver");
+
+    private static final Field<Boolean> NO_SEND_EXECUTED = aggregateOfSends(
+                    "MIN(COALESCE(outcome, '') IN ('not_sent', 'declined'))", SQLDataType.BOOLEAN)
+            .as("turned_away");
+    private static final Field<Boolean> SENT_WITHOUT_IDEMPOTENCY_KEY =
+            aggregateOfSends("COUNT(refunded_minor) > 0", SQLDataType.BOOLEAN).as("took_turn");
+    private static final Field<Instant> LAST_UNANSWERED_SEND_AT = aggregateOfSends(
+                    "MAX(IF(COALESCE(outcome, 'unknown') = 'unknown', called_at, NULL))",
+                    REFUND_JOBS.CREATED_AT.getDataType())
+            .as("last_unanswered_at");
+
+    private static final List<Field<?>> REFUND_COLUMNS = List.of(
+            NEWEST_REFUND_SHOWN_TO_APPROVER,
+            NO_SEND_EXECUTED,
+            SENT_WITHOUT_IDEMPOTENCY_KEY,
+            LAST_UNANSWERED_SEND_AT,
+            REFUND_JOBS.ID,
+            REFUND_JOBS.PAYMENT_ID,
+            REFUND_JOBS.OPERATION_KEY,
+            REFUND_JOBS.AMOUNT_MINOR,
+            REFUND_JOBS.CURRENCY,
+            REFUND_JOBS.CREATED_AT,
+            REFUND_JOBS.CLOSED_AT,
+            REFUND_JOBS.BATCH_ID,
+            REFUND_JOBS.UPLOADED_AT,
+            REFUND_JOBS.REQUESTED_BY,
+            REFUND_JOBS.STATE,
+            REFUND_JOBS.FIRST_SENT_AT,
+            REFUND_JOBS.REFUSED,
+            REFUND_JOBS.ENDED_UNPAID,
+            REFUND_JOBS.FAILURE_CODE,
+            REFUND_JOBS.PROVIDER_REFUND_ID,
+            REFUND_JOBS.MOVED_MINOR,
+            REFUND_JOBS.MOVED_CURRENCY);
+
+    private PaymentTables() {}
+
+    /** A subquery that aggregates over the sends that the selected refund has begun. */
+    private static <T> Field<T> aggregateOfSends(String aggregate, DataType<T> type) {
+        return DSL.field(
+                "(SELECT " + aggregate
+                        + " FROM refund_attempts WHERE job_id = {0} AND kind = 'send' AND called_at IS NOT NULL)",
+                type,
+                REFUND_JOBS.ID);
+    }
+
+    public static Payment toPayment(PaymentsRecord row) {
+        return new Payment(
+                new Caller(row.getCaller()),
+                row.getPaymentId(),
+                providerRef(row),
+                new Money(row.getCapturedMinor(), row.getCurrency()));
+    }
+
+    /** The row for a payment that is not stored yet, with a zero balance and without {@code created_at}. */
+    public static PaymentsRecord newRow(Payment payment) {
+        var row = new PaymentsRecord();
+        row.setCaller(payment.caller().value());
+        row.setPaymentId(payment.paymentId());
+        LockedPayment.copyRegistrationToRow(row, payment);
+        row.setReservedMinor(0L);
+        row.setRefundedMinor(0L);
+        row.setOutsideMinor(0L);
+        row.setExcessMinor(0L);
+        row.setMarkedDisputed(false);
+        row.setDisputeOpen(false);
+        row.setReadVersion(0L);
+        row.setPlain(true);
+        return row;
+    }
+
+    /** Reads those of the caller's payments that are registered, without a lock. */
+    public static List<PaymentsRecord> findAll(DSLContext sql, String caller, Collection<String> paymentIds) {
+        return sql.fetch(PAYMENTS, PAYMENTS.CALLER.eq(caller), PAYMENTS.PAYMENT_ID.in(paymentIds));
+    }
+
+    public static Payment.ProviderRef providerRef(PaymentsRecord payment) {
+        return new Payment.ProviderRef(
+                payment.getProvider(), payment.getProviderAccount(), payment.getProviderPaymentId());
+    }
+
+    public static Condition refundsOf(PaymentsRecord payment) {
+        return REFUND_JOBS.CALLER.eq(payment.getCaller()).and(REFUND_JOBS.PAYMENT_ID.eq(payment.getPaymentId()));
+    }
+
+    public static Condition isPayment(String caller, String paymentId) {
+        return PAYMENTS.CALLER.eq(caller).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
+    }
+
+    /** Selects the payment's rows in a table that has the columns provider, provider_account and provider_payment_id. */
+    public static Condition isPayment(Table<?> table, Payment.ProviderRef payment) {
+        return DSL.condition(
+                "{0}.provider = {1} AND {0}.provider_account = {2} AND {0}.provider_payment_id = {3}",
+                table, payment.provider(), payment.account(), payment.providerPaymentId());
+    }
+
+    /** Reads the payment without a lock, so never move money because of the result. Null if this caller has no such payment. */
+    public static @Nullable PaymentsRecord find(DSLContext sql, String caller, String paymentId) {
+        return sql.selectFrom(PAYMENTS).where(isPayment(caller, paymentId)).fetchOne();
+    }
+
+    /** The minor units that the payment's refunds reserve while they await an approval. */
+    public static long sumAwaitingApprovalMinor(DSLContext sql, PaymentsRecord payment) {
+        return sql.select(DSL.coalesce(DSL.sum(REFUND_JOBS.AMOUNT_MINOR), BigDecimal.ZERO))
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .where(refundsOf(payment))
+                .and(REFUND_JOBS.APPROVAL_REQUIRED.isTrue())
+                .and(REFUND_JOBS.APPROVED_DIGEST.isNull())
+                .and(REFUND_JOBS.CLOSED_AT.isNull())
+                .andNotExists(DSL.selectOne()
+                        .from(REVIEW_RESOLUTIONS)
+                        .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID), IS_APPROVED_SEND))
+                .fetchSingle(sum -> sum.value1().longValueExact());
+    }
+
+    /** The sum of the payment's open and succeeded refunds that need no approval, in minor units. */
+    public static long sumNeedingNoApprovalMinor(DSLContext sql, PaymentsRecord payment) {
+        return Objects.requireNonNull(PlainSql.query(
+                sql,
+                "SELECT COALESCE(SUM(amount_minor), 0) FROM refund_jobs FORCE INDEX (ix_refund_jobs_payment) WHERE caller = ?"
+                        + " AND payment_id = ? AND NOT approval_required AND (closed_at IS NULL OR state = 'succeeded')",
+                row -> row.getLong(1),
+                payment.getCaller(),
+                payment.getPaymentId()));
+    }
+
+    /** Changes the row only in memory. */
+    public static void setBalance(PaymentsRecord payment, PaymentBooks books) {
+        PaymentBooks.BalanceBreakdown sums = books.balance();
+        payment.setReservedMinor(sums.reserved());
+        payment.setRefundedMinor(sums.refunded());
+        payment.setOutsideMinor(sums.outside());
+        payment.setExcessMinor(sums.excess());
+        payment.setPlain(books.isPlain());
+    }
+
+    /**
+     * The books of a locked payment from which only the caller's own refunds have taken money ({@link PaymentBooks#isPlain}). Loads only
+     * the refunds whose column {@code summed} is false, and the refund with this id. The others are known only as sums, from the stored
+     * balance.
+     */
+    static PaymentBooks booksWithMostRefundsAsSum(DSLContext sql, PaymentsRecord payment, @Nullable Long refundId) {
+        var read = sql.select(REFUND_COLUMNS)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .where(refundsOf(payment))
+                .and(REFUND_JOBS.SUMMED.eq(false))
+                .union(DSL.select(REFUND_COLUMNS).from(REFUND_JOBS).where(REFUND_JOBS.ID.eq(refundId)));
+        List<PaymentBooks.Refund> refunds = read.fetch(PaymentTables::toRefund).stream()
+                .sorted(Comparator.comparingLong(PaymentBooks.Refund::id))
+                .toList();
+        List<Outflow> outflows = sql.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
+                .where(Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()))
+                .and(OUTFLOWS.JOB_ID
+                        .isNull()
+                        .or(OUTFLOWS.JOB_ID.in(
+                                refunds.stream().map(PaymentBooks.Refund::id).toList())))
+                .orderBy(OUTFLOWS.ID)
+                .fetch(Outflows::toOutflow);
+        return booksWithMostRefundsAsSum(payment, refunds, outflows);
+    }
+
+    // Omits operators' decisions on possible double payments (suspect_answers) and the lost periods, because a
+    // payment with only ordinary refunds needs neither.
+    static PaymentBooks booksWithMostRefundsAsSum(
+            PaymentsRecord payment, List<PaymentBooks.Refund> refunds, List<Outflow> outflows) {
+        return toBooks(payment, refunds, outflows, List.of(), List.of(), PaymentBooks.ReadState.NOT_NEEDED)
+                .withStoredBalance(payment.getReservedMinor(), payment.getRefundedMinor());
+    }
+
+    private static PaymentBooks toBooks(
+            PaymentsRecord payment,
+            List<PaymentBooks.Refund> refunds,
+            List<Outflow> outflows,
+            List<PaymentBooks.SameDebtAnswer> answers,
+            List<LostPeriod> lostPeriods,
+            PaymentBooks.ReadState read) {
+        return new PaymentBooks(
+                new Money(payment.getCapturedMinor(), payment.getCurrency()),
+                payment.getFirstRefusedAt(),
+                refunds,
+                outflows,
+                answers,
+                lostPeriods,
+                PaymentBooks.SummedRefunds.NONE,
+                read);
+    }
+
+    /** Reads all of the payment's books. They are consistent if the payment is locked. */
+    public static PaymentBooks readBooks(DSLContext sql, PaymentsRecord payment) {
+        return Objects.requireNonNull(
+                readBooks(sql, payment.getCaller(), List.of(payment)).get(payment.getPaymentId()));
+    }
+
+    /** Returns the books by payment id. */
+    public static Map<String, PaymentBooks> readBooks(DSLContext sql, String caller, List<PaymentsRecord> payments) {
+        List<String> ids = payments.stream().map(PaymentsRecord::getPaymentId).toList();
+        // Outflows are read before refunds, so that even without the lock every outflow finds the refund that it pays.
+        Map<String, List<Outflow>> outflows = sql.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
+                .where(OUTFLOWS.CALLER.eq(caller), OUTFLOWS.PAYMENT_ID.in(ids))
+                .orderBy(OUTFLOWS.ID)
+                .fetchGroups(OUTFLOWS.PAYMENT_ID, Outflows::toOutflow);
+        Map<String, List<PaymentBooks.Refund>> refunds = sql.select(REFUND_COLUMNS)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .where(REFUND_JOBS.CALLER.eq(caller), REFUND_JOBS.PAYMENT_ID.in(ids))
+                .orderBy(REFUND_JOBS.ID)
+                .fetchGroups(REFUND_JOBS.PAYMENT_ID, PaymentTables::toRefund);
+        Map<String, List<PaymentBooks.SameDebtAnswer>> answers = sql.selectFrom(SUSPECT_ANSWERS)
+                .where(SUSPECT_ANSWERS.CALLER.eq(caller), SUSPECT_ANSWERS.PAYMENT_ID.in(ids))
+                .fetchGroups(
+                        SUSPECT_ANSWERS.PAYMENT_ID,
+                        row -> new PaymentBooks.SameDebtAnswer(
+                                row.getJobId(), row.getOutflowId(), row.getOtherJobId(), row.getPaid(), row.getAt()));
+        List<LostPeriod> lostPeriods = sql.fetch(LOST_PERIODS)
+                .map(row -> new LostPeriod(
+                        Objects.requireNonNullElse(row.getLostFrom(), Instant.EPOCH), row.getLostUntil()));
+        return payments.stream()
+                .collect(Collectors.toMap(
+                        PaymentsRecord::getPaymentId,
+                        payment -> toBooks(
+                                payment,
+                                refunds.getOrDefault(payment.getPaymentId(), List.of()),
+                                outflows.getOrDefault(payment.getPaymentId(), List.of()),
+                                answers.getOrDefault(payment.getPaymentId(), List.of()),
+                                lostPeriods,
+                                PaymentReads.readRequestState(sql, payment))));
+    }
+
+    /** What the provider paid for this refund, as we last reported it to the caller, even if it came back since; null if none. */
+    public static @Nullable Money paidAmountToldToCaller(Record job) {
+        Long minor = job.get(REFUND_JOBS.MOVED_MINOR);
+        return minor == null
+                ? null
+                : new Money(
+                        minor,
+                        Objects.requireNonNullElse(job.get(REFUND_JOBS.MOVED_CURRENCY), job.get(REFUND_JOBS.CURRENCY)));
+    }
+
+    private static PaymentBooks.Refund toRefund(Record row) {
+        return toRefund(
+                row,
+                row.get(NEWEST_REFUND_SHOWN_TO_APPROVER),
+                Boolean.TRUE.equals(row.get(NO_SEND_EXECUTED)),
+                row.get(SENT_WITHOUT_IDEMPOTENCY_KEY),
+                row.get(LAST_UNANSWERED_SEND_AT));
+    }
+
+    /** Converts a row of {@code refund_jobs}. {@link PaymentBooks.Refund} explains the other parameters. */
+    // Column by column, because Record.into(REFUND_JOBS) searches slowly for every column that was not selected.
+    public static PaymentBooks.Refund toRefund(
+            Record row,
+            @Nullable Long newestShown,
+            boolean noSendExecuted,
+            boolean wasSentWithoutKey,
+            @Nullable Instant lastUnansweredAt) {
+        RefundState state = RefundState.of(row.get(REFUND_JOBS.STATE));
+        long amountMinor = row.get(REFUND_JOBS.AMOUNT_MINOR);
+        Long batchId = row.get(REFUND_JOBS.BATCH_ID);
+        return new PaymentBooks.Refund(
+                row.get(REFUND_JOBS.ID),
+                row.get(REFUND_JOBS.OPERATION_KEY),
+                amountMinor,
+                row.get(REFUND_JOBS.CREATED_AT),
+                newestShown,
+                state,
+                row.get(REFUND_JOBS.REQUESTED_BY) != null,
+                row.get(REFUND_JOBS.FIRST_SENT_AT) != null,
+                noSendExecuted,
+                wasSentWithoutKey,
+                lastUnansweredAt,
+                row.get(REFUND_JOBS.REFUSED),
+                row.get(REFUND_JOBS.ENDED_UNPAID),
+                TransitionCause.PAID_ANOTHER_WAY.word().equals(row.get(REFUND_JOBS.FAILURE_CODE)),
+                state == RefundState.SUCCEEDED
+                        ? new PaymentBooks.Booking(
+                                row.get(REFUND_JOBS.PROVIDER_REFUND_ID),
+                                Objects.requireNonNullElse(
+                                        paidAmountToldToCaller(row),
+                                        new Money(amountMinor, row.get(REFUND_JOBS.CURRENCY))),
+                                row.get(REFUND_JOBS.CLOSED_AT))
+                        : null,
+                batchId == null ? null : new PaymentBooks.InBatch(batchId, row.get(REFUND_JOBS.UPLOADED_AT)));
+    }
+}

@@ -1,0 +1,86 @@
+package dev.refundfence.engine.books;
+
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads registered payments, without a lock. Thread-safe. */
+public final class Payments implements KnownPayments {
+
+    private final Transactions transactions;
+
+    public Payments(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    /**
+     * A registered payment and its balance, in minor units of its currency.
+     *
+     * @param payment what was captured
+     * @param reservedMinor reserved for open refunds
+     * @param refundedMinor refunded and not returned
+     * @param outsideMinor all other money that lowers the balance, such as chargebacks and refunds made in the provider's dashboard
+     * @param excessMinor by how much the sum of these three exceeds the captured amount
+     * @param disputed as {@link Disputes#isDisputed}; if true, the payment accepts no refund
+     */
+    public record StoredPayment(
+            Payment payment,
+            long reservedMinor,
+            long refundedMinor,
+            long outsideMinor,
+            long excessMinor,
+            boolean disputed) {
+
+        /** What may still be refunded; never negative. */
+        public long refundableMinor() {
+            return payment.captured().minor() + excessMinor - reservedMinor - refundedMinor - outsideMinor;
+        }
+
+        public static StoredPayment of(PaymentsRecord row) {
+            return new StoredPayment(
+                    PaymentTables.toPayment(row),
+                    row.getReservedMinor(),
+                    row.getRefundedMinor(),
+                    row.getOutsideMinor(),
+                    row.getExcessMinor(),
+                    Disputes.isDisputed(row));
+        }
+    }
+
+    @Override
+    public Optional<StoredPayment> find(Payment.ProviderRef at) {
+        return transactions
+                .read(sql -> sql.fetchOptional(PAYMENTS, PaymentTables.isPayment(PAYMENTS, at)))
+                .map(StoredPayment::of);
+    }
+
+    @Override
+    public Optional<StoredPayment> find(Caller caller, String paymentId) {
+        PaymentsRecord row = transactions.read(sql -> PaymentTables.find(sql, caller.value(), paymentId));
+        return Optional.ofNullable(row).map(StoredPayment::of);
+    }
+
+    /** Chargebacks and other money that left other than by the caller's refunds, the newest first. Empty for an unknown payment. */
+    public List<PaymentBooks.OutflowEntry> outsideMoney(Caller caller, String paymentId, int limit) {
+        return transactions.read(sql -> {
+            PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);
+            if (payment == null) {
+                return List.of();
+            }
+            PaymentBooks books = PaymentTables.readBooks(sql, payment);
+            return books.outflows().reversed().stream()
+                    .filter(outflow -> !books.isRepresentedByRefund(outflow))
+                    .filter(outflow -> outflow.lowersBalance() || outflow.kind() != Outflow.Kind.UNEXPLAINED)
+                    .limit(limit)
+                    .map(books::entry)
+                    .toList();
+        });
+    }
+}

@@ -1,0 +1,102 @@
+package dev.refundfence.engine.books.outbox;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.db.PlainSql;
+import dev.refundfence.engine.schema.tables.records.OutboxEventsRecord;
+import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import java.time.Instant;
+import java.util.UUID;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** Writes outgoing events, each in the transaction of the change that it reports. They are delivered later, at least once. */
+public final class OutboxWriter {
+    private OutboxWriter() {}
+
+    /** Writes an event about a refund. {@code moved} is the amount paid, which may differ from the requested one; null if none was. */
+    public static void publish(DSLContext sql, String type, RefundJobsRecord row, @Nullable Money moved) {
+        insert(sql, row.getCaller(), row.getId(), type, refundPayload(row, moved), row.getUpdatedAt());
+    }
+
+    /**
+     * Writes an event about money that left a payment outside our refunds. Events with the same {@code job_id} are delivered in order; here
+     * {@code job_id} is the negated id of {@code row}, so that it equals no refund's id.
+     */
+    public static void publish(DSLContext sql, String type, OutflowsRecord row, Outflow.State state, Instant now) {
+        ObjectNode money = JsonNodeFactory.instance.objectNode();
+        money.put("caller", row.getCaller());
+        money.put("payment_id", row.getPaymentId());
+        money.put("provider", row.getProvider());
+        money.put("kind", row.getKind());
+        money.put("reference", row.getReference());
+        money.put("state", state.word());
+        money.put("amount_minor", row.getAmountMinor());
+        money.put("currency", row.getCurrency());
+        money.put("source", row.getSource());
+        money.put("created_at", isoTimeOrNull(row.getCountedAt()));
+        money.put("updated_at", isoTimeOrNull(now));
+        insert(
+                sql,
+                row.getCaller(),
+                -row.getId(),
+                type,
+                money.removeIf(JsonNode::isNull).toString(),
+                now);
+    }
+
+    /** All events about batches have the {@code job_id} 0, so each caller receives them in the order of writing. */
+    public static void publishBatch(DSLContext sql, String type, String caller, ObjectNode batch, Instant now) {
+        insert(sql, caller, 0, type, batch.toString(), now);
+    }
+
+    private static void insert(DSLContext sql, String caller, long jobId, String type, String payload, Instant at) {
+        var event = new OutboxEventsRecord();
+        event.setEventId(UUID.randomUUID().toString());
+        event.setCaller(caller);
+        event.setJobId(jobId);
+        event.setType(type);
+        event.setPayload(payload);
+        event.setCreatedAt(at);
+        PlainSql.insertOrDefer(sql, event);
+    }
+
+    // Null fields are omitted. Reason and metadata are left out, because they may hold personal data.
+    private static String refundPayload(RefundJobsRecord row, @Nullable Money moved) {
+        boolean isOpen = row.getClosedAt() == null;
+        ObjectNode refund = JsonNodeFactory.instance.objectNode();
+        refund.put("operation_key", row.getOperationKey());
+        refund.put("caller", row.getCaller());
+        refund.put("payment_id", row.getPaymentId());
+        refund.put("batch_id", row.getBatchId());
+        refund.put("provider", row.getProvider());
+        refund.put("amount_minor", row.getAmountMinor());
+        refund.put("moved_minor", moved == null ? null : moved.minor());
+        refund.put(
+                "moved_currency",
+                moved == null || moved.currency().equals(row.getCurrency()) ? null : moved.currency());
+        refund.put("currency", row.getCurrency());
+        refund.put("state", row.getState());
+        refund.put("next_action", isOpen ? row.getNextAction() : null);
+        refund.put("attempt", row.getAttempt());
+        refund.put("pending_reason", row.getPendingReason());
+        refund.put("review_reason", row.getReviewReason());
+        refund.put("failure_code", row.getFailureCode());
+        refund.put("provider_key", row.getProviderKey());
+        refund.put("provider_refund_id", row.getProviderRefundId());
+        refund.put("first_sent_at", isoTimeOrNull(row.getFirstSentAt()));
+        refund.put("next_run_at", isOpen ? isoTimeOrNull(row.getNextRunAt()) : null);
+        refund.put("created_at", isoTimeOrNull(row.getCreatedAt()));
+        refund.put("updated_at", isoTimeOrNull(row.getUpdatedAt()));
+        refund.put("closed_at", isoTimeOrNull(row.getClosedAt()));
+        return refund.removeIf(JsonNode::isNull).toString();
+    }
+
+    private static @Nullable String isoTimeOrNull(@Nullable Instant time) {
+        return time == null ? null : time.toString();
+    }
+}

@@ -1,0 +1,269 @@
+package dev.refundfence.engine.books.rules;
+
+import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.trust.rules.LostPeriod;
+import dev.refundfence.provider.ParsedRefund;
+import dev.refundfence.provider.ReportedRefund;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One movement of money from a payment back to its customer, whoever caused it: a refund, a chargeback or a bank transfer
+ * (docs/explanation/outflows.md). The <em>caller</em> is the service that requests refunds, such as a shop. Times are the database's.
+ *
+ * @param reference the provider's id of the refund or dispute, or our own name for a transfer
+ * @param paysRefundId the row id of our refund that this money belongs to; null if none
+ * @param assigned whether we did not send it, and an operator or the caller has said that it pays that refund
+ * @param amount as reported; null if unknown
+ * @param watched whether we keep polling the provider for it even after its confirmation. Set when an operator's decision was about it or
+ *     counted on its money, when the provider's list of refunds has lacked it, or when its success was inferred from a refunded total
+ * @param createdNoLaterThan a time by which the provider had made it, rounded down to its precision; null if unknown
+ * @param countedAt since when it is deducted from what is refundable; null if it never was
+ * @param confirmedAt when it last became {@code CONFIRMED}, or {@linkplain #isNewlySucceeded succeeded}; null if never
+ */
+public record Outflow(
+        long id,
+        Kind kind,
+        String reference,
+        @Nullable Long paysRefundId,
+        boolean assigned,
+        @Nullable Money amount,
+        OutflowStatus status,
+        Source source,
+        boolean watched,
+        @Nullable Instant createdNoLaterThan,
+        @Nullable Instant countedAt,
+        @Nullable Instant confirmedAt) {
+
+    /**
+     * If we hear of an outside refund only after a refund request, it still counts as the older of the two if the provider dates it this
+     * much before the request. The margin allows for clock differences, and for a customer who asks the caller and its support on the same
+     * day.
+     */
+    private static final Duration PROVIDER_DATE_MARGIN = Duration.ofDays(1);
+
+    /**
+     * The reference of an {@link Kind#UNEXPLAINED} outflow. {@code cause}: a dispute's id, an event's type, or null.
+     */
+    public static String unexplainedReference(String providerPaymentId, @Nullable String cause) {
+        return cause == null ? providerPaymentId : providerPaymentId + " " + cause;
+    }
+
+    /** The type of the event that reported an {@link Source#UNCOLLECTED} outflow; null for any other source. */
+    public @Nullable String uncollectedEventType() {
+        return source == Source.UNCOLLECTED ? reference.substring(reference.indexOf(' ') + 1) : null;
+    }
+
+    public enum Kind implements LowerCaseEnum {
+        REFUND,
+        /** A chargeback. */
+        DISPUTE,
+        /** A payout in another way, such as a bank transfer. */
+        TRANSFER,
+        /** Money that the provider says has left, without naming the refund or dispute. */
+        UNEXPLAINED
+    }
+
+    /** What is known about the money. */
+    public enum State implements LowerCaseEnum {
+        /** Only a webhook, a file or one operator says that the money is gone. It already lowers what is refundable. */
+        REPORTED,
+        /** The provider or two operators have confirmed that the money is gone or on its way. It lowers what is refundable. */
+        CONFIRMED,
+        /** The money failed or came back, look-ups found none, or operators dismissed it. It no longer lowers what is refundable. */
+        REVERSED
+    }
+
+    /** How we learnt of the outflow. */
+    public enum Source implements LowerCaseEnum {
+        SEND,
+        LOOKUP,
+        /** Our refund request got no answer, and the provider's refunded total has risen by its amount. */
+        INFERRED,
+        /** A rise of the refunded total at a provider without idempotency keys. It may be the sum of several refunds. */
+        TOTAL,
+        EVENT,
+        /** A webhook that says that a bank has taken money back, but not how much. We expect to find a dispute for it. */
+        BANK,
+        /** A webhook that says that the payment was never collected. */
+        UNCOLLECTED,
+        SETTLEMENT,
+        /** The caller has told us of a lost dispute, or of a refund made elsewhere that does not count as {@link #HISTORY}. */
+        CALLER,
+        /** The caller has declared it with the payment, as a refund by another system. See {@link #isHistory}. */
+        HISTORY,
+        OPERATOR;
+
+        /**
+         * Whether the source is a settlement file or an operator. We drop their reports if the provider repeatedly cannot find the money.
+         */
+        public boolean isSettlementFileOrOperator() {
+            return this == SETTLEMENT || this == OPERATOR;
+        }
+    }
+
+    /**
+     * Whether the caller has declared it as an earlier refund by another system. For example, a caller registers a ticket
+     * with the 15.00 that its old system gave back, and then asks for 15.00 under a new key. The old refund lowers the
+     * balance, but does not stop the new one as a possible duplicate.
+     */
+    public boolean isHistory() {
+        return source == Source.HISTORY;
+    }
+
+    /** Whether {@code reference} is the provider's id of this refund, and not a name that we made up because we were given none. */
+    public boolean hasProviderRefundId() {
+        return kind == Kind.REFUND
+                && !reference.startsWith(RISE_PREFIX)
+                && !reference.startsWith(ParsedRefund.LOCAL_ID_PREFIX);
+    }
+
+    /** Whether it is a lost dispute that only the caller has reported. */
+    public boolean isCallerReportedChargeback() {
+        return kind == Kind.DISPUTE && source == Source.CALLER;
+    }
+
+    /** Whether we know it only as a rise of the provider's refunded total that exceeds this amount, and so may contain such a refund. */
+    boolean mayIncludeRefundOf(long minor) {
+        return source == Source.TOTAL && amount != null && amount.minor() > minor;
+    }
+
+    /** The start of the {@code reference} of a refund that we first knew only as a rise of the provider's refunded total. */
+    public static final String RISE_PREFIX = "difference-";
+
+    /** The start of the {@code reference} of every bank transfer. */
+    public static final String TRANSFER_PREFIX = "resolution-";
+
+    /** The {@code reference} of a bank transfer. {@code proposalId}: the id of the operator's decision that recorded it. */
+    public static String transferReference(long proposalId) {
+        return TRANSFER_PREFIX + proposalId;
+    }
+
+    public State state() {
+        return status.state();
+    }
+
+    public boolean lowersBalance() {
+        return state() != State.REVERSED;
+    }
+
+    public boolean isConfirmed() {
+        return state() == State.CONFIRMED;
+    }
+
+    /** Whether the provider has last shown it as on its way, or a dispute as open. */
+    public boolean isPending() {
+        return status.proven() == ReportedRefund.Status.PENDING;
+    }
+
+    /** When we learnt that this money is gone. For a confirmed dispute that is its loss, not its first report. */
+    Instant learntAt() {
+        return Objects.requireNonNull(kind == Kind.DISPUTE && isConfirmed() ? confirmedAt : countedAt);
+    }
+
+    /**
+     * Whether this outflow is older than a request of that time: we knew of it by then, or the provider dates the
+     * refund more than a day earlier. So last month's goodwill refund is older than today's request, even if we hear of
+     * it only now.
+     */
+    boolean predates(Instant request) {
+        return learntAt().isBefore(request)
+                || (kind == Kind.REFUND && isBefore(createdNoLaterThan, request.minus(PROVIDER_DATE_MARGIN)));
+    }
+
+    /**
+     * Whether it looks like a refund by somebody else, but may be one that we sent, and whose every record the database has lost: we heard
+     * of it only after the loss began, and the provider dates it within a day of the lost period. The lost records may have shown that it
+     * failed before it was paid, so that a request of any amount may be its replacement.
+     */
+    boolean mayBeLostSend(LostPeriod loss) {
+        return kind == Kind.REFUND
+                && paysRefundId == null
+                && !predates(loss.from())
+                && isBefore(createdNoLaterThan, loss.until().plus(PROVIDER_DATE_MARGIN));
+    }
+
+    /** Whether we had heard of this money, or the provider had paid it, before that time. */
+    public boolean wasPaidOrKnownBefore(Instant time) {
+        return isBefore(countedAt, time) || isBefore(createdNoLaterThan, time);
+    }
+
+    /** Whether it has failed or operators dismissed it, but a webhook that no look-up has checked yet says otherwise. */
+    public boolean isReversedButContradicted() {
+        OutflowStatus.OpenHint hint = status.openHint();
+        return !lowersBalance() && hint != null && !hint.refutable() && status.hasContradictingHint();
+    }
+
+    /** Whether we took it as paid, but an unchecked webhook or other report gives another status than "succeeded". */
+    public boolean mayHaveComeBack() {
+        OutflowStatus.OpenHint hint = status.openHint();
+        return isConfirmed() && hint != null && hint.reportedStatus() != ReportedRefund.Status.SUCCEEDED;
+    }
+
+    /** Whether it is a lost dispute, and a settlement file shows a further chargeback that is not checked yet. */
+    boolean mayHaveFurtherChargeback() {
+        OutflowStatus.OpenHint hint = status.openHint();
+        return kind == Kind.DISPUTE
+                && isConfirmed()
+                && hint != null
+                && hint.reportedStatus() == ReportedRefund.Status.UNKNOWN;
+    }
+
+    /**
+     * Whether the provider has confirmed its success since {@code before}, an earlier version of this outflow. That version must have been
+     * pending, or a refund that the provider had not confirmed or had put in doubt by a webhook.
+     */
+    public boolean isNewlySucceeded(Outflow before) {
+        OutflowStatus.OpenHint hint = before.status.openHint();
+        boolean wasContradicted = hint != null && !hint.refutable() && before.mayHaveComeBack() && !mayHaveComeBack();
+        return status.proven() == ReportedRefund.Status.SUCCEEDED
+                && (before.isPending() || (kind == Kind.REFUND && (wasContradicted || before.status.proven() == null)));
+    }
+
+    /** Whether operators have dismissed it although the provider last showed it as paid or on its way. */
+    boolean isDismissedButShownPaid() {
+        return !lowersBalance()
+                && !isCallerReportedChargeback()
+                && status.proven() != null
+                && status.proven() != ReportedRefund.Status.FAILED;
+    }
+
+    /** Whether the outflow must be looked up: it is pending, has an unchecked report, or is {@code watched}. */
+    public boolean needsLookUp() {
+        boolean isDismissedUnproven = status.overruled() && status.proven() == null && !isCallerReportedChargeback();
+        return status.needsLookUp()
+                || (kind != Kind.TRANSFER
+                        && watched
+                        && (lowersBalance() || isDismissedButShownPaid() || isDismissedUnproven));
+    }
+
+    /** A text that changes when the money or its unchecked reports change, to detect that an operator decided on outdated data. */
+    public String fingerprint() {
+        return moneyFingerprint() + " " + status.hasContradictingHint();
+    }
+
+    public String moneyFingerprint() {
+        return id + " " + state() + " " + amount + " " + paysRefundId + " " + status.proven();
+    }
+
+    /** For people, such as {@code refund re_1 of 25.00 EUR}. */
+    public String describe() {
+        if (source == Source.UNCOLLECTED) {
+            return "an uncollected amount (" + uncollectedEventType() + ")";
+        }
+        String of = amount == null ? "" : " of " + amount;
+        return kind == Kind.UNEXPLAINED ? "an unexplained outflow" + of : kind.word() + " " + reference + of;
+    }
+
+    /** Adds two amounts up to a cap, so that a file with thousands of huge false amounts cannot overflow the sum. */
+    static long cappedSum(long sum, long minor) {
+        return Math.min(sum + minor, 1_000 * Money.MAX_MINOR);
+    }
+
+    static boolean isBefore(@Nullable Instant instant, Instant limit) {
+        return instant != null && instant.isBefore(limit);
+    }
+}

@@ -1,0 +1,239 @@
+package dev.refundfence.engine.calls;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.db.PausePoint;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.engine.fence.rules.CallResult;
+import dev.refundfence.engine.fence.rules.SendRules;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.BeginAnswer.Begun;
+import dev.refundfence.engine.types.BeginAnswer.Refused;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.SendContext;
+import dev.refundfence.provider.SendRequest;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DatabaseFailedException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the one provider call that a worker's claim on a refund allows: a transaction ("begin-call") records the call unless a newer claim
+ * has replaced this one; then this class sends or looks up the refund, and stores the result. No lock or database connection is held during
+ * the call. A result that cannot be stored is kept in memory and retried until the database is back. Thread-safe.
+ */
+public final class ProviderCall {
+    private static final Logger LOG = LoggerFactory.getLogger(ProviderCall.class);
+    private static final Duration STORE_RETRY_DELAY = Duration.ofMillis(500);
+
+    private final FencedCalls calls;
+    private final Providers providers;
+    private final ProviderControls controls;
+    private final EvidenceInbox inbox;
+    private final LongSupplier nanoClock;
+    private final Map<Fence, Runnable> unstoredResults = new ConcurrentHashMap<>();
+
+    /** {@code nanoClock}: monotonic, as {@link System#nanoTime}. */
+    public ProviderCall(
+            FencedCalls calls,
+            Providers providers,
+            ProviderControls controls,
+            EvidenceInbox inbox,
+            LongSupplier nanoClock) {
+        this.calls = calls;
+        this.providers = providers;
+        this.controls = controls;
+        this.inbox = inbox;
+        this.nanoClock = nanoClock;
+    }
+
+    /** Sends or looks up the refund. Returns null if a newer claim has replaced this one. If recording the call throws, none is made. */
+    @Nullable
+    public ProviderOutcome make(Fence fence, NextAction kind) {
+        long started = nanoClock.getAsLong();
+        BeginAnswer answer =
+                calls.begin(fence, kind, PaymentRead.NOT_READ, 0, send -> requestBody(send, PaymentRead.NOT_READ));
+        if (answer instanceof BeginAnswer.ReadFirst(PaymentQuery query, long readVersion)) {
+            PaymentRead read = readPaymentPausingOnBadCredentials(query);
+            started = nanoClock.getAsLong();
+            answer = calls.begin(fence, kind, read, readVersion, send -> requestBody(send, read));
+        }
+        return switch (answer) {
+            case BeginAnswer.Superseded superseded -> null;
+            case BeginAnswer.AlreadyBegun begun -> new Unknown("already_begun");
+            case BeginAnswer.ReadFirst again ->
+                throw new IllegalStateException("begin-call was given the read that it asks for");
+            case Refused refused -> new NotSent(refused.reason(), refused.note(), null);
+            case Begun(SendRequest send, SendContext sending) -> {
+                ProviderResult result = callProvider(fence, send, kind == NextAction.SEND ? sending : null, started);
+                LOG.info("{} of attempt {} returned {}", kind.word(), fence.attempt(), result.outcome());
+                unstoredResults.put(fence, () -> storeResultAndApplyPauses(send, fence, kind, result));
+                if (!tryToStore(fence)) {
+                    Thread.ofVirtual().name("store-call-result").start(() -> retryUntilStored(fence));
+                }
+                yield result.outcome();
+            }
+        };
+    }
+
+    /** Stores the result of the provider call made under this claim, unless that is done. Throws while the database is unavailable. */
+    void storeResult(Fence fence) {
+        Runnable store = unstoredResults.get(fence);
+        if (store != null) {
+            store.run();
+            unstoredResults.remove(fence);
+        }
+    }
+
+    /** How many call results are waiting for the database. They are lost if the process ends now. */
+    public int unstoredResultCount() {
+        return unstoredResults.size();
+    }
+
+    private PaymentRead readPaymentPausingOnBadCredentials(PaymentQuery query) {
+        PaymentRead read = new PaymentReader(providers, controls, inbox).readBeforePaying(query);
+        if (read instanceof PaymentRead.NoAnswer missing) {
+            pauseIfCredentialsRefused(query.provider(), missing.notSent());
+        }
+        return read;
+    }
+
+    private @Nullable String requestBody(SendRequest send, PaymentRead read) {
+        ProviderGateway gateway = providers.get(send.provider());
+        String stored = send.sentRequest();
+        if (stored == null) {
+            return gateway.render(send, read);
+        }
+        if (gateway.isRequestFor(send, stored)) {
+            return stored;
+        }
+        LOG.error("request_altered: sent_request does not match refund {}; nothing is sent", send.key());
+        return null;
+    }
+
+    /** Sends the refund, or looks it up if {@code sending} is null. {@code started}: the time just before the call was recorded. */
+    private ProviderResult callProvider(Fence fence, SendRequest send, @Nullable SendContext sending, long started) {
+        ProviderGateway gateway = providers.get(send.provider());
+        PausePoint.CALL_BEGUN.reach();
+        // If this worker has stalled since it recorded the call, another may have taken the refund over, so do not
+        // call. A stall just after this check cannot be detected.
+        if (nanoClock.getAsLong() - started > ProviderContract.MAX_START_DELAY.toNanos()) {
+            return new ProviderResult(
+                    new NotSent(StopReason.STALLED, "the worker stalled after begin-call", null), null);
+        }
+        PausePoint.BEFORE_REQUEST.reach();
+        ProviderResult result = sending == null ? lookUp(gateway, fence, send) : gateway.send(send, sending);
+        PausePoint.REPLY_RECEIVED.reach();
+        return result;
+    }
+
+    // Uses the provider's most reliable kind of look-up. If it offers none for this refund, the outcome is unknown, and
+    // the workflow's next step decides from the replies and webhooks that are already stored.
+    private ProviderResult lookUp(ProviderGateway gateway, Fence fence, SendRequest send) {
+        return gateway.contract()
+                .lookup()
+                .bestWay(send.providerRefundId() != null)
+                .map(way -> way == ProviderContract.LookupWay.DIFFERENCE
+                        ? lookUpByRefundedTotal(fence)
+                        : gateway.lookUp(send, way))
+                .orElseGet(() -> new ProviderResult(Unknown.LOOKUP_UNSUPPORTED, null));
+    }
+
+    private ProviderResult lookUpByRefundedTotal(Fence fence) {
+        var superseded = new ProviderResult(new Unknown("superseded"), null);
+        PaymentQuery query = calls.lookUpQuery(fence);
+        if (query == null) {
+            return superseded;
+        }
+        return switch (readPaymentPausingOnBadCredentials(query)) {
+            case PaymentRead.Described shown ->
+                calls.evaluateRefundedTotal(fence, shown.captured().minor(), Objects.requireNonNull(shown.total()))
+                        .map(judged -> new ProviderResult(judged.outcome(), judged.reply()))
+                        .orElse(superseded);
+            // The payment could not be fetched. Some causes of that put a refund into manual review when they stop a
+            // send; for a look-up they only make the outcome unknown. The result omits any lock-out of our account,
+            // because PaymentReader has already stored it.
+            case PaymentRead.NoAnswer(NotSent notSent, var hint) ->
+                new ProviderResult(
+                        SendRules.consequence(notSent.reason()).effect() == SendRules.Effect.REVIEW
+                                ? new Unknown(notSent.why())
+                                : notSent,
+                        null,
+                        List.of(),
+                        null);
+        };
+    }
+
+    private void storeResultAndApplyPauses(SendRequest send, Fence fence, NextAction kind, ProviderResult received) {
+        var result = new CallResult(send.key(), fence, kind, received.outcome(), received.reply());
+        String provider = send.provider();
+        // First store any other refunds of the payment that the reply lists. Once the outcome "not found" is stored,
+        // our refund may be sent again, and that decision must know whether one of them has paid the customer.
+        inbox.storeListedRefunds(
+                provider,
+                providers.get(provider).account(),
+                providers.get(provider).contract(),
+                received.reports());
+        if (calls.store(result) == FencedCalls.StoreOutcome.REFUND_LOST) {
+            calls.storeReplyOfLostRefund(send, result);
+        }
+        pauseIfCredentialsRefused(provider, result.outcome());
+        Duration lockOut = received.lockOut();
+        if (lockOut != null) {
+            controls.recordLockOut(provider, lockOut);
+        }
+    }
+
+    // Pauses the provider if it refuses our credentials. Otherwise every waiting refund would be retried until its time
+    // limit, and end in manual review.
+    private void pauseIfCredentialsRefused(String provider, ProviderOutcome outcome) {
+        if (outcome instanceof NotSent notSent
+                && notSent.reason() == StopReason.CREDENTIALS_REFUSED
+                && controls.pauseAutomatically(notSent.why(), provider)) {
+            LOG.error(
+                    "credentials_refused: {} refuses our credentials ({}), so sends to it are paused; fix them, then"
+                            + " ./refunds resume {}",
+                    provider,
+                    notSent.why(),
+                    provider);
+        }
+    }
+
+    private boolean tryToStore(Fence fence) {
+        try {
+            storeResult(fence);
+            return true;
+        } catch (CommitUnknownException | DatabaseFailedException e) {
+            LOG.warn(
+                    "the call result of attempt {} of job {} is not stored yet: {}",
+                    fence.attempt(),
+                    fence.jobId(),
+                    e.getMessage());
+            return false;
+        }
+    }
+
+    private void retryUntilStored(Fence fence) {
+        do {
+            LockSupport.parkNanos(STORE_RETRY_DELAY.toNanos());
+        } while (!tryToStore(fence));
+    }
+}

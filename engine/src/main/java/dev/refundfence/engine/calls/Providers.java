@@ -1,0 +1,57 @@
+package dev.refundfence.engine.calls;
+
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
+import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.provider.ProviderGateway;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The providers that this process is configured for, by name. Immutable. */
+public final class Providers {
+
+    private final Map<String, ProviderGateway> byName;
+
+    public Providers(Map<String, ProviderGateway> byName) {
+        this.byName = Map.copyOf(byName);
+    }
+
+    public Set<String> names() {
+        return byName.keySet();
+    }
+
+    public @Nullable ProviderGateway find(String name) {
+        return byName.get(name);
+    }
+
+    /** The rate limit in requests a second: the operator's value, else the configured one. Null if there is neither. */
+    public @Nullable Double requestsPerSecond(ProviderControl control) {
+        ProviderGateway gateway = find(control.provider());
+        if (control.requestsPerSecond() != null || gateway == null) {
+            return control.requestsPerSecond();
+        }
+        return gateway.contract().httpLimits().requestsPerSecond();
+    }
+
+    /**
+     * How long a worker's claim on a refund keeps other workers away: long enough to begin and finish this provider's longest call, and at
+     * least {@code shortest}.
+     */
+    public Duration claimDuration(String name, Duration shortest) {
+        return Collections.max(
+                List.of(shortest, get(name).contract().longestCallTimeout().plus(FencedCalls.MAX_DELAY_AFTER_CLAIM)));
+    }
+
+    /** The provider of that name. Throws {@link IllegalStateException} if it is not configured. */
+    public ProviderGateway get(String name) {
+        ProviderGateway gateway = byName.get(name);
+        if (gateway == null) {
+            throw new IllegalStateException("provider '" + name + "' is not configured here: set refunds.providers."
+                    + name + ".type and .base-url");
+        }
+        return gateway;
+    }
+}

@@ -1,0 +1,5 @@
+/** Calls providers, outside any transaction, and hands their replies to the fence and the inbox. */
+@NullMarked
+package dev.refundfence.engine.calls;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,152 @@
+package dev.refundfence.engine.db;
+
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
+
+import dev.refundfence.sql.TransactionRunner;
+import java.util.ArrayList;
+import java.util.List;
+import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.output.ValidateResult;
+import org.jooq.DSLContext;
+import org.jooq.Query;
+import org.jooq.Record;
+import org.jooq.exception.DataAccessException;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks at start-up, through the application's own pool, the database settings which ensure that only the worker that holds a refund can
+ * send it or store its outcome. A proxy or a server default can break each of them silently (docs/reference/sql.md, MySQL rules).
+ */
+public final class DatabaseChecks {
+
+    /** Selects the session settings that {@link #sessionErrors} checks. The zone's offset and the lock wait are in seconds. */
+    static final String SESSION_SETTINGS_SQL = """
+            SELECT @@read_only AS read_only, @@transaction_isolation AS isolation_level, @@session.time_zone AS zone,
+                TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(), CURRENT_TIMESTAMP()) AS zone_offset,
+                @@innodb_lock_wait_timeout AS lock_wait""";
+
+    private static final int MAX_LOCK_WAIT_SECONDS = 3;
+
+    private static final int ER_TABLEACCESS_DENIED = 1142;
+    private static final int ER_NO_SUCH_TABLE = 1146;
+    private static final int ER_COLUMNACCESS_DENIED = 1143;
+    private static final int ER_READ_ONLY_SERVER = 1290;
+    private static final int ER_READ_ONLY_SESSION = 1792;
+
+    private final Transactions transactions;
+    private final DatabaseLogin login;
+
+    /** Both arguments must be for the application's user, and {@code transactions} must use the pool to be checked. */
+    public DatabaseChecks(Transactions transactions, DatabaseLogin login) {
+        this.transactions = transactions;
+        this.login = login;
+    }
+
+    /**
+     * Runs all checks, and returns warnings for the operator, one line each.
+     *
+     * @throws IllegalStateException if a required setting or feature is missing; lists all such errors, each with its fix
+     */
+    public List<String> run() {
+        List<String> errors = sessionErrors(transactions.read(sql -> sql.fetchSingle(SESSION_SETTINGS_SQL)));
+        String schema = schemaError();
+        if (schema != null) {
+            errors.add(schema);
+        } else if (!transactions.read(EngineProbe::countsMatchedRows)) {
+            errors.add("changed rows are counted instead of matched ones, so that a repeated write looks fenced out:"
+                    + " set useAffectedRows=false, also in any proxy between us and the server");
+        }
+        if (errors.isEmpty()) {
+            errors.addAll(new EngineProbe(transactions).findErrors());
+        }
+        if (!errors.isEmpty()) {
+            throw new IllegalStateException("it needs these changes:\n  - " + String.join("\n  - ", errors));
+        }
+        return transactions.read(DatabaseChecks::durabilityWarnings);
+    }
+
+    /**
+     * Whether the database user may not delete providers' stored replies. A user that may is taken to own the schema, and can migrate it.
+     */
+    public boolean isUserDeniedDeletingReplies() {
+        return isDenied(DSL.deleteFrom(PROVIDER_OBSERVATIONS).where(DSL.falseCondition()));
+    }
+
+    /** Whether the user can move a payment to another caller, which shows that it has more privileges than the migration grants. */
+    public boolean hasExtraGrants() {
+        return !isDenied(DSL.update(PAYMENTS).set(PAYMENTS.CALLER, "").where(DSL.falseCondition()));
+    }
+
+    private boolean isDenied(Query withoutEffect) {
+        return transactions.read(sql -> {
+            try {
+                sql.execute(withoutEffect);
+                return false;
+            } catch (DataAccessException e) {
+                return switch (TransactionRunner.errorCode(e)) {
+                    case ER_TABLEACCESS_DENIED, ER_COLUMNACCESS_DENIED, ER_READ_ONLY_SERVER, ER_READ_ONLY_SESSION ->
+                        true;
+                    case ER_NO_SUCH_TABLE -> false;
+                    default -> throw e;
+                };
+            }
+        });
+    }
+
+    private @Nullable String schemaError() {
+        try {
+            ValidateResult found = Schema.validator(login).validateWithResult();
+            return found.validationSuccessful
+                    ? null
+                    : "the schema is not the one that this version knows: " + found.getAllErrorMessages()
+                            + " Run ./refunds migrate of this very version.";
+        } catch (FlywayException e) {
+            return "the schema's version cannot be read: " + e.getMessage()
+                    + ". Grant SELECT on flyway_schema_history, or run the migration.";
+        }
+    }
+
+    private static List<String> durabilityWarnings(DSLContext sql) {
+        Record server = sql.fetchSingle("SELECT @@innodb_flush_log_at_trx_commit, @@sync_binlog, @@log_bin");
+        List<String> warnings = new ArrayList<>();
+        if (server.get(0, Integer.class) != 1) {
+            warnings.add(
+                    "a crash of the database's machine can lose confirmed commits: set innodb_flush_log_at_trx_commit=1");
+        }
+        if (server.get(2, Boolean.class) && server.get(1, Integer.class) != 1) {
+            warnings.add(
+                    "a crash of the database's machine can keep confirmed commits from its replicas: set sync_binlog=1");
+        }
+        String obstacle = ReplicationGroup.read(sql).requiredFix();
+        if (obstacle != null) {
+            warnings.add(
+                    "each failover of the replication group will pause sends until an operator adopts it: " + obstacle);
+        }
+        return warnings;
+    }
+
+    /** The wrong settings in a row of {@link #SESSION_SETTINGS_SQL}, each with its fix. */
+    static List<String> sessionErrors(Record session) {
+        List<String> errors = new ArrayList<>();
+        if (session.get("read_only", Boolean.class)) {
+            errors.add("the server is read-only: name the primary in REFUNDS_DB_URL; nothing is read from replicas");
+        }
+        String isolation = session.get("isolation_level", String.class);
+        if (!isolation.equals("READ-COMMITTED")) {
+            errors.add("the isolation level is " + isolation + ", not READ-COMMITTED: a proxy or an init statement"
+                    + " changes it; take that out");
+        }
+        if (session.get("zone_offset", Long.class) != 0) {
+            errors.add("the session's time zone is " + session.get("zone") + ", not UTC: set connectionTimeZone=UTC and"
+                    + " forceConnectionTimeZoneToSession=true, also in any proxy");
+        }
+        long lockWait = session.get("lock_wait", Long.class);
+        if (lockWait < 1 || lockWait > MAX_LOCK_WAIT_SECONDS) {
+            errors.add("innodb_lock_wait_timeout is " + lockWait + " s in the session, not 1 to "
+                    + MAX_LOCK_WAIT_SECONDS + ": a proxy drops our SET SESSION; let it through");
+        }
+        return errors;
+    }
+}

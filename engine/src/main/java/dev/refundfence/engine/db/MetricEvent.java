@@ -1,0 +1,55 @@
+package dev.refundfence.engine.db;
+
+import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.WriteAnswer;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An event for the metrics. An event named {@code ...Requested} is reported for every request, whatever its answer. A change in the
+ * database is reported after its COMMIT is confirmed, so it is not counted if that confirmation is lost. A <em>claim</em> is a worker's
+ * exclusive right, for the time of a lease, to make one provider call for a refund and to write the result.
+ */
+public sealed interface MetricEvent {
+
+    /** A caller requested a refund, over HTTP or through Temporal. */
+    record RefundRequested(AcceptAnswer answer) implements MetricEvent {}
+
+    /** A worker tried to claim a refund. */
+    record ClaimRequested(ClaimAnswer answer) implements MetricEvent {}
+
+    /** A worker that has claimed a refund asked the database whether it may call the provider now. */
+    record ProviderCallRequested(BeginAnswer answer) implements MetricEvent {}
+
+    /** A worker tried to write the result of its claim. */
+    record ResultWriteRequested(WriteAnswer answer) implements MetricEvent {}
+
+    /** A provider's reply was stored after the claim that made the call had ended. */
+    record LateReply() implements MetricEvent {}
+
+    /** A worker claimed a refund whose previous claim's lease had expired. */
+    record ClaimTakenOver() implements MetricEvent {}
+
+    /**
+     * A provider's reply or webhook was stored.
+     *
+     * @param kind the value of {@code provider_observations.kind}
+     * @param matched whether it belongs to a known refund
+     */
+    record EvidenceStored(String kind, boolean matched) implements MetricEvent {}
+
+    /**
+     * A refund changed its state in a way that its caller is notified of. Not reported for new refunds, accepted or refused.
+     *
+     * @param reviewReason why it is in review; null unless it is
+     * @param sinceAccepted how long after its acceptance, by the database's clock
+     */
+    record StateChanged(RefundState state, @Nullable String reviewReason, Duration sinceAccepted)
+            implements MetricEvent {}
+
+    /** The dispatcher allowed a refund's next provider call a second time, because no worker had claimed the refund in time. */
+    record AdmissionExpired() implements MetricEvent {}
+}

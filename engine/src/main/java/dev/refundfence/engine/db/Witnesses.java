@@ -1,0 +1,249 @@
+package dev.refundfence.engine.db;
+
+import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects lost commits. This process remembers some of its latest confirmed commits, the <em>witnesses</em>. A database that lacks one of
+ * them was restored or has failed over to a stale replica (docs/explanation/failover.md). The <em>epoch</em> rises each time an operator
+ * accepts such a loss. A <em>check</em> is each instance's periodic search for its witnesses; a successful one grants a <em>lease</em>, the
+ * time for which the instance may send and cancel refunds.
+ *
+ * <p>By default a transaction raises this process's heartbeat, a counter in the table {@code heartbeats}, before it commits. That costs two
+ * statements, so the transactions that every refund needs use a row that they write anyway: {@link #rememberTransitionOnCommit} and
+ * {@link #rememberSendOnCommit}. Thread-safe.
+ */
+public final class Witnesses {
+
+    // Several sends (refund requests to a provider) are remembered, because threads may report them out of commit
+    // order.
+    private static final int MAX_REMEMBERED_SENDS = 4;
+
+    /** An SQL expression that identifies the database server. MariaDB has no UUID and skips the versioned comment. */
+    public static final String SERVER_NAME_SQL =
+            "COALESCE(/*!80000 @@server_uuid, */ CONCAT('server_id ', @@server_id))";
+
+    /** When the server started, in seconds since 1970. MySQL and MariaDB build UUID_SHORT from that time, and calling it needs no grant. */
+    public static final String SERVER_START_SQL = "((UUID_SHORT() >> 24) & 0xFFFFFFFF)";
+
+    /**
+     * SQL that is true if the database still has the remembered heartbeat and sends, or is in a later epoch, whose losses an operator has
+     * accepted. {@code i} is {@code database_identity}, and the parameters are {@link #noCommitLostParameters}.
+     */
+    public static final String NO_COMMIT_LOST_SQL = """
+            (i.epoch > ? OR (i.epoch = ? AND COALESCE((SELECT beat FROM heartbeats WHERE instance = ?), 0) >= ?
+                AND (SELECT COUNT(called_at) FROM refund_attempts WHERE claim_id IN (?, ?, ?, ?)) = ?))""";
+
+    private final String instance = UUID.randomUUID().toString();
+    private final List<String> sendClaimIds = new ArrayList<>();
+    // Rows of refund_transitions by id, with their times, because a restored database gives the same ids to new rows.
+    private final Map<Long, Instant> transitions = new HashMap<>();
+    private long epoch;
+    private long lastIssuedBeat;
+    private long confirmedBeat;
+    private @Nullable Long leaseEndNanos;
+    private long checkedServerStart = Long.MAX_VALUE;
+    private volatile Runnable transferCountPublisher = () -> {};
+
+    /**
+     * A heartbeat that is about to be written.
+     *
+     * @param transitions the ids and times of this process's rows in {@code refund_transitions} that no check has found yet
+     */
+    public record Heartbeat(String instance, long beat, long epoch, Map<Long, Instant> transitions) {
+
+        /** Whether the database has all the {@link #transitions}, or an operator has accepted their loss. */
+        public boolean areTransitionsStoredOrLossAccepted(DSLContext sql, long databaseEpoch) {
+            return transitions.isEmpty()
+                    || databaseEpoch > epoch
+                    || sql.select(REFUND_TRANSITIONS.ID, REFUND_TRANSITIONS.AT)
+                            .from(REFUND_TRANSITIONS)
+                            .where(REFUND_TRANSITIONS.ID.in(transitions.keySet().stream()
+                                    .map(DSL::inline)
+                                    .toList()))
+                            .fetchMap(REFUND_TRANSITIONS.ID, REFUND_TRANSITIONS.AT)
+                            .equals(transitions);
+        }
+    }
+
+    /**
+     * Once {@code sql} commits, remembers this row of {@code refund_transitions}, which the next check for lost commits looks for. The
+     * transaction then need not raise the heartbeat.
+     */
+    public static void rememberTransitionOnCommit(DSLContext sql, long id, Instant at) {
+        Witnesses witnesses = Transactions.of(sql).witnesses();
+        Transactions.skipLostCommitCounter(sql);
+        Transactions.afterCommit(sql, () -> witnesses.rememberTransition(id, at));
+    }
+
+    /**
+     * Once {@code sql} commits, remembers the row of {@code refund_attempts} that records a send to the provider. Later sends first check
+     * that the row still exists. The transaction then need not raise the heartbeat.
+     */
+    public static void rememberSendOnCommit(DSLContext sql, long inEpoch, UUID claimId) {
+        Witnesses witnesses = Transactions.of(sql).witnesses();
+        Transactions.skipLostCommitCounter(sql);
+        Transactions.afterCommit(sql, () -> witnesses.rememberSend(inEpoch, claimId));
+    }
+
+    private synchronized void rememberTransition(long id, Instant at) {
+        if (hasStartedLostCommitChecks()) {
+            transitions.put(id, at);
+        }
+    }
+
+    private synchronized void rememberSend(long inEpoch, UUID claimId) {
+        forgetCommitsIfNewEpoch(inEpoch);
+        if (inEpoch == epoch) {
+            sendClaimIds.addFirst(claimId.toString());
+            sendClaimIds
+                    .subList(Math.min(MAX_REMEMBERED_SENDS, sendClaimIds.size()), sendClaimIds.size())
+                    .clear();
+        }
+    }
+
+    private synchronized void rememberBeat(long inEpoch, long confirmed) {
+        forgetCommitsIfNewEpoch(inEpoch);
+        if (inEpoch == epoch) {
+            confirmedBeat = Math.max(confirmedBeat, confirmed);
+        }
+    }
+
+    // A new epoch means that an operator has accepted a loss, which may include the remembered commits. So they are
+    // forgotten.
+    private void forgetCommitsIfNewEpoch(long seen) {
+        if (seen > epoch) {
+            epoch = seen;
+            sendClaimIds.clear();
+            transitions.clear();
+            confirmedBeat = 0;
+        }
+    }
+
+    /** The key of this process's row in {@code heartbeats}. */
+    public String instance() {
+        return instance;
+    }
+
+    /** The newest epoch (the count of losses of commits that operators have accepted) in which this process has committed. */
+    public synchronized long epoch() {
+        return epoch;
+    }
+
+    public synchronized List<Object> noCommitLostParameters() {
+        List<Object> values = new ArrayList<>(List.of(epoch, epoch, instance, confirmedBeat));
+        Stream.concat(sendClaimIds.stream(), Stream.generate(() -> ""))
+                .limit(MAX_REMEMBERED_SENDS)
+                .forEach(values::add);
+        values.add(sendClaimIds.size());
+        return values;
+    }
+
+    /** The heartbeat for the next periodic check of the database. Its beat is higher than any before, committed or not. */
+    public synchronized Heartbeat nextHeartbeat() {
+        return new Heartbeat(instance, ++lastIssuedBeat, epoch, Map.copyOf(transitions));
+    }
+
+    /**
+     * Remembers the heartbeat that a check has committed, and forgets the transitions before it. A database loses its newest commits first,
+     * so it cannot lose those transitions and keep the heartbeat.
+     */
+    public synchronized void rememberCommitted(Heartbeat heartbeat, long inEpoch) {
+        heartbeat.transitions().forEach(transitions::remove);
+        rememberBeat(inEpoch, heartbeat.beat());
+    }
+
+    private record BeatInEpoch(long epoch, long beat) {}
+
+    /**
+     * Raises the heartbeat in the transaction of {@code sql}. If the stored counter is below the remembered one, commits were lost. The
+     * counter is then left unchanged, so that the next check notices the loss.
+     */
+    void raiseHeartbeat(DSLContext sql) {
+        BeatInEpoch remembered;
+        synchronized (this) {
+            if (!hasStartedLostCommitChecks()) {
+                return;
+            }
+            remembered = new BeatInEpoch(epoch, confirmedBeat);
+        }
+        BeatInEpoch stored = PlainSql.query(
+                sql,
+                "SELECT epoch, (SELECT beat FROM heartbeats WHERE instance = ? FOR UPDATE) FROM database_identity",
+                row -> new BeatInEpoch(row.getLong(1), row.getLong(2)),
+                instance);
+        if (stored == null || (stored.epoch <= remembered.epoch && stored.beat < remembered.beat)) {
+            return;
+        }
+        long next;
+        // The next beat is drawn while the heartbeat's row is locked, so that beats rise in the order of their commits.
+        synchronized (this) {
+            next = ++lastIssuedBeat;
+        }
+        PlainSql.execute(
+                sql,
+                "INSERT INTO heartbeats (instance, beat, at) VALUES (?, ?, '1970-01-01')"
+                        + " ON DUPLICATE KEY UPDATE beat = GREATEST(beat, ?)",
+                instance,
+                next,
+                next);
+        Transactions.afterCommit(sql, () -> rememberBeat(stored.epoch, next));
+    }
+
+    // A command such as `verify` never checks for lost commits, so it need not remember its own.
+    private boolean hasStartedLostCommitChecks() {
+        return lastIssuedBeat > 0;
+    }
+
+    /** Lets this process send and cancel refunds for {@code lease} after {@code startedNanos}, a reading of {@link System#nanoTime}. */
+    public synchronized void renewLease(long startedNanos, Duration lease) {
+        leaseEndNanos = startedNanos + lease.toNanos();
+    }
+
+    /**
+     * Records that since the server's start ({@link #SERVER_START_SQL}), every instance has checked for lost commits or stopped sending.
+     */
+    public synchronized void markRestartChecked(long serverStart) {
+        checkedServerStart = serverStart;
+    }
+
+    /** Whether the server has restarted since {@link #markRestartChecked}, so that another instance may yet find one of its commits missing. */
+    public synchronized boolean hasUncheckedRestart(long serverStart) {
+        // One second of tolerance, because SERVER_START_SQL rises by one after every sixteen million calls of
+        // UUID_SHORT.
+        return serverStart - 1 > checkedServerStart;
+    }
+
+    /**
+     * Stores in Temporal how many bank transfers to customers the operators have recorded, so that a failover cannot lose one unnoticed.
+     * Throws {@code CommitUnknownException} if it cannot.
+     */
+    public void publishTransferCount() {
+        transferCountPublisher.run();
+    }
+
+    /** From now on this process may send only after {@link #renewLease}. {@code publisher} implements {@link #publishTransferCount}. */
+    public synchronized void startRequiringLease(Runnable publisher) {
+        transferCountPublisher = publisher;
+        if (leaseEndNanos == null) {
+            leaseEndNanos = System.nanoTime();
+            checkedServerStart = 0;
+        }
+    }
+
+    /** Whether this process may still send and cancel refunds: see {@link #renewLease}. Always true in a process that runs no checks. */
+    public synchronized boolean maySendAndCancel() {
+        return leaseEndNanos == null || leaseEndNanos - System.nanoTime() > 0;
+    }
+}

@@ -1,0 +1,561 @@
+package dev.refundfence.engine.dispatch;
+
+import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
+import static dev.refundfence.engine.schema.Tables.PROVIDER_RATE_LIMITS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.MetricEvent;
+import dev.refundfence.engine.db.PlainSql;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.rules.TokenBucket;
+import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.fence.rules.SendRules;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.Lane;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.refund.Permits;
+import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.sql.TransactionResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Records;
+import org.jooq.SortOrder;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides which due refunds and look-ups (status queries) may call their provider now (docs/explanation/dispatcher.md). Such an
+ * <em>admission</em> reserves permits, one for each HTTP request, from the provider's rate limit, and expires unless a worker claims the
+ * refund in time. The worker still checks whether the refund may be sent, so a bug here can delay a refund, but cannot pay it wrongly.
+ *
+ * <p>One thread calls {@link #admitDueWork}, and each call is a <em>round</em>; the other methods are thread-safe. Any number of instances
+ * may run at once.
+ */
+public final class Admissions implements Claims.RateLimiter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Admissions.class);
+
+    // If Temporal stalls and then resumes, all admitted refunds are sent at once. To keep that burst small, admissions
+    // that no worker has claimed may hold only this many seconds of the rate limit: 15 permits at 25 requests a second.
+    private static final double MAX_UNCLAIMED_RATE_LIMIT_SECONDS = 0.6;
+    // Two unclaimed admissions are allowed whatever the rate limit is, so that one stuck workflow does not stop a
+    // provider with a low limit.
+    private static final int ALWAYS_ALLOWED_UNCLAIMED = 2;
+    private static final int MAX_UNCLAIMED = 64;
+    private static final int MAX_LOOK_UPS_IN_FLIGHT = 16;
+
+    // While no work is queued, each instance keeps this many seconds' worth of permits in memory, so that
+    // tryAdmitNewRefund needs no SQL.
+    private static final double LOCAL_RESERVE_SECONDS = 0.2;
+
+    private static final Field<Boolean> PAYMENT_HAS_REFUNDED_MONEY = DSL.field(DSL.exists(DSL.selectOne()
+            .from(PAYMENTS)
+            .where(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+            .and(PAYMENTS.REFUNDED_MINOR.plus(PAYMENTS.OUTSIDE_MINOR).gt(0L))));
+
+    private final Transactions transactions;
+    private final PermitBalances balances;
+    private final Duration admissionTimeout;
+    private final BooleanSupplier databaseAllowsSends;
+    private final Map<String, ProviderState> providers;
+    private volatile boolean closed;
+
+    public record Account(String provider, String account, ProviderContract contract) {}
+
+    public sealed interface Work {
+        /** The share of the provider's rate limit that is reserved for this work's call. */
+        Permits permits();
+    }
+
+    /**
+     * A refund whose workflow must be started or woken.
+     *
+     * @param attempt how often workers have claimed the refund; after the first claim, its workflow is probably running
+     * @param previousAdmissionExpired whether its previous admission ran out unclaimed, so that its workflow may be stuck
+     */
+    public record AdmittedRefund(
+            long jobId, ValidRefundRequest request, Permits permits, long attempt, boolean previousAdmissionExpired)
+            implements Work {}
+
+    /**
+     * A query to the provider about one outflow (a refund or dispute) or about a whole payment. Call {@link #lookUpFinished} when it ends.
+     *
+     * @param outflowId null if the query is about the whole payment
+     * @param caller null, like {@code paymentId}, for an outflow whose payment is not known
+     */
+    public record LookUp(
+            @Nullable Long outflowId,
+            @Nullable String caller,
+            @Nullable String paymentId,
+            Permits permits) implements Work {
+        /**
+         * The id of the payment, or of the outflow if its payment is unknown. An instance runs look-ups with the same subject one at a
+         * time, so a payment with 300 due outflows has only one in flight there.
+         */
+        String subject() {
+            return caller == null ? String.valueOf(outflowId) : caller + "/" + paymentId;
+        }
+    }
+
+    /** {@code admissionTimeout}: how long an admission waits for a worker's claim. {@code databaseAllowsSends} must not block. */
+    public Admissions(
+            Transactions transactions,
+            List<Account> accounts,
+            PermitBalances balances,
+            Duration admissionTimeout,
+            BooleanSupplier databaseAllowsSends) {
+        this.transactions = transactions;
+        this.balances = balances;
+        this.admissionTimeout = admissionTimeout;
+        this.databaseAllowsSends = databaseAllowsSends;
+        this.providers = accounts.stream().collect(Collectors.toMap(Account::provider, ProviderState::new));
+    }
+
+    /** What this instance remembers about a provider between two rounds. */
+    private static final class ProviderState {
+        final Account account;
+        final WorkQueue.RoundRobin roundRobin = new WorkQueue.RoundRobin();
+        final Set<String> subjectsInFlight = ConcurrentHashMap.newKeySet();
+        // How many more new refunds may skip the queue until the next round; zero or less if none may, as while other
+        // work waits.
+        final AtomicInteger slotsToSkipQueue = new AtomicInteger();
+        boolean newestLookUpsFirst;
+        volatile long lookUpsPausedUntilNanos = System.nanoTime();
+
+        ProviderState(Account account) {
+            this.account = account;
+        }
+    }
+
+    /**
+     * A provider's row of {@code provider_rate_limits}, joined to {@code provider_controls}. {@code perSecond} is null unless an operator
+     * has set a limit. {@code lockedOut}: the provider refuses all calls for now, because we called too often.
+     */
+    private record RateLimitRow(
+            String provider,
+            Instant now,
+            Instant permitsUsedUntil,
+            @Nullable Double perSecond,
+            boolean paused,
+            boolean lockedOut) {}
+
+    /** The number of admitted refunds that no worker has claimed yet, and the sum of their permits. */
+    private record Unclaimed(int count, int permits) {
+
+        Unclaimed plus(Permits more) {
+            return new Unclaimed(count + 1, permits + more.count());
+        }
+
+        boolean hasRoomForAnother(TokenBucket bucket) {
+            return count < ALWAYS_ALLOWED_UNCLAIMED
+                    || (count < MAX_UNCLAIMED && permits < MAX_UNCLAIMED_RATE_LIMIT_SECONDS * bucket.perSecond());
+        }
+    }
+
+    /**
+     * Admits as much due work as each provider's rate limit allows. Throws only if the queues cannot be read, and has then admitted
+     * nothing.
+     */
+    public List<Work> admitDueWork() {
+        List<Round> rounds = transactions.read(sql -> {
+            List<WorkQueue> queues = WorkQueue.readAll(sql);
+            return readRateLimitRows(sql).stream()
+                    .map(limit -> new Round(sql, limit, queues))
+                    .toList();
+        });
+        if (rounds.size() < providers.size()) {
+            createRateLimitRows();
+            return admitDueWork();
+        }
+        List<Work> admitted = new ArrayList<>();
+        for (Round round : rounds) {
+            try {
+                admitted.addAll(round.run());
+            } catch (DatabaseFailedException | CommitUnknownException e) {
+                // Do not throw: the work that was admitted for other providers is committed, and must still be
+                // returned.
+                LOG.warn("nothing was admitted for {}, the next round will retry: {}", round.name, e.getMessage());
+            }
+        }
+        return admitted;
+    }
+
+    private List<RateLimitRow> readRateLimitRows(DSLContext sql) {
+        return sql.select(
+                        PROVIDER_RATE_LIMITS.PROVIDER,
+                        DatabaseClock.NOW,
+                        PROVIDER_RATE_LIMITS.PERMITS_USED_UNTIL,
+                        PROVIDER_CONTROLS.REQUESTS_PER_SECOND.coerce(Double.class),
+                        DSL.coalesce(PROVIDER_CONTROLS.SENDS_PAUSED, false),
+                        DSL.coalesce(PROVIDER_CONTROLS.LOCKED_UNTIL.gt(DatabaseClock.NOW), false))
+                .from(PROVIDER_RATE_LIMITS)
+                .leftJoin(PROVIDER_CONTROLS)
+                .on(PROVIDER_CONTROLS.PROVIDER.eq(PROVIDER_RATE_LIMITS.PROVIDER))
+                .where(PROVIDER_RATE_LIMITS.PROVIDER.in(providers.keySet()))
+                .fetch(Records.mapping(RateLimitRow::new));
+    }
+
+    private void createRateLimitRows() {
+        for (String provider : providers.keySet()) {
+            transactions.writeHousekeeping(sql -> sql.insertInto(PROVIDER_RATE_LIMITS)
+                    .values(provider, Instant.EPOCH)
+                    .onDuplicateKeyIgnore()
+                    .execute());
+        }
+    }
+
+    /** One provider's part of one call of {@link #admitDueWork}. */
+    private final class Round {
+        private final ProviderState provider;
+        private final String name;
+        private final RateLimitRow limit;
+        private final boolean sendsAllowed;
+        private final List<WorkQueue> dueQueues;
+        private final Unclaimed unclaimedAtStart;
+
+        Round(DSLContext sql, RateLimitRow limit, List<WorkQueue> queues) {
+            this.name = limit.provider();
+            this.provider = Objects.requireNonNull(providers.get(name));
+            this.limit = limit;
+            this.sendsAllowed = !limit.paused() && databaseAllowsSends.getAsBoolean();
+            List<WorkQueue> own = queues.stream()
+                    .filter(queue -> queue.provider().equals(name))
+                    .toList();
+            this.dueQueues = own.stream()
+                    .filter(queue -> isNotPaused(queue) && !queue.firstDueAt().isAfter(latestAdmissibleDueAt(queue)))
+                    .toList();
+            this.unclaimedAtStart = countUnclaimed(sql, own);
+        }
+
+        private boolean isNotPaused(WorkQueue queue) {
+            if (queue.lane() == Lane.NO_CALL) {
+                return true;
+            }
+            if (limit.lockedOut()) {
+                return false;
+            }
+            if (queue.isOutflowQueue()) {
+                return isOfConfiguredAccount(queue) && System.nanoTime() - provider.lookUpsPausedUntilNanos >= 0;
+            }
+            return sendsAllowed || !queue.lane().isSendLane();
+        }
+
+        private boolean isOfConfiguredAccount(WorkQueue queue) {
+            return queue.account().equals(provider.account.account());
+        }
+
+        private Instant latestAdmissibleDueAt(WorkQueue queue) {
+            return isOfConfiguredAccount(queue) ? limit.now() : limit.now().minus(Claims.MAX_WAIT_FOR_ACCOUNT);
+        }
+
+        private Unclaimed countUnclaimed(DSLContext sql, List<WorkQueue> queues) {
+            if (queues.stream().noneMatch(queue -> queue.lane() == Lane.ADMITTED)) {
+                return new Unclaimed(0, 0);
+            }
+            return Objects.requireNonNull(PlainSql.query(
+                    sql,
+                    "SELECT COUNT(*), SUM(permits) FROM refund_jobs FORCE INDEX (ix_refund_jobs_queue)"
+                            + " WHERE provider = ? AND provider_account = ? AND lane = 'admitted' AND due_at > ?",
+                    row -> new Unclaimed(row.getInt(1), row.getInt(2)),
+                    name,
+                    provider.account.account(),
+                    limit.now()));
+        }
+
+        List<Work> run() {
+            double heldPermits = balances.balanceOf(name);
+            double perSecond = Objects.requireNonNullElse(
+                    limit.perSecond(), provider.account.contract().httpLimits().requestsPerSecond());
+            double reserve = LOCAL_RESERVE_SECONDS * perSecond;
+            TokenBucket shared = TokenBucket.restore(perSecond, limit.permitsUsedUntil(), limit.now());
+            Selection selection = new Selection(shared.minus(-heldPermits));
+            boolean heldPermitsNeedNoChange = dueQueues.isEmpty()
+                    ? heldPermits >= 0
+                            && heldPermits <= 2 * reserve
+                            && (heldPermits >= reserve * 3 / 4 || !shared.allowsAnotherCall())
+                    : heldPermits == 0;
+            // TokenBucket caps the wait for an overdrawn rate limit at about ten seconds. At that cap, run admit to
+            // store the capped value: a stored wait of an hour would otherwise be read as ten seconds again and again,
+            // and block the provider for the whole hour.
+            if (!heldPermitsNeedNoChange || !selection.queuesWithRoom().isEmpty() || shared.isAtDebtCap()) {
+                selection = transactions.run(sql -> admit(sql, shared, heldPermits, reserve));
+            }
+            boolean maySkipQueue = sendsAllowed
+                    && selection.waiting.isEmpty()
+                    && !limit.lockedOut()
+                    && selection.unclaimed.hasRoomForAnother(shared);
+            provider.slotsToSkipQueue.set(maySkipQueue ? MAX_UNCLAIMED - selection.unclaimed.count() : 0);
+            for (Work work : selection.admitted) {
+                if (work instanceof LookUp lookUp) {
+                    provider.subjectsInFlight.add(lookUp.subject());
+                }
+            }
+            return selection.admitted;
+        }
+
+        /**
+         * Moves the permits that this instance holds or owes into the bucket that all instances share, and admits the work that fits. If no
+         * work is left waiting, this instance keeps up to {@code reserve} permits for new refunds.
+         */
+        private TransactionResult<Selection> admit(
+                DSLContext sql, TokenBucket shared, double heldPermits, double reserve) {
+            Transactions.skipLostCommitCounter(sql);
+            Selection selection = new Selection(shared.minus(-heldPermits));
+            selection.selectWork(sql);
+            markAdmitted(sql, selection.admitted);
+            double kept = selection.waiting.isEmpty() ? Math.clamp(selection.bucket.permits(), 0, reserve) : 0;
+            // The last statement, because all instances share this row, and it stays locked until the commit.
+            int updated = PlainSql.execute(
+                    sql,
+                    "UPDATE provider_rate_limits SET permits_used_until = ? WHERE provider = ? AND permits_used_until = ?",
+                    selection.bucket.minus(kept).permitsUsedUntil(limit.now()),
+                    name,
+                    limit.permitsUsedUntil());
+            if (updated == 0) {
+                // Another instance has drawn permits since this round began.
+                return TransactionResult.rollBack(new Selection(shared));
+            }
+            Transactions.afterCommit(sql, () -> balances.add(name, kept - heldPermits));
+            return TransactionResult.commit(selection);
+        }
+
+        private void markAdmitted(DSLContext sql, List<Work> admitted) {
+            Map<Integer, List<Long>> byPermits = new HashMap<>();
+            for (Work work : admitted) {
+                if (work instanceof AdmittedRefund refund) {
+                    if (refund.previousAdmissionExpired()) {
+                        Transactions.reportAfterCommit(sql, new MetricEvent.AdmissionExpired());
+                    }
+                    byPermits
+                            .computeIfAbsent(refund.permits().count(), count -> new ArrayList<>())
+                            .add(refund.jobId());
+                }
+            }
+            byPermits.forEach((permits, ids) -> sql.update(REFUND_JOBS)
+                    .set(REFUND_JOBS.LANE, Lane.ADMITTED.word())
+                    .set(REFUND_JOBS.WAKE_AT, DatabaseClock.nowPlus(admissionTimeout))
+                    .set(REFUND_JOBS.PERMITS, permits)
+                    .where(REFUND_JOBS.ID.in(ids))
+                    .execute());
+        }
+
+        /** The work that a round admits. It is taken from the queues in turn, for as long as the limits leave room. */
+        private final class Selection {
+            final List<Work> admitted = new ArrayList<>();
+            final List<WorkQueue> waiting = new ArrayList<>(dueQueues);
+            TokenBucket bucket;
+            Unclaimed unclaimed = unclaimedAtStart;
+            int lookUpsInFlight = provider.subjectsInFlight.size();
+
+            Selection(TokenBucket bucket) {
+                this.bucket = bucket;
+            }
+
+            List<WorkQueue> queuesWithRoom() {
+                return waiting.stream().filter(this::hasRoom).toList();
+            }
+
+            private boolean hasRoom(WorkQueue queue) {
+                if (queue.lane() == Lane.NO_CALL) {
+                    return unclaimed.count() < MAX_UNCLAIMED;
+                }
+                // Look-ups of payments and outflows run without a workflow, so the limit on refunds that wait for
+                // Temporal does not apply.
+                return bucket.allowsAnotherCall()
+                        && (queue.isOutflowQueue()
+                                ? lookUpsInFlight < MAX_LOOK_UPS_IN_FLIGHT
+                                : unclaimed.hasRoomForAnother(bucket));
+            }
+
+            void selectWork(DSLContext sql) {
+                Map<WorkQueue, Deque<Work>> pages = new HashMap<>();
+                for (List<WorkQueue> queues = queuesWithRoom(); !queues.isEmpty(); queues = queuesWithRoom()) {
+                    WorkQueue queue = provider.roundRobin.next(queues);
+                    Deque<Work> page =
+                            pages.computeIfAbsent(queue, unread -> new ArrayDeque<>(readDueWork(sql, unread)));
+                    if (!page.isEmpty()) {
+                        add(page.remove());
+                    }
+                    if (page.isEmpty()) {
+                        waiting.remove(queue);
+                    }
+                }
+            }
+
+            private void add(Work work) {
+                admitted.add(work);
+                bucket = bucket.minus(work.permits().count());
+                switch (work) {
+                    case AdmittedRefund refund -> unclaimed = unclaimed.plus(refund.permits());
+                    case LookUp lookUp -> lookUpsInFlight++;
+                }
+            }
+
+            /** Reads a page that is larger than this round can admit, so that a used-up page shows that the queue has no more due work. */
+            private List<Work> readDueWork(DSLContext sql, WorkQueue queue) {
+                double room = queue.lane() == Lane.NO_CALL ? MAX_UNCLAIMED : bucket.permits() + 1;
+                int size = (int) Math.min(room, MAX_UNCLAIMED) + 1;
+                return queue.isOutflowQueue() ? readDueLookUps(sql, queue, size) : lockDueRefunds(sql, queue, size);
+            }
+        }
+
+        private List<Work> lockDueRefunds(DSLContext sql, WorkQueue queue, int size) {
+            return sql.select(
+                            REFUND_JOBS.ID,
+                            REFUND_JOBS.CALLER,
+                            REFUND_JOBS.OPERATION_KEY,
+                            REFUND_JOBS.PAYMENT_ID,
+                            REFUND_JOBS.AMOUNT_MINOR,
+                            REFUND_JOBS.CURRENCY,
+                            REFUND_JOBS.ATTEMPT,
+                            REFUND_JOBS.PERMITS,
+                            REFUND_JOBS.CREATED_AT,
+                            REFUND_JOBS.UPLOADED_AT,
+                            PAYMENT_HAS_REFUNDED_MONEY)
+                    .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
+                    .where(queue.rowCondition(), REFUND_JOBS.DUE_AT.le(latestAdmissibleDueAt(queue)))
+                    .orderBy(REFUND_JOBS.DUE_AT)
+                    .limit(size)
+                    .forUpdate()
+                    .skipLocked()
+                    .fetch(row -> {
+                        RefundJobsRecord job = row.into(REFUND_JOBS);
+                        Duration waited = Duration.between(
+                                Objects.requireNonNullElse(job.getUploadedAt(), job.getCreatedAt()), limit.now());
+                        int permits = switch (queue.lane()) {
+                            case NO_CALL -> 0;
+                            case LOOK_UP, POLL -> 1;
+                            case RESEND, SINGLE, BULK ->
+                                SendRules.expectedRequests(
+                                        provider.account.contract(), row.get(PAYMENT_HAS_REFUNDED_MONEY), waited);
+                            case ADMITTED -> job.getPermits();
+                        };
+                        return new AdmittedRefund(
+                                job.getId(),
+                                Jobs.request(job),
+                                new Permits(name, permits),
+                                job.getAttempt(),
+                                queue.lane() == Lane.ADMITTED);
+                    });
+        }
+
+        /**
+         * Reads due look-ups, the newest first in one round and the oldest in the next. So the look-ups for a large settlement file do not
+         * delay the one for a new webhook, and a stream of webhooks does not starve the file's.
+         */
+        private List<Work> readDueLookUps(DSLContext sql, WorkQueue queue, int size) {
+            provider.newestLookUpsFirst = !provider.newestLookUpsFirst;
+            SortOrder order = provider.newestLookUpsFirst ? SortOrder.DESC : SortOrder.ASC;
+            List<String> busySubjects = List.copyOf(provider.subjectsInFlight);
+            Field<String> slash = DSL.inline("/");
+            var outflows = DSL.select(OUTFLOWS.ID, OUTFLOWS.CALLER, OUTFLOWS.PAYMENT_ID, OUTFLOWS.NEXT_LOOK_UP_AT)
+                    .from(OUTFLOWS.forceIndex("ix_outflows_due"))
+                    .where(OUTFLOWS.PROVIDER.eq(name), OUTFLOWS.PROVIDER_ACCOUNT.eq(queue.account()))
+                    .and(OUTFLOWS.NEXT_LOOK_UP_AT.le(limit.now()))
+                    .and(DSL.field(
+                                    "COALESCE({0}, {1})",
+                                    String.class, DSL.concat(OUTFLOWS.CALLER, slash, OUTFLOWS.PAYMENT_ID), OUTFLOWS.ID)
+                            .notIn(busySubjects))
+                    .orderBy(OUTFLOWS.NEXT_LOOK_UP_AT.sort(order))
+                    .limit(size);
+            var reads = DSL.select(
+                            DSL.inline(null, OUTFLOWS.ID), PAYMENTS.CALLER, PAYMENTS.PAYMENT_ID, PAYMENTS.READ_DUE_AT)
+                    .from(PAYMENTS.forceIndex("ix_payments_read_due"))
+                    .where(PAYMENTS.PROVIDER.eq(name), PAYMENTS.PROVIDER_ACCOUNT.eq(queue.account()))
+                    .and(PAYMENTS.READ_DUE_AT.le(limit.now()))
+                    .and(DSL.concat(PAYMENTS.CALLER, slash, PAYMENTS.PAYMENT_ID).notIn(busySubjects))
+                    .orderBy(PAYMENTS.READ_DUE_AT.sort(order))
+                    .limit(size);
+            Map<String, Work> firstBySubject = new LinkedHashMap<>();
+            for (var row :
+                    sql.fetch(outflows.unionAll(reads).orderBy(DSL.inline(4).sort(order)))) {
+                var lookUp = new LookUp(row.value1(), row.value2(), row.value3(), new Permits(name, 1));
+                firstBySubject.putIfAbsent(lookUp.subject(), lookUp);
+            }
+            return List.copyOf(firstBySubject.values());
+        }
+    }
+
+    /** Whether the refund is still admitted, and no worker has claimed it since that admission. Reads the database. */
+    public boolean isUnclaimed(AdmittedRefund refund) {
+        return transactions.read(sql -> sql.fetchExists(
+                REFUND_JOBS,
+                REFUND_JOBS.ID.eq(refund.jobId()),
+                REFUND_JOBS.LANE.eq(Lane.ADMITTED.word()),
+                REFUND_JOBS.ATTEMPT.eq(refund.attempt())));
+    }
+
+    /**
+     * Lets the next look-up of the same subject start. If {@code pause} is positive, this instance admits no {@link LookUp} at this
+     * provider for that long.
+     */
+    public void lookUpFinished(LookUp lookUp, Duration pause) {
+        ProviderState provider =
+                Objects.requireNonNull(providers.get(lookUp.permits().provider()));
+        if (pause.isPositive()) {
+            provider.lookUpsPausedUntilNanos = System.nanoTime() + pause.toNanos();
+        }
+        provider.subjectsInFlight.remove(lookUp.subject());
+    }
+
+    /**
+     * Lets a new refund skip the queue, if nothing waited in the last round and this instance holds enough permits. Only changes
+     * {@code row}, which is not inserted yet, and runs no SQL.
+     *
+     * @return the permits, which must be given back if the transaction does not commit; null if the refund must queue
+     */
+    public @Nullable Permits tryAdmitNewRefund(RefundJobsRecord row, boolean hasEarlierRefunds) {
+        ProviderState provider = providers.get(row.getProvider());
+        if (closed || provider == null || !provider.account.account().equals(row.getProviderAccount())) {
+            return null;
+        }
+        var permits = new Permits(
+                row.getProvider(),
+                SendRules.expectedRequests(provider.account.contract(), hasEarlierRefunds, Duration.ZERO));
+        if (provider.slotsToSkipQueue.getAndDecrement() <= 0 || !balances.tryToTake(permits)) {
+            return null;
+        }
+        row.setLane(Lane.ADMITTED.word());
+        row.setWakeAt(row.getCreatedAt().plus(admissionTimeout));
+        row.setPermits(permits.count());
+        return permits;
+    }
+
+    @Override
+    public void returnPermits(Permits permits) {
+        balances.returnPermits(permits);
+    }
+
+    /** From now on this instance's workers may claim no refund, which leaves the work to the other instances. */
+    public void close() {
+        closed = true;
+    }
+
+    @Override
+    public boolean isClosed() {
+        return closed;
+    }
+}

@@ -1,0 +1,46 @@
+package dev.refundfence.engine.dispatch;
+
+import static dev.refundfence.engine.schema.Tables.PROVIDER_RATE_LIMITS;
+
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.rules.TokenBucket;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Paces the payment queries that go to a provider during a caller's own request, as when it registers 10,000 payments that were partly
+ * refunded elsewhere. These queries skip the refunds' queue but use the same rate limit, so they get at most three quarters of it, and the
+ * rest is left for queued refunds. All instances share the quota. Thread-safe.
+ */
+public record PaymentReadQuota(Transactions transactions) {
+
+    private static final double SHARE_OF_RATE_LIMIT = 0.75;
+
+    /**
+     * Reserves the HTTP requests of one payment query, and returns how long to wait before making them. Empty, and nothing is reserved, if
+     * that would be longer than {@code longestWait}.
+     *
+     * @param requestsPerSecond the provider's whole rate limit
+     */
+    public Optional<Duration> reserve(String provider, double requestsPerSecond, int requests, Duration longestWait) {
+        String name = provider + "/reads";
+        return transactions.writeHousekeeping(sql -> {
+            // The update changes nothing, but takes the exclusive lock.
+            sql.execute(
+                    "INSERT INTO provider_rate_limits (provider, permits_used_until) VALUES (?, '1970-01-01')"
+                            + " ON DUPLICATE KEY UPDATE provider = provider",
+                    name);
+            var row = sql.fetchSingle(PROVIDER_RATE_LIMITS, PROVIDER_RATE_LIMITS.PROVIDER.eq(name));
+            Instant now = DatabaseClock.read(sql);
+            TokenBucket bucket =
+                    TokenBucket.restore(SHARE_OF_RATE_LIMIT * requestsPerSecond, row.getPermitsUsedUntil(), now);
+            Duration wait = DatabaseClock.timeLeft(now, bucket.permitsUsedUntil(now));
+            boolean fits = wait.compareTo(longestWait) <= 0;
+            row.setPermitsUsedUntil(bucket.minus(fits ? requests : 0).permitsUsedUntil(now));
+            row.update();
+            return Optional.of(wait).filter(any -> fits);
+        });
+    }
+}

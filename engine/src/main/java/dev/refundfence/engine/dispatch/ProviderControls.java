@@ -1,0 +1,208 @@
+package dev.refundfence.engine.dispatch;
+
+import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
+
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.OperatorActions.Action;
+import dev.refundfence.engine.db.OperatorActions.Kind;
+import dev.refundfence.engine.db.PlainSql;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
+import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.schema.tables.records.ProviderControlsRecord;
+import dev.refundfence.sql.TransactionResult;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores for each provider the pause of its sends (requests to pay a refund), the time for which it refuses our calls, its rate limit, and
+ * the last top-up of the merchant's balance. The pause is read before every send, so it stops each send that has not begun. Operators'
+ * changes go to the audit log. Thread-safe.
+ */
+public record ProviderControls(Transactions transactions) {
+    private static final Logger LOG = LoggerFactory.getLogger(ProviderControls.class);
+
+    /**
+     * A provider's current controls.
+     *
+     * @param sendsPaused whether sends are paused; status queries continue
+     * @param pauseReason free text; null unless sends are paused
+     * @param requestsPerSecond the rate limit set by an operator; null if the configured one applies
+     * @param changedBy who last paused or resumed sends, or else who made the first change; null if never changed
+     * @param changedAt when that was. A request to resume must repeat this time, so that it lifts only the pause that the operator saw;
+     *     null if never changed
+     */
+    public record ProviderControl(
+            String provider,
+            boolean sendsPaused,
+            @Nullable String pauseReason,
+            @Nullable Double requestsPerSecond,
+            @Nullable String changedBy,
+            @Nullable Instant changedAt) {
+        static ProviderControl untouched(String provider) {
+            return new ProviderControl(provider, false, null, null, null, null);
+        }
+
+        /** Whether sends were paused anew after an operator saw the controls with {@code seen} as their {@code changedAt}. */
+        public boolean hasUnseenPause(@Nullable Instant seen) {
+            return sendsPaused && !Objects.equals(seen, changedAt);
+        }
+
+        /**
+         * A change of the controls. Null leaves {@code sendsPaused} or {@code requestsPerSecond} (more than zero) unchanged. Only a resume
+         * needs {@code seenChangedAt}, the {@code changedAt} that the operator saw.
+         */
+        public record Change(
+                @Nullable Boolean sendsPaused,
+                @Nullable Double requestsPerSecond,
+                @Nullable Instant seenChangedAt) {
+            public static final Change PAUSE = new Change(true, null, null);
+
+            public static Change resume(@Nullable Instant seen) {
+                return new Change(false, null, seen);
+            }
+        }
+
+        /** Who makes a change (at most 128 characters) and why (at most 500), for the audit log. */
+        public record AuditInfo(String operator, String reason) {}
+    }
+
+    /** Returns the defaults for a provider whose controls were never changed. */
+    public ProviderControl get(String provider) {
+        return transactions.read(sql -> read(sql, provider));
+    }
+
+    /**
+     * Applies the change and returns the new controls. Resuming sends that are not paused does nothing.
+     *
+     * @return null, and nothing is changed, for a resume if sends were paused anew after the operator saw the controls
+     */
+    public @Nullable ProviderControl change(String provider, Change change, AuditInfo by) {
+        return transactions
+                .write(sql -> Optional.ofNullable(change(sql, provider, change, by)))
+                .orElse(null);
+    }
+
+    public static @Nullable ProviderControl change(DSLContext sql, String provider, Change change, AuditInfo by) {
+        ProviderControlsRecord row = lockOrCreateRow(sql, provider, by);
+        boolean resumes = Boolean.FALSE.equals(change.sendsPaused());
+        if (resumes && row.into(ProviderControl.class).hasUnseenPause(change.seenChangedAt())) {
+            return null;
+        }
+        if (Boolean.TRUE.equals(change.sendsPaused())) {
+            audit(sql, Kind.PAUSE, provider, by);
+            setPaused(sql, row, true, by);
+        } else if (resumes && row.getSendsPaused()) {
+            // Say who paused and why, because a pause that the application has set has no entry of its own in the audit
+            // log.
+            audit(sql, Kind.RESUME, provider + ", paused by " + row.getChangedBy() + ": " + row.getPauseReason(), by);
+            setPaused(sql, row, false, by);
+        }
+        if (change.requestsPerSecond() != null) {
+            BigDecimal rate = BigDecimal.valueOf(change.requestsPerSecond());
+            String detail = provider + ", " + rate.stripTrailingZeros().toPlainString() + " requests a second";
+            audit(sql, Kind.SET_RATE_LIMIT, detail, by);
+            row.setRequestsPerSecond(rate);
+        }
+        row.update();
+        // Read again, because the column rounds the rate.
+        return read(sql, provider);
+    }
+
+    /** Records a top-up of the merchant's balance at the provider. A periodic task then releases the refunds that wait for money. */
+    public void reportTopUp(String provider, AuditInfo by) {
+        transactions.write(sql -> {
+            ProviderControlsRecord row = lockOrCreateRow(sql, provider, by);
+            audit(sql, Kind.REPORT_TOP_UP, provider, by);
+            row.setToppedUpAt(DatabaseClock.read(sql));
+            row.setToppedUpBy(by.operator());
+            return row.update();
+        });
+    }
+
+    private static void audit(DSLContext sql, Kind kind, String detail, AuditInfo by) {
+        OperatorActions.record(sql, new Action(by.operator(), kind, null, detail, by.reason()));
+    }
+
+    /** Pauses sends, for example after refused credentials. An existing pause keeps its reason. Returns whether this call paused them. */
+    public boolean pauseAutomatically(String reason, String provider) {
+        return transactions.run(sql -> pauseAutomatically(sql, reason, provider));
+    }
+
+    public static TransactionResult<Boolean> pauseAutomatically(DSLContext sql, String reason, String provider) {
+        AuditInfo by = new AuditInfo(Transitions.SYSTEM_ACTOR, reason);
+        ProviderControlsRecord row = lockOrCreateRow(sql, provider, by);
+        if (row.getSendsPaused()) {
+            return TransactionResult.rollBack(false);
+        }
+        setPaused(sql, row, true, by);
+        row.update();
+        return TransactionResult.commit(true);
+    }
+
+    /**
+     * Records that the provider refuses all our calls for {@code length} from now, so that no instance calls it
+     * meanwhile. A lock-out that ends later is kept.
+     */
+    public void recordLockOut(String provider, Duration length) {
+        transactions.write(sql -> {
+            Instant until = DatabaseClock.read(sql).plus(length);
+            // A new row is dated 1970, because a recent changed_at would look like a resume, which restarts the time
+            // limits of waiting refunds.
+            return PlainSql.execute(
+                    sql,
+                    "INSERT INTO provider_controls (provider, changed_by, changed_at, locked_until) VALUES (?, ?, '1970-01-01', ?)"
+                            + " ON DUPLICATE KEY UPDATE locked_until = IF(locked_until > ?, locked_until, ?)",
+                    provider,
+                    Transitions.SYSTEM_ACTOR,
+                    until,
+                    until,
+                    until);
+        });
+        // The runbook finds this line by its first word.
+        LOG.error(
+                "locked_out: {} takes no call for {} minutes; lower its requests-per-second",
+                provider,
+                length.toMinutes());
+    }
+
+    public Duration lockOutLeft(String provider) {
+        return transactions.read(sql -> DatabaseClock.timeLeft(
+                DatabaseClock.read(sql),
+                sql.fetchValue(PROVIDER_CONTROLS.LOCKED_UNTIL, PROVIDER_CONTROLS.PROVIDER.eq(provider))));
+    }
+
+    private static ProviderControlsRecord lockOrCreateRow(DSLContext sql, String provider, AuditInfo by) {
+        var insert = sql.insertInto(PROVIDER_CONTROLS)
+                .set(PROVIDER_CONTROLS.PROVIDER, provider)
+                .set(PROVIDER_CONTROLS.CHANGED_BY, by.operator())
+                .set(PROVIDER_CONTROLS.CHANGED_AT, DatabaseClock.NOW);
+        // Plain SQL, because MariaDB rejects what jOOQ generates for MySQL.
+        sql.execute("{0} ON DUPLICATE KEY UPDATE provider = provider", insert);
+        return sql.selectFrom(PROVIDER_CONTROLS)
+                .where(PROVIDER_CONTROLS.PROVIDER.eq(provider))
+                .forUpdate()
+                .fetchSingle();
+    }
+
+    private static void setPaused(DSLContext sql, ProviderControlsRecord row, boolean paused, AuditInfo by) {
+        row.setSendsPaused(paused);
+        row.setPauseReason(paused ? by.reason() : null);
+        row.setChangedBy(by.operator());
+        row.setChangedAt(DatabaseClock.read(sql));
+    }
+
+    private static ProviderControl read(DSLContext sql, String provider) {
+        ProviderControlsRecord row = sql.fetchOne(PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(provider));
+        return row == null ? ProviderControl.untouched(provider) : row.into(ProviderControl.class);
+    }
+}

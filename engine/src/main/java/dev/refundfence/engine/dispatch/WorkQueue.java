@@ -1,0 +1,131 @@
+package dev.refundfence.engine.dispatch;
+
+import static dev.refundfence.engine.schema.Tables.BATCHES;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.engine.fence.BatchGate;
+import dev.refundfence.engine.types.Lane;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Records;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One of the dispatcher's queues: the refunds of one caller or batch in one {@link Lane} of a merchant account. Each account also has one
+ * queue, the outflow queue, for provider queries about its payments and about money that left them.
+ *
+ * @param caller the caller's name; empty for the outflow queue
+ * @param batchId 0 unless it is a batch's own queue
+ * @param firstDueAt when its first entry is due, by the database's clock
+ * @param trialUntil null unless the batch is sending its first refunds as a trial; refunds that became due after this time wait until the
+ *     trial refunds have results
+ */
+public record WorkQueue(
+        String provider,
+        String account,
+        Lane lane,
+        String caller,
+        long batchId,
+        Instant firstDueAt,
+        @Nullable Instant trialUntil) {
+
+    // Each GROUP BY is a loose index scan: one index seek per queue, however long the queue is.
+    private static final String QUEUE_HEADS_SQL = """
+            SELECT q.provider, q.provider_account, q.lane, q.caller, q.queue_batch_id, q.due_at, b.trial_until FROM (
+                SELECT provider, provider_account, lane, caller, queue_batch_id, MIN(due_at) AS due_at
+                FROM refund_jobs FORCE INDEX (ix_refund_jobs_queue) GROUP BY provider, provider_account, lane, caller, queue_batch_id
+            ) q LEFT JOIN batches b ON b.id = q.queue_batch_id LEFT JOIN database_identity i ON i.id = 1
+            WHERE (b.trial_until IS NULL OR q.due_at <= b.trial_until) AND (b.cancelled_lines = b.line_count OR 'open' =
+            """ + BatchGate.STATE_SQL + """
+            ) UNION ALL SELECT provider, provider_account, 'look_up', '', 0, MIN(due_at), NULL FROM (
+                SELECT provider, provider_account, MIN(next_look_up_at) AS due_at
+                FROM outflows FORCE INDEX (ix_outflows_due) GROUP BY provider, provider_account
+                UNION ALL SELECT provider, provider_account, MIN(read_due_at)
+                FROM payments FORCE INDEX (ix_payments_read_due) GROUP BY provider, provider_account
+            ) look_ups GROUP BY provider, provider_account""";
+
+    /**
+     * All queues that are not empty, except those of batches that are paused or are being cancelled. The queue of a cancelled batch is
+     * listed again once all its lines are processed, for the refunds that were sent before and need another send.
+     */
+    public static List<WorkQueue> readAll(DSLContext sql) {
+        return sql
+                .resultQuery(QUEUE_HEADS_SQL)
+                .coerce(
+                        REFUND_JOBS.PROVIDER,
+                        REFUND_JOBS.PROVIDER_ACCOUNT,
+                        REFUND_JOBS.LANE.convertFrom(word -> LowerCaseEnum.parse(Lane.class, word)),
+                        REFUND_JOBS.CALLER,
+                        REFUND_JOBS.QUEUE_BATCH_ID,
+                        REFUND_JOBS.DUE_AT,
+                        BATCHES.TRIAL_UNTIL)
+                .fetch()
+                .stream()
+                .filter(row -> row.value6() != null)
+                .map(Records.mapping(WorkQueue::new))
+                .toList();
+    }
+
+    /** Selects this queue's rows of {@code refund_jobs}, which are one range of {@code ix_refund_jobs_queue}. */
+    public Condition rowCondition() {
+        return DSL.and(
+                REFUND_JOBS.PROVIDER.eq(provider),
+                REFUND_JOBS.PROVIDER_ACCOUNT.eq(account),
+                REFUND_JOBS.LANE.eq(lane.word()),
+                REFUND_JOBS.CALLER.eq(caller),
+                REFUND_JOBS.QUEUE_BATCH_ID.eq(batchId),
+                trialUntil == null ? DSL.noCondition() : REFUND_JOBS.DUE_AT.le(trialUntil));
+    }
+
+    public boolean isOutflowQueue() {
+        return caller.isEmpty();
+    }
+
+    /**
+     * Chooses the queue to serve next: among lanes by smooth weighted round-robin, and within a lane by plain round-robin. Not thread-safe.
+     */
+    static final class RoundRobin {
+        private static final Comparator<WorkQueue> TURN_ORDER = Comparator.comparing(WorkQueue::caller)
+                .thenComparing(WorkQueue::account)
+                .thenComparingLong(WorkQueue::batchId);
+
+        private final Map<Lane, Integer> credits = new EnumMap<>(Lane.class);
+        private final Map<Lane, WorkQueue> lastServed = new EnumMap<>(Lane.class);
+
+        /** Picks one of {@code waiting}, which must not be empty, and remembers that it has had its turn. */
+        WorkQueue next(List<WorkQueue> waiting) {
+            Lane lane =
+                    nextLane(waiting.stream().map(WorkQueue::lane).distinct().toList());
+            List<WorkQueue> callers = waiting.stream()
+                    .filter(queue -> queue.lane() == lane)
+                    .sorted(TURN_ORDER)
+                    .toList();
+            WorkQueue last = lastServed.get(lane);
+            WorkQueue next = callers.stream()
+                    .filter(queue -> last == null || TURN_ORDER.compare(queue, last) > 0)
+                    .findFirst()
+                    .orElse(callers.getFirst());
+            lastServed.put(lane, next);
+            return next;
+        }
+
+        private Lane nextLane(List<Lane> lanes) {
+            lanes.forEach(lane -> credits.merge(lane, lane.weight, Integer::sum));
+            Lane laneWithMostCredit = lanes.stream()
+                    .max(Comparator.comparing(lane -> credits.getOrDefault(lane, 0)))
+                    .orElseThrow();
+            credits.merge(
+                    laneWithMostCredit,
+                    -lanes.stream().mapToInt(lane -> lane.weight).sum(),
+                    Integer::sum);
+            return laneWithMostCredit;
+        }
+    }
+}

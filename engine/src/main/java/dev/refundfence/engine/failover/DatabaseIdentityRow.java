@@ -1,0 +1,284 @@
+package dev.refundfence.engine.failover;
+
+import static dev.refundfence.engine.schema.Tables.DATABASE_ID;
+import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
+import static dev.refundfence.engine.schema.Tables.HEARTBEATS;
+import static dev.refundfence.engine.schema.Tables.LOST_PERIODS;
+import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
+
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.ReplicationGroup;
+import dev.refundfence.engine.db.Witnesses;
+import dev.refundfence.engine.db.Witnesses.Heartbeat;
+import dev.refundfence.engine.failover.FailoverMonitor.State;
+import dev.refundfence.engine.schema.tables.records.DatabaseIdentityRecord;
+import dev.refundfence.provider.ProviderContract;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.Set;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The single row of {@code database_identity}, for the length of one transaction. The row says which server the tables live on, and which
+ * period of commits they may have lost. This class compares it with the server that the transaction really runs on
+ * (docs/explanation/failover.md). After a possible loss, nothing is sent until an operator <em>adopts</em> the database, that is accepts it
+ * as it is; the <em>epoch</em> counts the adoptions. A <em>lease</em> is the time for which an instance may send and cancel refunds after
+ * it has checked the database.
+ */
+final class DatabaseIdentityRow {
+
+    /**
+     * Two losses of commits within this time are treated as one, which starts with the first. The reason: a send whose record is lost may
+     * be repeated only while the provider remembers its idempotency key, and that time must be measured from the first loss. A refund that
+     * is sent just before the end of that time needs its key for as long again. So this must be at least twice the life of a key, which is
+     * seven days at Adyen.
+     */
+    private static final Duration MERGE_LOSSES_WITHIN = Duration.ofDays(30);
+
+    final DatabaseIdentityRecord row;
+    final String server;
+
+    private final DSLContext sql;
+    private final @Nullable String group;
+
+    private DatabaseIdentityRow(DSLContext sql, String server, @Nullable String group, DatabaseIdentityRecord row) {
+        this.sql = sql;
+        this.server = server;
+        this.group = group;
+        this.row = row;
+    }
+
+    /**
+     * Locks the row, and creates it with the present server on first use. Fails on a read-only server, whose tables may
+     * be out of date.
+     */
+    static DatabaseIdentityRow lock(DSLContext sql) {
+        String server = server(sql);
+        String group = ReplicationGroup.read(sql).id();
+        sql.execute(
+                "INSERT INTO database_identity (id, server, server_group) VALUES (1, ?, ?) ON DUPLICATE KEY UPDATE id = id",
+                server,
+                group);
+        return new DatabaseIdentityRow(
+                sql,
+                server,
+                group,
+                sql.selectFrom(DATABASE_IDENTITY).forUpdate().fetchSingle());
+    }
+
+    /** Reads the row without a lock. Null if an operator must first judge a possible loss of commits, or the server or group changed. */
+    static @Nullable DatabaseIdentityRow readIfUnchanged(DSLContext sql) {
+        String server = server(sql);
+        String group = ReplicationGroup.read(sql).id();
+        DatabaseIdentityRecord row = sql.selectFrom(DATABASE_IDENTITY).fetchOne();
+        return row != null
+                        && !row.getUnadopted()
+                        && server.equals(row.getServer())
+                        && Objects.equals(group, row.getServerGroup())
+                ? new DatabaseIdentityRow(sql, server, group, row)
+                : null;
+    }
+
+    private static String server(DSLContext sql) {
+        return "" + sql.fetchValue("SELECT " + Witnesses.SERVER_NAME_SQL);
+    }
+
+    /** A sign that commits may be lost, in words for the log, and the instances whose commits they would be. */
+    record PossibleLoss(String sign, Set<String> instances) {}
+
+    State state() {
+        if (!row.getUnadopted()) {
+            return State.INTACT;
+        }
+        return row.getHeartbeatGapFrom() == null ? State.UNADOPTED : State.RESTORE_SUSPECTED;
+    }
+
+    /**
+     * Describes this database for the record that Temporal keeps of it. While commits may be lost, its count of bank transfers to customers
+     * does not fall below the previous check's, {@code bankTransfersSeen}, so that lost transfers can still be counted.
+     */
+    NamespaceBinding toBinding(Heartbeat heartbeat, long bankTransfersSeen) {
+        long transfers = Math.max(countBankTransfers(sql), row.getUnadopted() ? bankTransfersSeen : 0);
+        return new NamespaceBinding(
+                describeSchema(), server, row.getEpoch(), heartbeat.instance(), heartbeat.beat(), transfers, false);
+    }
+
+    static int countBankTransfers(DSLContext sql) {
+        return sql.fetchCount(
+                OUTFLOWS,
+                OUTFLOWS.REFERENCE.like(Outflow.TRANSFER_PREFIX + "%"),
+                OUTFLOWS.KIND.eq(Outflow.Kind.TRANSFER.word()));
+    }
+
+    private String describeSchema() {
+        return "schema " + sql.fetchValue("SELECT DATABASE()") + " (id "
+                + sql.select(DSL.max(DATABASE_ID.ID))
+                        .from(DATABASE_ID)
+                        .fetchSingle()
+                        .value1() + ")";
+    }
+
+    /** Whether this is the recorded server, or another member of the recorded replication group. */
+    private boolean isOnRecordedServer() {
+        return server.equals(row.getServer()) || (group != null && group.equals(row.getServerGroup()));
+    }
+
+    /** Whether this is an old primary, and Temporal's record, {@code owner}, names another server that operators accepted in its place. */
+    boolean isReplacedBy(NamespaceBinding owner) {
+        return owner.epoch() > row.getEpoch()
+                && isOnRecordedServer()
+                && !owner.server().equals(server);
+    }
+
+    /**
+     * Looks for a loss of commits: another server, or a missing commit that this process or Temporal remembers. Returns
+     * null if there is no sign of one. {@code owner} is Temporal's record, and null if there is none.
+     */
+    @Nullable
+    PossibleLoss findLoss(Witnesses witnesses, Heartbeat heartbeat, @Nullable NamespaceBinding owner) {
+        Set<String> self = Set.of(heartbeat.instance());
+        if (!isOnRecordedServer()) {
+            return new PossibleLoss("it is on another server (" + row.getServer() + " then, " + server + " now)", self);
+        }
+        if (!heartbeat.areTransitionsStoredOrLossAccepted(sql, row.getEpoch())
+                || !sql.fetchExists(
+                        DATABASE_IDENTITY.as("i"),
+                        DSL.condition(
+                                Witnesses.NO_COMMIT_LOST_SQL,
+                                witnesses.noCommitLostParameters().toArray()))) {
+            return new PossibleLoss("it lacks a commit that this instance has made", self);
+        }
+        boolean lacksCommitKnownToTemporal = owner != null
+                && (owner.epoch() > row.getEpoch() || (owner.epoch() == row.getEpoch() && !containsHeartbeatOf(owner)));
+        return lacksCommitKnownToTemporal
+                ? new PossibleLoss("it lacks a commit that is recorded in Temporal", self)
+                : null;
+    }
+
+    boolean containsHeartbeatOf(NamespaceBinding owner) {
+        return sql.fetchExists(HEARTBEATS, HEARTBEATS.INSTANCE.eq(owner.instance()), HEARTBEATS.BEAT.ge(owner.beat()));
+    }
+
+    /** Stops all sends until an operator accepts the loss of commits. This replaces an open question about a heartbeat gap. */
+    void recordLossAndStopSends(PossibleLoss loss, Duration lease) {
+        // The lost period starts at the last surviving heartbeat of the instances whose commits are lost. Other
+        // instances' heartbeats are only a fallback, because they may have been written after the loss.
+        Instant from = sql.fetchValue(DSL.select(DSL.coalesce(
+                        DSL.min(DSL.when(HEARTBEATS.INSTANCE.in(loss.instances()), HEARTBEATS.CHECKED_AT)),
+                        DSL.max(HEARTBEATS.CHECKED_AT)))
+                .from(HEARTBEATS));
+        recordLossFrom(row.getHeartbeatGapFrom() == null ? from : row.getCheckedUntil());
+        recordCancelsLostUntil(lease);
+    }
+
+    private void recordLossFrom(@Nullable Instant from) {
+        row.setUnadopted(true);
+        clearHeartbeatGap();
+        Instant now = DatabaseClock.read(sql);
+        // Keep the start of a recent earlier loss, so that refunds which may have been sent in that period are still
+        // treated as possibly sent.
+        boolean continuesEarlierLoss = row.getLostUntil() != null
+                && (now.isBefore(row.getDoubtUntil())
+                        || now.isBefore(row.getLostUntil().plus(MERGE_LOSSES_WITHIN)));
+        if (!continuesEarlierLoss) {
+            row.setLostFrom(from);
+            row.setEpochBeforeLoss(row.getEpoch());
+        }
+    }
+
+    private void clearHeartbeatGap() {
+        row.setHeartbeatGapFrom(null);
+        row.setHeartbeatGapUntil(null);
+        row.setCheckedUntil(null);
+    }
+
+    /**
+     * Records a gap in the heartbeats, which stops all sends until an operator says whether the database was restored. The times of an
+     * earlier loss are left alone, so that they still apply if the operator answers "not restored".
+     */
+    void recordHeartbeatGapAndStopSends(Instant since) {
+        Instant now = DatabaseClock.read(sql).truncatedTo(ChronoUnit.SECONDS);
+        row.setUnadopted(true);
+        row.setHeartbeatGapUntil(now);
+        if (row.getHeartbeatGapFrom() == null) {
+            row.setHeartbeatGapFrom(since.isBefore(now) ? since.truncatedTo(ChronoUnit.SECONDS) : now);
+            row.setCheckedUntil(
+                    sql.fetchValue(DSL.select(DSL.max(HEARTBEATS.CHECKED_AT)).from(HEARTBEATS)));
+        }
+    }
+
+    /** Moves future heartbeats to now. After the clock has stepped back, they would look like a gap at every check. */
+    void moveFutureHeartbeatsToNow() {
+        sql.execute("UPDATE heartbeats SET checked_at = LEAST(checked_at, UTC_TIMESTAMP(6)), at = UTC_TIMESTAMP(6)"
+                + " WHERE at > UTC_TIMESTAMP(6)");
+    }
+
+    /** Records that cancels may be lost until {@code lease} from now: for that long, an instance on the old database can confirm them. */
+    void recordCancelsLostUntil(Duration lease) {
+        row.setCancelsLostUntil(DatabaseClock.read(sql).plus(lease));
+    }
+
+    /** Records that an operator has accepted the loss. Open refunds are then treated as possibly sent, as a send's record may be lost. */
+    void adopt(long epoch, FailoverMonitor.Settings settings) {
+        if (state() == State.RESTORE_SUSPECTED) {
+            row.setCancelsLostUntil(row.getHeartbeatGapUntil().plus(settings.lease()));
+            recordLossFrom(row.getCheckedUntil());
+        }
+        Instant lostUntil = DatabaseClock.read(sql).plus(settings.lease()).plus(ProviderContract.MAX_START_DELAY);
+        row.setEpoch(epoch);
+        row.setLostUntil(lostUntil);
+        row.setDoubtUntil(lostUntil.plus(settings.postFailoverWindow()));
+        sql.insertInto(LOST_PERIODS, LOST_PERIODS.EPOCH, LOST_PERIODS.LOST_FROM, LOST_PERIODS.LOST_UNTIL)
+                .values(epoch, row.getLostFrom(), lostUntil)
+                .execute();
+        recordPresentServer();
+    }
+
+    void allowSends() {
+        row.setUnadopted(false);
+        clearHeartbeatGap();
+        save();
+    }
+
+    /** Records the present server as the one that the tables live on. Returns whether the server has changed. */
+    boolean recordPresentServer() {
+        boolean hasMoved = !server.equals(row.getServer());
+        row.setServer(server);
+        row.setServerGroup(group);
+        return hasMoved;
+    }
+
+    void writeHeartbeat(Heartbeat heartbeat, boolean temporalWorks) {
+        sql.execute(
+                "INSERT INTO heartbeats (instance, beat, at, checked_at) VALUES (?, ?, UTC_TIMESTAMP(6), IF(?, UTC_TIMESTAMP(6), NULL))"
+                        + " ON DUPLICATE KEY UPDATE beat = GREATEST(beat, ?), at = UTC_TIMESTAMP(6),"
+                        + " checked_at = IF(?, UTC_TIMESTAMP(6), checked_at), gone = FALSE",
+                heartbeat.instance(),
+                heartbeat.beat(),
+                temporalWorks,
+                heartbeat.beat(),
+                temporalWorks);
+    }
+
+    void markInstanceGone(String instance) {
+        sql.update(HEARTBEATS)
+                .set(HEARTBEATS.GONE, true)
+                .where(HEARTBEATS.INSTANCE.eq(instance))
+                .execute();
+    }
+
+    /** Writes a dummy row, so that the COMMIT fails on a server that takes no writes. Dated 1970, it counts as no instance's heartbeat. */
+    void requireWritable() {
+        sql.execute("INSERT INTO heartbeats (instance, beat, at) VALUES ('refused', 0, '1970-01-01')"
+                + " ON DUPLICATE KEY UPDATE beat = beat + 1");
+    }
+
+    int save() {
+        return sql.update(DATABASE_IDENTITY).set(row).execute();
+    }
+}

@@ -1,0 +1,504 @@
+package dev.refundfence.engine.failover;
+
+import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
+import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
+
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.OperatorActions.Action;
+import dev.refundfence.engine.db.OperatorActions.Kind;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Witnesses;
+import dev.refundfence.engine.db.Witnesses.Heartbeat;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
+import dev.refundfence.engine.dispatch.StandstillCause;
+import dev.refundfence.engine.failover.DatabaseIdentityRow.PossibleLoss;
+import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.schema.tables.records.DatabaseIdentityRecord;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.sql.TransactionResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notices that the database may have lost commits, or that another has replaced it, and lets an operator decide how to go on
+ * (docs/explanation/failover.md). To <em>adopt</em> a database is to accept it although it may have lost commits; the <em>epoch</em> counts
+ * the adoptions.
+ *
+ * <p>The <em>binding</em> ({@link NamespaceBinding}) is Temporal's record of which database, the <em>owner</em>, holds the refunds of its
+ * namespace. The <em>lease</em> is the time for which this process may send after a check. A <em>challenge</em> is a flag in the binding by
+ * which an unadopted database asks whether the owner is still in use. If the owner's instances answer, the asking database is a copy, and
+ * no failover took place.
+ *
+ * <p>Methods throw the store's exceptions, and {@link NamespaceBinding.UnavailableException}. Thread-safe.
+ */
+public final class FailoverMonitor {
+
+    private static final String PAUSE_REASON = "database_changed";
+
+    private static final Logger LOG = LoggerFactory.getLogger(FailoverMonitor.class);
+
+    // This many answers from instances on the original database prove that it is still in use. One is not enough,
+    // because it may come from an instance that is just moving to this server.
+    private static final int ANSWERS_PROVING_ORIGINAL_IN_USE = 2;
+    private static final int BINDING_WRITE_TRIES = 5;
+    private static final String TRANSFER_NOT_COUNTED_MESSAGE =
+            "the transfer is stored, but Temporal has not counted it, so a failover could lose it unnoticed: repeat the request";
+
+    private final Transactions transactions;
+    private final Witnesses witnesses;
+    private final NamespaceBinding.BindingStore bindingStore;
+    private final Settings settings;
+
+    private @Nullable InstanceHeartbeats lastHeartbeats;
+    private @Nullable NamespaceBinding lastBinding;
+    private boolean lastBindingWriteFailed;
+    private int stillInUseAnswerCount;
+    private long bankTransfersSeen;
+    private volatile boolean isDatabaseReachable = true;
+    private volatile @Nullable StandstillCause whyDatabaseBlocksSends;
+
+    /**
+     * What the operator has configured.
+     *
+     * @param lease how long after the start of a successful check this process may send and cancel; the same on all instances
+     * @param postFailoverWindow for how long after an adoption a new refund is treated as possibly sent, because its caller may be
+     *     repeating a request whose record was lost
+     * @param maxHeartbeatGap the longest time without a heartbeat that raises no {@link RestoreQuestion}; zero turns that question off
+     * @param diskMayLag whether the server may come back under its name on a copy of its disk that is a few seconds old
+     */
+    public record Settings(Duration lease, Duration postFailoverWindow, Duration maxHeartbeatGap, boolean diskMayLag) {}
+
+    /**
+     * The question to an operator whether the database was restored from a backup. No commit is known to be missing,
+     * but no instance left a heartbeat between these times, which are whole seconds.
+     */
+    public record RestoreQuestion(Instant since, Instant until) {}
+
+    /**
+     * The database lacks, or may lack, records of bank transfers to customers. No provider knows them, so operators must enter them again.
+     */
+    public static final class TransfersLostException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        /** {@code count}: how many transfers are missing; null if that is unknown. */
+        TransfersLostException(@Nullable Long count, @Nullable Instant since) {
+            super(
+                    (count == null ? "the database may lack some" : "the database has lost " + count)
+                            + " of the bank transfers that operators recorded"
+                            + (since == null ? "" : " after " + since.truncatedTo(ChronoUnit.SECONDS))
+                            + ", and a refund could pay those customers again: find them by comparing the audit log with the bank's statement, see that each is entered anew, with"
+                            + " record_transfer or paid_another_way, then repeat this with transfers_checked (--transfers-checked)");
+        }
+    }
+
+    public enum State {
+        INTACT,
+        /** Nothing is sent until an operator says that no backup was restored, or accepts the database as restored. */
+        RESTORE_SUSPECTED,
+        /** Commits may be lost, and nothing is sent until an operator accepts the database as it is. */
+        UNADOPTED,
+        /** The Temporal namespace runs the refunds of another database schema. This process must stop. */
+        OTHER_TABLES,
+        /** This is an old primary, and an operator has accepted another server in its place. This process must stop. */
+        REPLACED,
+        /** This database is a copy, and instances are still running on the original. This process must stop. */
+        ORIGINAL_IN_USE
+    }
+
+    /** {@code ours} describes this database, and {@code owner} the one that Temporal has on record, if any. */
+    public record CheckResult(
+            State state, NamespaceBinding ours, @Nullable NamespaceBinding owner) {
+
+        /** Whether this process may go on using the database. */
+        public boolean isUsable() {
+            return state == State.INTACT || state == State.RESTORE_SUSPECTED || state == State.UNADOPTED;
+        }
+    }
+
+    public FailoverMonitor(Transactions transactions, NamespaceBinding.BindingStore bindingStore, Settings settings) {
+        this.transactions = transactions;
+        this.witnesses = transactions.witnesses();
+        this.bindingStore = bindingStore;
+        this.settings = settings;
+    }
+
+    /**
+     * Looks for lost commits, writes a heartbeat to the database and to Temporal, and renews the time for which this process may send. If
+     * Temporal is unavailable, this still checks the database, and then throws without renewing that time.
+     */
+    public synchronized CheckResult check() {
+        long started = System.nanoTime();
+        witnesses.startRequiringLease(this::publishBankTransferCount);
+        NamespaceBinding before = lastBinding;
+        NamespaceBinding.VersionedBinding entry;
+        try {
+            entry = bindingStore.read();
+        } catch (NamespaceBinding.UnavailableException unavailable) {
+            checkDatabase(null);
+            throw unavailable;
+        }
+        CheckResult found = checkDatabase(entry);
+        NamespaceBinding owner = entry.owner();
+        boolean temporalLostBinding = owner == null && before != null;
+        if (!found.isUsable()) {
+            witnesses.renewLease(started, Duration.ZERO);
+            return found;
+        }
+        NamespaceBinding ours = found.ours();
+        if (found.state() == State.UNADOPTED && owner != null) {
+            askIfOriginalDatabaseIsInUse(entry, owner);
+            witnesses.renewLease(started, settings.lease());
+        } else if (owner == null || owner.challenged() || owner.epoch() != ours.epoch()) {
+            // If Temporal has lost its record of the database, we may be connected to an old primary. So sends wait for
+            // the next check, which gives the instances on the new primary time to write that record again.
+            if (replaceBinding(entry, ours) && !temporalLostBinding) {
+                witnesses.renewLease(started, settings.lease());
+            }
+        } else {
+            // Each check copies its heartbeat to Temporal, even on an idle instance, before it renews the lease.
+            // Otherwise a restore to any moment after the last copy would lose, unnoticed, cancels that callers were
+            // told of. Losing the race to another instance is fine, because that instance's heartbeat is as recent.
+            replaceBinding(entry, ours);
+            witnesses.renewLease(started, settings.lease());
+        }
+        return found;
+    }
+
+    /** Overwrites Temporal's record unless another instance has changed it since {@code entry} was read; then returns false. */
+    private boolean replaceBinding(NamespaceBinding.VersionedBinding entry, NamespaceBinding next) {
+        lastBindingWriteFailed = true;
+        boolean written = bindingStore.replace(entry, next);
+        lastBindingWriteFailed = false;
+        if (written) {
+            lastBinding = next;
+        }
+        return written;
+    }
+
+    // Asks, by a flag in Temporal's record, whether the database named there is still in use. While the flag stands,
+    // none of that database's instances renews its lease. So they can cancel refunds for at most one more lease, and
+    // the end of that time is stored.
+    private void askIfOriginalDatabaseIsInUse(NamespaceBinding.VersionedBinding entry, NamespaceBinding owner) {
+        NamespaceBinding challenge = owner.withChallenge(bankTransfersSeen);
+        if (!challenge.equals(owner) && replaceBinding(entry, challenge) && !owner.challenged()) {
+            transactions.writeHousekeeping(sql -> {
+                DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
+                identity.recordCancelsLostUntil(settings.lease());
+                return identity.save();
+            });
+        }
+    }
+
+    /** Compares the database with Temporal's record of it, and remembers the result. {@code entry} is null if Temporal is unavailable. */
+    private CheckResult checkDatabase(NamespaceBinding.@Nullable VersionedBinding entry) {
+        Heartbeat heartbeat = witnesses.nextHeartbeat();
+        Comparison compared;
+        try {
+            // Believe the result only after the COMMIT, which fails on a primary that has lost its replication group.
+            compared = transactions.run(sql -> checkAndWriteHeartbeat(sql, entry, heartbeat));
+            isDatabaseReachable = true;
+        } catch (DatabaseFailedException | CommitUnknownException e) {
+            isDatabaseReachable = false;
+            throw e;
+        }
+        CheckResult found = compared.finding();
+        InstanceHeartbeats others = compared.others();
+        whyDatabaseBlocksSends = switch (found.state()) {
+            case INTACT -> others.isRestartWaitOver() ? null : StandstillCause.DATABASE_RESTARTED;
+            case RESTORE_SUSPECTED -> StandstillCause.RESTORE_QUESTION_OPEN;
+            case UNADOPTED, OTHER_TABLES, REPLACED, ORIGINAL_IN_USE -> StandstillCause.DATABASE_NOT_ADOPTED;
+        };
+        if (!found.isUsable()) {
+            return found;
+        }
+        lastHeartbeats = others;
+        lastBinding = entry == null ? lastBinding : entry.owner();
+        witnesses.rememberCommitted(heartbeat, found.ours().epoch());
+        if (entry != null && others.isRestartWaitOver()) {
+            witnesses.markRestartChecked(others.serverStart());
+        }
+        bankTransfersSeen = found.ours().transfers();
+        stillInUseAnswerCount =
+                found.state() == State.UNADOPTED ? stillInUseAnswerCount + (compared.answeredElsewhere() ? 1 : 0) : 0;
+        return stillInUseAnswerCount < ANSWERS_PROVING_ORIGINAL_IN_USE
+                ? found
+                : new CheckResult(State.ORIGINAL_IN_USE, found.ours(), found.owner());
+    }
+
+    /** {@code answeredElsewhere}: whether an instance answered "still in use" in Temporal, with a heartbeat that this database lacks. */
+    private record Comparison(CheckResult finding, InstanceHeartbeats others, boolean answeredElsewhere) {}
+
+    private TransactionResult<Comparison> checkAndWriteHeartbeat(
+            DSLContext sql, NamespaceBinding.@Nullable VersionedBinding entry, Heartbeat heartbeat) {
+        Transactions.skipLostCommitCounter(sql);
+        NamespaceBinding owner = entry == null ? null : entry.owner();
+        InstanceHeartbeats others = InstanceHeartbeats.read(sql, heartbeat.instance(), settings, lastHeartbeats);
+        PossibleLoss lossAtRestart = others.possibleLossAtRestart(
+                entry != null && owner == null && witnesses.hasUncheckedRestart(others.serverStart()));
+        Instant gapStart = others.heartbeatGapStart(lastHeartbeats != null, entry != null && owner == null);
+        // The usual check does not lock the identity row. If an instance froze while holding that lock, no other
+        // instance could renew its lease.
+        DatabaseIdentityRow identity =
+                lossAtRestart == null && gapStart == null ? DatabaseIdentityRow.readIfUnchanged(sql) : null;
+        boolean nothingHasChanged = identity != null && identity.findLoss(witnesses, heartbeat, owner) == null;
+        if (identity == null || !nothingHasChanged) {
+            identity = DatabaseIdentityRow.lock(sql);
+        }
+        NamespaceBinding ours = identity.toBinding(heartbeat, bankTransfersSeen);
+        if (owner != null && !owner.tables().equals(ours.tables())) {
+            return TransactionResult.rollBack(
+                    new Comparison(new CheckResult(State.OTHER_TABLES, ours, owner), others, false));
+        }
+        if (owner != null && identity.isReplacedBy(owner)) {
+            identity.requireWritable();
+            return TransactionResult.commit(
+                    new Comparison(new CheckResult(State.REPLACED, ours, owner), others, false));
+        }
+        if (!nothingHasChanged) {
+            recordLossGapOrNewServer(
+                    sql,
+                    identity,
+                    lossAtRestart == null ? identity.findLoss(witnesses, heartbeat, owner) : lossAtRestart,
+                    gapStart);
+            if (identity.state() == State.UNADOPTED && owner != null && !owner.challenged()) {
+                identity.recordCancelsLostUntil(settings.lease());
+            }
+            identity.save();
+        }
+        boolean answeredElsewhere = lastBinding != null
+                && lastBinding.challenged()
+                && owner != null
+                && !owner.challenged()
+                && !identity.containsHeartbeatOf(owner);
+        identity.writeHeartbeat(heartbeat, entry != null && !lastBindingWriteFailed);
+        others.markSilentInstancesGone(sql);
+        var found = new CheckResult(
+                identity.state(), nothingHasChanged ? ours : identity.toBinding(heartbeat, bankTransfersSeen), owner);
+        return TransactionResult.commit(new Comparison(found, others, answeredElsewhere));
+    }
+
+    private void recordLossGapOrNewServer(
+            DSLContext sql, DatabaseIdentityRow identity, @Nullable PossibleLoss loss, @Nullable Instant gapStart) {
+        if (gapStart != null) {
+            identity.moveFutureHeartbeatsToNow();
+        }
+        if (identity.state() == State.UNADOPTED) {
+            return;
+        }
+        if (loss != null) {
+            identity.recordLossAndStopSends(loss, settings.lease());
+            Transactions.afterCommit(sql, () -> LOG.warn("the database may have lost commits: {}", loss.sign()));
+            return;
+        }
+        if (gapStart != null) {
+            identity.recordHeartbeatGapAndStopSends(gapStart);
+        }
+        if (identity.recordPresentServer()) {
+            Transactions.afterCommit(
+                    sql, () -> LOG.warn("the database's group has elected server {}", identity.server));
+        }
+    }
+
+    private void publishBankTransferCount() {
+        try {
+            for (int tries = 0; tries < BINDING_WRITE_TRIES; tries++) {
+                CheckResult found = check();
+                NamespaceBinding now = bindingStore.read().owner();
+                if (!found.isUsable() || now == null) {
+                    break;
+                }
+                if (now.transfers() >= found.ours().transfers()) {
+                    return;
+                }
+            }
+        } catch (NamespaceBinding.UnavailableException e) {
+            throw new CommitUnknownException(TRANSFER_NOT_COUNTED_MESSAGE, e);
+        }
+        throw new CommitUnknownException(TRANSFER_NOT_COUNTED_MESSAGE, null);
+    }
+
+    /**
+     * Copies a last heartbeat to Temporal, so that a loss of this process's last commits would be noticed. Then marks this instance as
+     * gone, even if that copy failed, so that no instance waits for it after a restart of the database server.
+     */
+    public synchronized void onShutdown() {
+        try {
+            for (int tries = 0; tries < BINDING_WRITE_TRIES; tries++) {
+                // Repeat until our own heartbeat reaches Temporal: another instance's may be older than this process's
+                // last commit.
+                if (check().ours().equals(lastBinding)) {
+                    break;
+                }
+            }
+        } finally {
+            endLeaseAndMarkGone();
+        }
+    }
+
+    private void endLeaseAndMarkGone() {
+        witnesses.renewLease(System.nanoTime(), Duration.ZERO);
+        Heartbeat last = witnesses.nextHeartbeat();
+        transactions.writeHousekeeping(sql -> {
+            // Other instances take "gone" to mean that the database has all of this instance's commits, so check that
+            // first.
+            DatabaseIdentityRow identity = DatabaseIdentityRow.readIfUnchanged(sql);
+            if (identity != null && identity.findLoss(witnesses, last, null) == null) {
+                identity.markInstanceGone(last.instance());
+            }
+            return true;
+        });
+    }
+
+    /**
+     * Why this instance may not send now; null if it may. Reads only memory, never waits for a check, and is as old as
+     * the last check. It is only for reports: each send checks the database again in its own transaction.
+     */
+    public @Nullable StandstillCause whyCannotSend() {
+        boolean holdsLease = witnesses.maySendAndCancel();
+        if (!holdsLease && !isDatabaseReachable) {
+            return StandstillCause.DATABASE_UNREACHABLE;
+        }
+        StandstillCause found = whyDatabaseBlocksSends;
+        return found != null || holdsLease ? found : StandstillCause.TEMPORAL_UNREACHABLE;
+    }
+
+    /** Whether a recent check lets this process send and cancel. */
+    public boolean holdsLease() {
+        return witnesses.maySendAndCancel();
+    }
+
+    /** Whether sends wait for an operator, who must accept a possible loss of commits or answer the {@link #restoreQuestion}. */
+    public boolean isDatabaseAwaitingOperator() {
+        return transactions.read(sql -> sql.fetchExists(DATABASE_IDENTITY, DATABASE_IDENTITY.UNADOPTED.isTrue()));
+    }
+
+    /** The open question whether the database was restored, which stops all sends; null if there is none. */
+    public @Nullable RestoreQuestion restoreQuestion() {
+        return transactions
+                .read(sql -> sql.fetchOptional(DATABASE_IDENTITY, DATABASE_IDENTITY.HEARTBEAT_GAP_FROM.isNotNull()))
+                .map(row -> new RestoreQuestion(row.getHeartbeatGapFrom(), row.getHeartbeatGapUntil()))
+                .orElse(null);
+    }
+
+    /**
+     * While an operator must judge a possible loss of commits, sends are refused even without a pause. The pause makes that visible to
+     * operators, and keeps the wait from counting against a refund's time limits. Returns whether this call paused the provider's sends.
+     */
+    public boolean pauseSendsIfDatabaseAwaitsOperator(String provider) {
+        // Read under the row's lock, or an outdated reading could pause the sends that an operator has just resumed.
+        return transactions.run(sql -> DatabaseIdentityRow.lock(sql).row.getUnadopted()
+                ? ProviderControls.pauseAutomatically(sql, PAUSE_REASON, provider)
+                : TransactionResult.rollBack(false));
+    }
+
+    /**
+     * Answers the {@link RestoreQuestion} with "no", and lifts the pauses that {@link #pauseSendsIfDatabaseAwaitsOperator} has set. Unlike after
+     * {@link #adopt}, no refund is then treated as possibly sent.
+     *
+     * @param since the time that the question names, so that an answer cannot be given in advance
+     * @return false, and nothing is changed, unless a new check finds no commit missing, and the same question still open
+     */
+    public synchronized boolean confirmNotRestored(Instant since, AuditInfo by) {
+        boolean confirmed = check().state() == State.RESTORE_SUSPECTED
+                && transactions.run(sql -> {
+                    DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
+                    if (!since.equals(identity.row.getHeartbeatGapFrom())) {
+                        return TransactionResult.rollBack(false);
+                    }
+                    String gap = "no heartbeat from " + since + " until " + identity.row.getHeartbeatGapUntil();
+                    return auditAndResumeSends(
+                            sql,
+                            identity,
+                            new Action(by.operator(), Kind.CONFIRM_NOT_RESTORED, null, gap, by.reason()),
+                            by);
+                });
+        whyDatabaseBlocksSends = confirmed ? null : whyDatabaseBlocksSends;
+        return confirmed;
+    }
+
+    /**
+     * Accepts a database that may have lost commits: records it in Temporal as the one in use, treats its open refunds as possibly sent,
+     * and lifts the pauses that {@link #pauseSendsIfDatabaseAwaitsOperator} has set.
+     *
+     * @param transfersChecked whether the operator says that every bank transfer on the bank's statement is recorded
+     * @return the state before; nothing is adopted unless that is {@link State#UNADOPTED} or {@link State#RESTORE_SUSPECTED}
+     * @throws TransfersLostException if the database has fewer bank transfers than were counted before, or {@code transfersChecked} is
+     *     false
+     */
+    public synchronized State adopt(AuditInfo by, boolean transfersChecked) {
+        for (int tries = 0; tries < BINDING_WRITE_TRIES; tries++) {
+            NamespaceBinding.VersionedBinding entry = bindingStore.read();
+            CheckResult found = checkDatabase(entry);
+            if (found.state() != State.UNADOPTED && found.state() != State.RESTORE_SUSPECTED) {
+                return found.state();
+            }
+            NamespaceBinding owner = Objects.requireNonNullElse(entry.owner(), found.ours());
+            long transfers = Math.max(bankTransfersSeen, owner.transfers());
+            requireNoTransferLost(transfers, transfersChecked);
+            if (found.state() == State.UNADOPTED && entry.owner() != null && !owner.challenged()) {
+                askIfOriginalDatabaseIsInUse(entry, owner);
+                continue;
+            }
+            NamespaceBinding ours = found.ours();
+            long epoch = Math.max(witnesses.epoch(), owner.epoch()) + 1;
+            NamespaceBinding next = new NamespaceBinding(
+                    ours.tables(), ours.server(), epoch, ours.instance(), ours.beat(), transfers, false);
+            // Write Temporal's record first. Then instances on another server stop sending before the time that this
+            // database records as the end of the lost period.
+            if (replaceBinding(entry, next) && transactions.run(sql -> storeAdoptionAndResumeSends(sql, next, by))) {
+                whyDatabaseBlocksSends = null;
+                return found.state();
+            }
+        }
+        throw new NamespaceBinding.UnavailableException("the record of the namespace's database keeps changing", null);
+    }
+
+    private void requireNoTransferLost(long known, boolean checked) {
+        DatabaseIdentityRecord row = transactions.read(sql -> sql.fetchSingle(DATABASE_IDENTITY));
+        Instant lostFrom = row.getHeartbeatGapFrom() == null ? row.getLostFrom() : row.getCheckedUntil();
+        long missing = known - transactions.read(DatabaseIdentityRow::countBankTransfers);
+        if (missing > 0) {
+            throw new TransfersLostException(missing, lostFrom);
+        }
+        // Even if the database has as many transfers as Temporal has counted, the operator must check the bank's
+        // statement: Temporal may have been restored too, or a new transfer may hide a lost one.
+        if (!checked) {
+            throw new TransfersLostException(null, lostFrom);
+        }
+    }
+
+    private TransactionResult<Boolean> storeAdoptionAndResumeSends(
+            DSLContext sql, NamespaceBinding next, AuditInfo by) {
+        DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
+        if (!identity.server.equals(next.server()) || identity.row.getEpoch() >= next.epoch()) {
+            return TransactionResult.rollBack(false);
+        }
+        identity.adopt(next.epoch(), settings);
+        return auditAndResumeSends(
+                sql, identity, new Action(by.operator(), Kind.ADOPT_DATABASE, null, null, by.reason()), by);
+    }
+
+    private static TransactionResult<Boolean> auditAndResumeSends(
+            DSLContext sql, DatabaseIdentityRow identity, Action decision, AuditInfo by) {
+        identity.allowSends();
+        OperatorActions.record(sql, decision);
+        sql.select(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.CHANGED_AT)
+                .from(PROVIDER_CONTROLS)
+                .where(PROVIDER_CONTROLS.SENDS_PAUSED.isTrue())
+                // Lift only the application's own pauses, even if an operator has typed the same reason.
+                .and(PROVIDER_CONTROLS.CHANGED_BY.eq(Transitions.SYSTEM_ACTOR))
+                .and(PROVIDER_CONTROLS.PAUSE_REASON.eq(PAUSE_REASON))
+                .fetch()
+                .forEach(pause -> ProviderControls.change(sql, pause.value1(), Change.resume(pause.value2()), by));
+        return TransactionResult.commit(true);
+    }
+}

@@ -1,0 +1,51 @@
+package dev.refundfence.engine.failover;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Temporal's record of the database that owns a namespace's refunds. It is kept outside that database, so that it survives a failover or a
+ * restore, and shows whether commits were lost.
+ *
+ * @param tables the schema's name and the id that was generated with its tables; a copy of the database has the same value
+ * @param server the name of the database's server
+ * @param epoch how often an operator has adopted the database, that is accepted it after a possible loss of commits
+ * @param instance the process that wrote this record
+ * @param beat a value of that process's heartbeat counter, which the database has committed
+ * @param transfers how many bank transfers to customers operators have recorded. No provider knows them, so only this number shows that one
+ *     is lost
+ * @param challenged whether instances on a database that may have lost commits are asking if the database in this record is still in use.
+ *     An instance of the recorded database must answer with a new heartbeat before it sends again
+ */
+public record NamespaceBinding(
+        String tables, String server, long epoch, String instance, long beat, long transfers, boolean challenged) {
+
+    /** Implementations are thread-safe, and throw {@link UnavailableException} if the record cannot be read or written. */
+    public interface BindingStore {
+
+        VersionedBinding read();
+
+        /** Writes the record unless it has changed since {@code read}. Returns true only if it was written. */
+        boolean replace(VersionedBinding read, NamespaceBinding owner);
+    }
+
+    /** {@code owner} is null if Temporal has no record; {@code version} is for compare-and-set. */
+    public record VersionedBinding(
+            @Nullable NamespaceBinding owner, @Nullable Object version) {}
+
+    public static final class UnavailableException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        public UnavailableException(String message, @Nullable Throwable cause) {
+            super(message, cause);
+        }
+    }
+
+    NamespaceBinding withChallenge(long knownTransfers) {
+        return new NamespaceBinding(tables, server, epoch, instance, beat, Math.max(transfers, knownTransfers), true);
+    }
+
+    /** Names the schema and the server, for messages. */
+    public String database() {
+        return tables + " on server " + server;
+    }
+}

@@ -1,0 +1,217 @@
+package dev.refundfence.engine.fence;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.books.Outflows;
+import dev.refundfence.engine.books.rules.Backoff;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.db.MetricEvent;
+import dev.refundfence.engine.db.PausePoint;
+import dev.refundfence.engine.db.PlainSql;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.FencedCalls.StoreOutcome;
+import dev.refundfence.engine.fence.evidence.Observation;
+import dev.refundfence.engine.fence.evidence.ObservationLog;
+import dev.refundfence.engine.fence.evidence.OutcomeColumns;
+import dev.refundfence.engine.fence.rules.CallResult;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.trust.rules.DatabaseTrust;
+import dev.refundfence.provider.ParsedRefund;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.SendRequest;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+record CallResults(Function<String, @Nullable ProviderContract> contracts) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CallResults.class);
+
+    StoreOutcome store(DSLContext sql, CallResult result) {
+        return tryStoreSuccessfulSend(sql, result)
+                ? StoreOutcome.IN_TIME
+                : store(LockedRefund.lock(sql, result.key()), result);
+    }
+
+    /** Fast path: stores a successful send in one statement, if the sending worker still holds the refund. Else returns false. */
+    private static boolean tryStoreSuccessfulSend(DSLContext sql, CallResult result) {
+        Reply reply = result.reply();
+        boolean stored = result.kind() == NextAction.SEND
+                && result.outcome() instanceof ProviderOutcome.Succeeded
+                && reply != null
+                && reply.hint() == null
+                && ObservationLog.appendSuccessIfStillClaimed(sql, result, reply);
+        if (stored) {
+            PausePoint.ROW_LOCKED.reach();
+            Transactions.reportAfterCommit(sql, new MetricEvent.EvidenceStored("send", true));
+        }
+        return stored;
+    }
+
+    private StoreOutcome store(@Nullable LockedRefund refund, CallResult received) {
+        if (refund == null) {
+            LOG.error("the database has lost refund {}, whose call ended as {}", received.key(), received.outcome());
+            return StoreOutcome.REFUND_LOST;
+        }
+        CallResult result = withFirstStoredRefundId(refund, received);
+        ProviderOutcome outcome = result.outcome();
+        ProviderOutcome.NotSent notSent = outcome instanceof ProviderOutcome.NotSent stopped ? stopped : null;
+        // Match the row by claim id, because after a database failover another claim may have the same attempt number.
+        int recorded = PlainSql.execute(
+                refund.sql,
+                "UPDATE refund_attempts SET outcome = ?, stop_reason = ?, detail = ?, retry_after_ms = ? WHERE claim_id = ? AND "
+                        + "called_at IS NOT NULL AND outcome IS NULL",
+                outcome.word(),
+                notSent == null ? null : notSent.reason().word(),
+                OutcomeColumns.detail(outcome),
+                Backoff.retryAfter(outcome).toMillis(),
+                result.fence().claimId().toString());
+        if (recorded == 1
+                && result.kind() == NextAction.SEND
+                && outcome instanceof ProviderOutcome.Declined declined
+                && declined.replayed()) {
+            markEarlierSendsDeclined(refund, result.fence().attempt().number());
+        }
+        boolean late = !result.fence().equals(refund.currentFence());
+        if (result.reply() != null) {
+            storeAndApplyReply(refund, result, result.reply(), late);
+        }
+        // This call has paid nothing, so if we have attributed one of the provider's refunds to it, that refund may be
+        // somebody else's. Recompute the payment's balance.
+        if ((notSent != null || outcome instanceof ProviderOutcome.Declined)
+                && (late || !refund.outflows().isEmpty())) {
+            refund.payment.markForRecount();
+        }
+        return late ? StoreOutcome.LATE : StoreOutcome.IN_TIME;
+    }
+
+    /**
+     * When the provider replays its stored refusal for an idempotency key, marks the earlier unanswered sends with that key as declined.
+     *
+     * <p>For example, Stripe refuses 45.00 for a low balance, the reply is lost, and the resend gets Stripe's stored refusal. Had the first
+     * send paid, the key would hold its success. If the first send is still under way, it gets the same refusal: a resend after an
+     * unanswered send begins only within {@link ProviderContract#resendWindow}, so both arrive before the key expires. Later sends are not
+     * marked. Nothing is marked if a failover may have lost a send, because the key may then be older than our records show.
+     */
+    private static void markEarlierSendsDeclined(LockedRefund refund, long replayedAttempt) {
+        // Not refund.history(): it caches its first result, which would then lack the reply that is being stored.
+        DatabaseTrust trust = RefundHistory.read(refund.sql, refund.row).facts().trust();
+        if (trust.mayHaveLostSend() || trust.lostKeys() != null) {
+            return;
+        }
+        PlainSql.execute(
+                refund.sql,
+                "UPDATE refund_attempts SET outcome = 'declined', detail = ? WHERE job_id = ? AND attempt > ? AND attempt < ? "
+                        + "AND kind = 'send' AND called_at IS NOT NULL AND (outcome IS NULL OR outcome = 'unknown')",
+                "got no answer; attempt " + replayedAttempt + " got the provider's stored refusal for the same key",
+                refund.row.getId(),
+                refund.row.getKeyRenewedAfterAttempt(),
+                replayedAttempt);
+    }
+
+    /**
+     * At a provider without idempotency keys, one send can be reported twice: by its late reply under the provider's id, and by a rise of
+     * the payment's refunded total under an id of our own. Both get the id that was stored first, so that they count as one refund.
+     */
+    private CallResult withFirstStoredRefundId(LockedRefund refund, CallResult result) {
+        ProviderContract contract = contracts.apply(refund.row.getProvider());
+        if (contract == null
+                || !contract.looksUpByDifference()
+                || !(result.outcome() instanceof ProviderOutcome.Succeeded(String id))) {
+            return result;
+        }
+        String local = ParsedRefund.LOCAL_ID_PREFIX + refund.row.getProviderKey();
+        // Not refund.history(): it caches its first result, which would then lack the reply that is being stored.
+        String first = RefundHistory.read(refund.sql, refund.row).observations().stream()
+                .filter(earlier -> earlier.isProof() && earlier.outcome() instanceof ProviderOutcome.Succeeded)
+                .map(Observation::providerRefundId)
+                .findFirst()
+                .orElse(refund.row.getProviderRefundId());
+        return first != null && (first.equals(local) || id.equals(local))
+                ? new CallResult(
+                        result.key(),
+                        result.fence(),
+                        result.kind(),
+                        new ProviderOutcome.Succeeded(first),
+                        result.reply())
+                : result;
+    }
+
+    private static Outflow.Source source(CallResult result) {
+        return result.kind() == NextAction.SEND ? Outflow.Source.SEND : Outflow.Source.LOOKUP;
+    }
+
+    private static long appendReply(
+            DSLContext sql, Origin origin, ObservationLog.RefundReference about, CallResult result) {
+        String key = ObservationLog.replyDedupKey(
+                origin.source().word(), result.fence().claimId().toString());
+        return ObservationLog.append(sql, origin, key, about, result.outcome(), Objects.requireNonNull(result.reply()));
+    }
+
+    /** Stores the reply for a refund whose row a failover has lost, as unconfirmed evidence on its payment. Returns the stored row's id. */
+    static long storeReplyOfLostRefund(DSLContext sql, String account, SendRequest send, CallResult result) {
+        var origin = new Origin(send.provider(), account, source(result), Origin.Grade.HINT, true);
+        ReportedRefund reported = ReportedRefund.of(result.outcome(), send.amount());
+        if (reported != null) {
+            var withPayment = new ReportedRefund(
+                    reported.providerRefundId(),
+                    List.of(send.providerPaymentId()),
+                    reported.amount(),
+                    reported.status());
+            EvidenceApplier.applyReport(sql, null, withPayment, origin, result.outcome());
+        }
+        return appendReply(
+                sql,
+                origin,
+                new ObservationLog.RefundReference(
+                        null, null, send.providerKey().value(), null),
+                result);
+    }
+
+    private void storeAndApplyReply(LockedRefund refund, CallResult result, Reply reply, boolean late) {
+        RefundJobsRecord row = refund.row;
+        long attempt = result.fence().attempt().number();
+        ProviderContract contract = contracts.apply(row.getProvider());
+        Origin origin = refund.payment.origin(
+                source(result),
+                late ? Origin.Grade.PROOF : Origin.Grade.LATEST_PROOF,
+                contract == null || contract.isFailureFinal());
+        long id = appendReply(
+                refund.sql,
+                origin,
+                new ObservationLog.RefundReference(row.getId(), attempt, row.getProviderKey(), null),
+                result);
+        Transactions.reportAfterCommit(
+                refund.sql, new MetricEvent.EvidenceStored(origin.source().word(), true));
+        if (late) {
+            Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateReply());
+            // A late reply (its worker no longer holds the refund) is flagged for the next worker to evaluate.
+            // FencedWrites evaluates a timely one before its worker lets go of the refund, and so before any other
+            // send.
+            EvidenceApplier.onNewObservation(refund, refund.history().observation(id));
+        }
+        PaymentHint hint = reply.hint();
+        boolean succeeded = result.outcome() instanceof ProviderOutcome.Succeeded;
+        // If a success arrives during its claim, FencedWrites records the money later, and until then the amount stays
+        // reserved. But a reply with a PaymentHint can make us fetch the payment from the provider before that write,
+        // so its money is recorded now.
+        if (late || !succeeded || hint != null) {
+            EvidenceApplier.applyReport(refund, result.outcome(), reply, origin);
+        }
+        Money total = hint == null ? null : hint.refunded();
+        if (total != null && (succeeded || result.outcome() instanceof ProviderOutcome.Pending)) {
+            Outflows.escalateUnexplainedTotal(refund.payment, origin, total);
+        } else if (hint != null) {
+            Outflows.applyPaymentHint(refund.payment, origin, hint);
+        }
+    }
+}

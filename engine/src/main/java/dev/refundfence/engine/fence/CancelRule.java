@@ -1,0 +1,69 @@
+package dev.refundfence.engine.fence;
+
+import dev.refundfence.engine.trust.rules.DatabaseTrust;
+import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.refund.RefundState;
+
+/**
+ * Cancels refunds that were never sent. After a failover the database may have lost the record of a send ({@link DatabaseTrust}), so a
+ * cancel is then only stored as requested. It takes effect once queries to the provider show that nothing was sent, or operators confirm
+ * that with the decision {@code confirm_nothing_moved}.
+ */
+public final class CancelRule {
+
+    private CancelRule() {}
+
+    /** Whether the refund is in the state {@code ready}, and no request to pay it can have gone to the provider. */
+    public static boolean canCancel(LockedRefund refund) {
+        return refund.state() == RefundState.READY
+                && refund.row.getFirstSentAt() == null
+                && !EvidenceApplier.hasUnevaluatedFinalOutcome(refund)
+                && refund.facts().trust().allowsCancel();
+    }
+
+    /** Closes the refund as cancelled. Check {@link #canCancel} first. */
+    public static void cancel(LockedRefund refund) {
+        boolean isWithBatch = refund.history().batchGate() == BatchGate.CANCELLED;
+        String actor = isWithBatch ? "batch " + refund.row.getBatchId() : "caller " + refund.row.getCaller();
+        Transitions.apply(refund, TransitionCause.CANCELLED, actor, "no send was begun");
+    }
+
+    /** Cancels a refund of a cancelled batch if that is safe, or else stores the cancel as requested. Returns whether it wrote anything. */
+    public static boolean cancelWithBatch(LockedRefund refund) {
+        // This refund has never had a workflow, so none needs waking. Otherwise cancelling a batch of 100,000 would
+        // start 100,000 runs that only read a closed row, and delay other refunds.
+        if (canCancel(refund)
+                && refund.row.getAttempt() == 0
+                && refund.row.getPermits() == 0
+                && refund.row.getNextRunAt() != null) {
+            refund.acknowledgeWakeUp();
+        }
+        return completeRequestedCancel(refund) || requestCancelIfSendMayBeLost(refund);
+    }
+
+    /**
+     * Sets {@code cancel_requested}, which blocks every send, on an open refund that has no recorded send, but cannot be cancelled yet
+     * because a failover may have lost one. Returns whether it did.
+     */
+    public static boolean requestCancelIfSendMayBeLost(LockedRefund refund) {
+        if (refund.state().isClosed()
+                || refund.row.getFirstSentAt() != null
+                || refund.facts().trust().allowsCancel()) {
+            return false;
+        }
+        refund.row.setCancelRequested(true);
+        if (!Holds.setOrLift(refund)) {
+            refund.update();
+        }
+        return true;
+    }
+
+    /** Completes a requested cancel, if there is one and the refund is now known to be unsent. Returns whether it did. */
+    static boolean completeRequestedCancel(LockedRefund refund) {
+        boolean due = refund.history().isCancelRequested() && canCancel(refund);
+        if (due) {
+            cancel(refund);
+        }
+        return due;
+    }
+}

@@ -1,0 +1,317 @@
+package dev.refundfence.engine.fence;
+
+import static dev.refundfence.engine.schema.Tables.UNREAD_EVIDENCE;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.books.LockedOutflow;
+import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.books.Outflows;
+import dev.refundfence.engine.books.PaymentReads;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.evidence.Observation;
+import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.provider.ParsedRefund;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.RefundState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies a provider's report (an <em>observation</em>) in the transaction that stores it. The <em>outflow</em>, our record of the money
+ * that moved, is updated at once. An open refund does not change its outcome here: it becomes due, and the report stays <em>unread</em>
+ * until the next worker that claims the refund evaluates it. A <em>proof</em> is a report that can decide a refund; a <em>hint</em> must
+ * first be confirmed by a look-up, which is a query to the provider.
+ */
+public final class EvidenceApplier {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EvidenceApplier.class);
+
+    private EvidenceApplier() {}
+
+    /** Marks a newly stored or matched observation as unread and makes its refund due, unless it cannot affect the refund's outcome. */
+    public static void onNewObservation(LockedRefund refund, Observation observation) {
+        if (!canAffectOutcome(refund, observation)) {
+            return;
+        }
+        markUnread(refund, observation);
+        if (refund.currentFence() != null) {
+            // A worker has claimed the refund, and will evaluate the observation when it writes its result.
+            return;
+        }
+        scheduleReconcile(refund, "new evidence may change the outcome");
+    }
+
+    /**
+     * Schedules a look-up for an open refund that no worker has claimed. A refund in manual review leaves it, and goes back there if the
+     * look-up ends with the same problem.
+     */
+    public static void scheduleReconcile(LockedRefund refund, String why) {
+        makeLookUpDue(refund);
+        if (refund.state() == RefundState.MANUAL_REVIEW) {
+            refund.row.setPendingReason(why);
+            Transitions.apply(refund, TransitionCause.REOPENED, Transitions.SYSTEM_ACTOR, "reconcile: " + why);
+        } else {
+            refund.update();
+        }
+    }
+
+    /**
+     * Applies a report to the outflow with the report's provider refund id, which is added if it is new.
+     *
+     * @param refund our refund that the report is about; null if none is known
+     * @param outcome what the report means for that refund
+     */
+    public static LockedOutflow applyReport(
+            DSLContext sql,
+            @Nullable LockedRefund refund,
+            ReportedRefund reported,
+            Origin origin,
+            ProviderOutcome outcome) {
+        if (refund == null) {
+            LockedPayment.lock(sql, origin.provider(), origin.account(), reported.providerPaymentIds());
+        }
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, reported.providerRefundId());
+        boolean refusedAndPaid = refund != null && isReportedAsRefusedAndPaid(refund, outflow, reported, outcome);
+        outflow.applyReport(reported, origin, refund == null ? null : refund.row);
+        saveOutflow(sql, refund, outflow, outcome instanceof Failed failed ? failed.code() : "failed");
+        if (refund != null
+                && origin.source().isSettlementFileOrOperator()
+                && reported.status() == ReportedRefund.Status.FAILED) {
+            reportOriginalOutflowAsFailed(refund, reported.providerRefundId(), origin);
+        }
+        if (origin.grade() == Origin.Grade.PROOF && origin.source() == Outflow.Source.EVENT) {
+            if (refusedAndPaid) {
+                PaymentReads.requestAndStopSends(Objects.requireNonNull(refund).payment);
+            } else if (isPaidAfterItsFailure(outflow.row(), reported)) {
+                LockedPayment.lock(sql, origin.provider(), origin.account(), reported.providerPaymentIds())
+                        .forEach(PaymentReads::requestAndStopSends);
+            }
+        }
+        return outflow;
+    }
+
+    /**
+     * Whether one report shows a provider's refund as paid, and another as refused for a cause such as a low balance. A refusal means that
+     * the money never left, so it contradicts the success whichever came first, unlike money that came back later.
+     */
+    private static boolean isReportedAsRefusedAndPaid(
+            LockedRefund refund, LockedOutflow before, ReportedRefund reported, ProviderOutcome outcome) {
+        ReportedRefund.Status proven = before.outflow().status().proven();
+        if (proven == ReportedRefund.Status.SUCCEEDED) {
+            return isRefusalNeedingReview(outcome);
+        }
+        return proven == ReportedRefund.Status.FAILED
+                && reported.status() == ReportedRefund.Status.SUCCEEDED
+                && refund.history().observations().stream()
+                        .filter(earlier -> reported.providerRefundId().equals(earlier.providerRefundId()))
+                        .anyMatch(earlier -> isRefusalNeedingReview(earlier.outcome()));
+    }
+
+    private static boolean isRefusalNeedingReview(ProviderOutcome outcome) {
+        return outcome instanceof Failed failed && failed.reviewReason() != null;
+    }
+
+    /** Whether the report says that the refund was paid, at a time later than the proven failure that its outflow records. */
+    private static boolean isPaidAfterItsFailure(OutflowsRecord row, ReportedRefund reported) {
+        return reported.status() == ReportedRefund.Status.SUCCEEDED
+                && Outflows.toOutflow(row).status().proven() == ReportedRefund.Status.FAILED
+                && reported.createdNoLaterThan() != null
+                && (row.getReversedAt() == null || reported.createdNoLaterThan().isAfter(row.getReversedAt()));
+    }
+
+    /**
+     * A settlement file may list money that came back under a new refund id, but with our idempotency key. Reports the outflow that had
+     * completed the refund as failed too, for a look-up to confirm.
+     */
+    private static void reportOriginalOutflowAsFailed(LockedRefund refund, String returnId, Origin origin) {
+        String booked = refund.row.getProviderRefundId();
+        if (refund.state() == RefundState.SUCCEEDED
+                && booked != null
+                && !booked.equals(returnId)
+                && !refund.history().refundIdsFailedUnderEarlierKeys().contains(returnId)) {
+            var returned = new ReportedRefund(booked, List.of(), null, ReportedRefund.Status.FAILED);
+            applyReport(refund.sql, null, returned, origin, returned.outcome());
+        }
+    }
+
+    /** Applies a reply or webhook to this refund's outflows, if the adapter has supplied only an outcome and no {@link ReportedRefund}. */
+    public static void applyReport(LockedRefund refund, ProviderOutcome outcome, Reply reply, Origin origin) {
+        Money requested = Jobs.amount(refund.row);
+        ReportedRefund reported = ReportedRefund.of(outcome, requested);
+        String id = reply.providerRefundId();
+        if (reported != null) {
+            applyReport(refund.sql, refund, reported, origin, outcome);
+        } else if (outcome instanceof ProviderOutcome.Ambiguous(List<String> candidates)) {
+            List<String> payment = List.of(refund.payment.row.getProviderPaymentId());
+            for (String candidate : candidates) {
+                var possibleRefund = new ReportedRefund(candidate, payment, null, ReportedRefund.Status.PENDING);
+                applyReport(refund.sql, null, possibleRefund, origin.with(Origin.Grade.HINT), outcome);
+            }
+        } else if (id != null && (outcome instanceof ProviderOutcome.Mismatch || outcome instanceof Unknown)) {
+            // Neither Mismatch nor Unknown says whether the money moved, so record an unconfirmed outflow, which causes
+            // a look-up.
+            var unclear = new ReportedRefund(
+                    id,
+                    List.of(),
+                    reply.amount(),
+                    outcome instanceof Unknown ? ReportedRefund.Status.UNKNOWN : ReportedRefund.Status.PENDING);
+            // failureIsFinal is true, so that this unclear reply cannot make a refund that is proven failed lower the
+            // payment's refundable amount again.
+            Origin hint = refund.payment.origin(origin.source(), Origin.Grade.HINT, true);
+            applyReport(refund.sql, refund, unclear, hint, outcome);
+        }
+    }
+
+    /**
+     * Saves a changed outflow. If its money has come back, and no other outflow is known to have paid its succeeded refund, that refund
+     * becomes {@code returned}. Returns whether anything changed.
+     *
+     * @param locked the refund that this transaction has locked; null if none
+     * @param code why the money came back, as the calling service will see it
+     */
+    public static boolean saveOutflow(
+            DSLContext sql, @Nullable LockedRefund locked, LockedOutflow outflow, String code) {
+        boolean changed = outflow.save();
+        Long paidRefundId = outflow.outflow().paysRefundId();
+        if (paidRefundId != null && outflow.isNewlyReversed()) {
+            markReturnedIfUnpaid(
+                    locked != null && paidRefundId.equals(locked.row.getId())
+                            ? locked
+                            : LockedRefund.lock(sql, paidRefundId),
+                    code);
+        }
+        // Refunds that wait for this dispute to end are re-evaluated, so that they fail if it is lost.
+        LockedPayment disputed = changed && outflow.outflow().kind() == Outflow.Kind.DISPUTE ? outflow.payment() : null;
+        if (disputed != null) {
+            Holds.setOrLift(disputed);
+        }
+        return changed;
+    }
+
+    static void markReturnedIfUnpaid(LockedRefund refund, String code) {
+        RefundJobsRecord row = refund.row;
+        if (refund.state() == RefundState.SUCCEEDED
+                && refund.outflows().stream().noneMatch(Outflow::isConfirmed)) {
+            row.setFailureCode(FencedWrites.toStoredFailureCode(code));
+            replaceUnconfirmedProviderRefundId(refund);
+            Transitions.apply(refund, TransitionCause.RETURNED, Transitions.SYSTEM_ACTOR, code);
+            // The runbook finds this line by its first word.
+            Transactions.afterCommit(
+                    refund.sql,
+                    () -> LOG.warn(
+                            "refund_returned: job {}: {}; the payment's balance is open again", row.getId(), code));
+        }
+    }
+
+    /**
+     * Replaces the refund's provider refund id by a local one, if operators entered it and the provider never confirmed it. The id may
+     * belong to another refund, whose webhooks must not match this one.
+     */
+    private static void replaceUnconfirmedProviderRefundId(LockedRefund refund) {
+        RefundJobsRecord row = refund.row;
+        if (refund.outflows().stream()
+                .anyMatch(own -> own.reference().equals(row.getProviderRefundId())
+                        && own.status().proven() == null)) {
+            row.setProviderRefundId(ParsedRefund.localId(refund.sendRequest().providerKey()));
+        }
+    }
+
+    static void clearUnreadEvidence(LockedRefund refund) {
+        if (!refund.history().unread().isEmpty()) {
+            refund.sql
+                    .deleteFrom(UNREAD_EVIDENCE)
+                    .where(UNREAD_EVIDENCE.JOB_ID.eq(refund.row.getId()))
+                    .execute();
+            refund.history().unread().clear();
+        }
+    }
+
+    /** Whether a report that no worker has evaluated yet proves the refund's success or failure, so that no provider call is needed. */
+    public static boolean hasUnevaluatedFinalOutcome(LockedRefund refund) {
+        return refund.history().unread().keySet().stream()
+                .filter(Observation::isProof)
+                .map(Observation::outcome)
+                .anyMatch(outcome -> outcome instanceof Succeeded || outcome instanceof Failed);
+    }
+
+    /**
+     * Whether the provider's repeated report of a refund must be applied to that refund's outflow again. True if the outflow has no proven
+     * status, or a final one that differs from the report's. While the outflow has a hint that awaits its look-up, true only if nothing is
+     * proven and operators have entered another amount than the provider reports. False if there is no outflow. Reads without a lock.
+     */
+    public static boolean mustApplyAgain(DSLContext sql, Origin origin, ReportedRefund reported) {
+        OutflowsRecord row = Outflows.findRefund(sql, origin.provider(), origin.account(), reported.providerRefundId());
+        if (row == null) {
+            return false;
+        }
+        if (row.getHint() != null) {
+            return row.getProven() == null
+                    && row.getOverruled()
+                    && reported.amount() != null
+                    && !reported.amount().equals(Outflows.toOutflow(row).amount());
+        }
+        ReportedRefund.Status proven = Outflows.toOutflow(row).status().proven();
+        return proven == null || (proven != ReportedRefund.Status.PENDING && reported.status() != proven);
+    }
+
+    private static void makeLookUpDue(LockedRefund refund) {
+        RefundJobsRecord row = refund.row;
+        Instant due = hasUnevaluatedFinalOutcome(refund)
+                ? refund.now()
+                : refund.now().plus(DatabaseClock.timeLeft(refund.now(), row.getNotBefore()));
+        if (row.getNextRunAt() == null || due.isBefore(row.getNextRunAt())) {
+            row.setNextRunAt(due);
+        }
+        row.setNextAction(NextAction.RECONCILE.word());
+        // A hold, such as a missing approval, blocks only sends, so lift it for the look-up. The claim after the
+        // look-up sets it again.
+        if (Waits.holdReason(row) != null) {
+            Waits.setWaitingForProvider(row);
+        }
+    }
+
+    private static boolean canAffectOutcome(LockedRefund refund, Observation observation) {
+        ProviderOutcome outcome = observation.outcome();
+        // The refund is already in manual review for a wrong amount, so a further mismatch would only send it there
+        // again.
+        if (outcome instanceof ProviderOutcome.Mismatch
+                && ReviewReason.AMOUNT_MISMATCH.word().equals(refund.row.getReviewReason())) {
+            return false;
+        }
+        return !refund.state().isClosed()
+                && (outcome.equals(ProviderEvent.CHANGED)
+                        || !observation.isProof()
+                        || !(outcome instanceof Unknown || outcome instanceof NotFound || outcome instanceof NotSent));
+    }
+
+    private static void markUnread(LockedRefund refund, Observation observation) {
+        if (refund.history().unread().putIfAbsent(observation, refund.now()) == null) {
+            refund.sql
+                    .insertInto(UNREAD_EVIDENCE)
+                    .set(UNREAD_EVIDENCE.JOB_ID, refund.row.getId())
+                    .set(UNREAD_EVIDENCE.OBSERVATION_ID, observation.id())
+                    .set(UNREAD_EVIDENCE.SINCE, refund.now())
+                    .execute();
+        }
+    }
+}

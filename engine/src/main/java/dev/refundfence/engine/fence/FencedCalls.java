@@ -1,0 +1,248 @@
+package dev.refundfence.engine.fence;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.Truncate;
+import dev.refundfence.engine.books.rules.Backoff;
+import dev.refundfence.engine.db.MetricEvent;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Witnesses;
+import dev.refundfence.engine.fence.evidence.OutcomeColumns;
+import dev.refundfence.engine.fence.rules.CallResult;
+import dev.refundfence.engine.fence.rules.RefundFacts;
+import dev.refundfence.engine.fence.rules.SendFacts;
+import dev.refundfence.engine.fence.rules.SendRules;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.BeginAnswer.Begun;
+import dev.refundfence.engine.types.BeginAnswer.Refused;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.RefundedTotal;
+import dev.refundfence.provider.SendContext;
+import dev.refundfence.provider.SendRequest;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DuplicateKeyException;
+import dev.refundfence.sql.TransactionResult;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Allows one provider call per claim (one worker's exclusive right to act on a refund), however many copies of the Temporal activity run,
+ * and stores the call's result. The {@link Fence} identifies the claim.
+ *
+ * <p>The result is committed before {@link FencedWrites} acts on it. If the worker dies after that commit, the next write finds the stored
+ * reply and decides from it. If it dies between the reply and that commit, the claim shows a begun call without a result: the outcome is
+ * unknown, and the next call is a look-up, which asks the provider what became of the send.
+ *
+ * <p>Thread-safe.
+ */
+public final class FencedCalls {
+    /** A call must begin this soon after its claim. Otherwise a stalled worker could make many at once, exceeding the rate limit. */
+    public static final Duration MAX_DELAY_AFTER_CLAIM = Duration.ofSeconds(5);
+
+    private static final Logger LOG = LoggerFactory.getLogger(FencedCalls.class);
+
+    private final Transactions transactions;
+    private final Function<String, @Nullable ProviderContract> contracts;
+    private final Function<String, @Nullable String> accountByProvider;
+    private final Duration maxClaimToCallDelay;
+
+    /**
+     * {@code contracts} and {@code accountByProvider} take a provider's name and return null if this process is not configured
+     * for it.
+     *
+     * @param maxClaimToCallDelay how long after its claim a call may begin
+     */
+    public FencedCalls(
+            Transactions transactions,
+            Function<String, @Nullable ProviderContract> contracts,
+            Function<String, @Nullable String> accountByProvider,
+            Duration maxClaimToCallDelay) {
+        this.transactions = transactions;
+        this.contracts = contracts;
+        this.accountByProvider = accountByProvider;
+        this.maxClaimToCallDelay = maxClaimToCallDelay;
+    }
+
+    /**
+     * Decides whether this claim's call may be made now. Call the provider only on {@code Begun}, and never after a
+     * {@link CommitUnknownException}. The reason for a refusal is stored with the claim, for {@link FencedWrites} to act on.
+     *
+     * <p>If the answer is {@code ReadFirst}, nothing was stored: fetch the payment from the provider, and call this again with the answer.
+     *
+     * @param read the payment as fetched from the provider; {@link PaymentRead#NOT_READ} in the first call
+     * @param readVersion the version from the {@code ReadFirst} answer; {@code read} is ignored if the payment's version has changed since
+     * @param request renders the request text; must be pure. Returns null if the stored request does not match the refund
+     * @throws IllegalStateException if the claim was granted for a send and {@code kind} is a look-up, or the reverse
+     */
+    public BeginAnswer begin(
+            Fence fence,
+            NextAction kind,
+            PaymentRead read,
+            long readVersion,
+            Function<SendRequest, @Nullable String> request) {
+        BeginAnswer answer = transactions.run(sql -> {
+            LockedRefund refund = LockedRefund.lock(sql, fence);
+            if (refund == null) {
+                return TransactionResult.rollBack(new BeginAnswer.Superseded());
+            }
+            RefundFacts.Call claim = refund.history().claims().getLast().call();
+            if (claim.kind() != kind) {
+                throw new IllegalStateException("the claim " + fence + " was given for "
+                        + claim.kind().word() + ", not for " + kind.word() + ": no call");
+            }
+            if (claim.calledAt() != null) {
+                return TransactionResult.rollBack(new BeginAnswer.AlreadyBegun());
+            }
+            SendFacts facts = SendFactsReader.read(
+                    refund, contractIfAccountConfigured(refund.row), maxClaimToCallDelay, read, readVersion);
+            Refused refusal = SendRules.findReasonToStop(facts);
+            if (refusal != null && refusal.reason() == StopReason.PAYMENT_UNREAD && read.equals(PaymentRead.NOT_READ)) {
+                return TransactionResult.rollBack(new BeginAnswer.ReadFirst(
+                        SendFactsReader.paymentQuery(refund, facts.payment().refundWithoutPayment()),
+                        refund.payment.row.getReadVersion()));
+            }
+
+            if (refusal == null && kind == NextAction.SEND) {
+                refusal = prepareSendOrRefuse(refund, read, request);
+            }
+            refund.claimRowChanges.setCalledAt(refusal == null ? refund.now() : null);
+            refund.claimRowChanges.setStopReason(
+                    refusal == null ? null : refusal.reason().word());
+            refund.claimRowChanges.setDetail(
+                    refusal == null ? null : Truncate.text(refusal.note(), OutcomeColumns.MAX_DETAIL_LENGTH));
+            var unanswered = read instanceof PaymentRead.NoAnswer missing ? missing.notSent() : null;
+            refund.claimRowChanges.setRetryAfterMs(
+                    Backoff.retryAfter(unanswered).toMillis());
+            refund.update();
+            if (refusal == null && kind == NextAction.SEND) {
+                Witnesses.rememberSendOnCommit(
+                        sql, refund.history().lostCommits().epoch(), fence.claimId());
+            } else {
+                Transactions.skipLostCommitCounter(sql);
+            }
+            return TransactionResult.commit(refusal == null ? begun(refund) : refusal);
+        });
+        transactions.report(new MetricEvent.ProviderCallRequested(answer));
+        return answer;
+    }
+
+    /** Null unless this process is configured for the refund's provider and account. */
+    private @Nullable ProviderContract contractIfAccountConfigured(RefundJobsRecord row) {
+        return row.getProviderAccount().equals(accountByProvider.apply(row.getProvider()))
+                ? contracts.apply(row.getProvider())
+                : null;
+    }
+
+    private static Begun begun(LockedRefund refund) {
+        long refused = refund.history().claims().stream()
+                .filter(claim -> claim.call().isDeclined())
+                .count();
+        return new Begun(refund.sendRequest(), new SendContext(refund.now(), (int) refused));
+    }
+
+    /**
+     * At a provider without idempotency keys, derives this look-up's outcome from the payment's refunded total. Empty if the claim was
+     * superseded, because another refund of the payment may then have changed the total.
+     */
+    public Optional<CallResult> evaluateRefundedTotal(Fence fence, long capturedMinor, RefundedTotal total) {
+        return transactions.write(sql -> Optional.ofNullable(LockedRefund.lock(sql, fence))
+                .map(refund -> RefundedTotalLookUps.storeTotalAndInferOutcome(
+                        refund,
+                        capturedMinor,
+                        total,
+                        Objects.requireNonNull(contracts.apply(refund.row.getProvider())))));
+    }
+
+    /** What to ask a provider without idempotency keys, where a look-up fetches the whole payment; null if the claim has ended. */
+    public @Nullable PaymentQuery lookUpQuery(Fence fence) {
+        return transactions
+                .read(sql -> Optional.ofNullable(LockedRefund.lock(sql, fence))
+                        .map(refund -> SendFactsReader.paymentQuery(refund, SendFacts.RefundWithoutPayment.NONE)))
+                .orElse(null);
+    }
+
+    /**
+     * Sets on the rows what must be committed before a send: the first send's time and request, which later sends repeat byte for byte, and
+     * without idempotency keys the payment's refunded total. Returns why the send is refused; null if it may go.
+     */
+    private @Nullable Refused prepareSendOrRefuse(
+            LockedRefund refund, PaymentRead read, Function<SendRequest, @Nullable String> request) {
+        String text;
+        try {
+            text = request.apply(refund.sendRequest());
+        } catch (IllegalArgumentException e) {
+            LOG.error("job {} cannot be sent: {}", refund.row.getId(), e.getMessage());
+            return new Refused(StopReason.REQUEST_CANNOT_BE_RENDERED);
+        }
+        if (text == null) {
+            return new Refused(StopReason.REQUEST_ALTERED);
+        }
+        ProviderContract contract = Objects.requireNonNull(contractIfAccountConfigured(refund.row));
+        if (contract.looksUpByDifference()) {
+            // Store the payment's refunded total before the send, for look-ups to compare with. Storing it also blocks
+            // the payment's other refunds until this one has an outcome.
+            RefundedTotal baseline =
+                    Objects.requireNonNull(((PaymentRead.Described) read).total(), "the adapter must show the total");
+            refund.claimRowChanges.setRefundedMinor(baseline.minor());
+            refund.claimRowChanges.setPaymentRead(baseline.evidence());
+            refund.claimRowChanges.setOnlyRefunder(contract.account().onlyRefunder());
+        }
+        refund.row.setSentRequest(Objects.requireNonNullElse(refund.row.getSentRequest(), text));
+        refund.row.setFirstSentAt(Objects.requireNonNullElse(refund.row.getFirstSentAt(), refund.now()));
+        return null;
+    }
+
+    public enum StoreOutcome {
+        /** The call's claim still holds the refund. */
+        IN_TIME,
+        /** The call's claim had already ended, so the result was applied like a webhook or any other evidence. */
+        LATE,
+        DUPLICATE,
+        /** The database has lost the refund: see {@link #storeReplyOfLostRefund}. */
+        REFUND_LOST
+    }
+
+    /**
+     * Stores a call's result even if its claim has ended, because it may show that money moved. Call it only after {@code Begun}.
+     * Idempotent, also after a {@link CommitUnknownException}.
+     */
+    public StoreOutcome store(CallResult result) {
+        try {
+            return transactions.write(sql -> {
+                StoreOutcome stored = new CallResults(contracts).store(sql, result);
+                // This commit need not be tracked for loss in a failover: nobody learns of the provider's answer before
+                // FencedWrites commits, and the loss of that later commit is detected.
+                if (stored == StoreOutcome.IN_TIME) {
+                    Transactions.skipLostCommitCounter(sql);
+                }
+                return stored;
+            });
+        } catch (DuplicateKeyException duplicate) {
+            return StoreOutcome.DUPLICATE;
+        }
+    }
+
+    /**
+     * Stores the reply for a refund that a failover has lost. It is matched to the refund if the caller repeats its request. Idempotent.
+     */
+    public void storeReplyOfLostRefund(SendRequest send, CallResult result) {
+        if (result.reply() == null) {
+            return;
+        }
+        String account = Objects.requireNonNull(accountByProvider.apply(send.provider()));
+        try {
+            transactions.write(sql -> CallResults.storeReplyOfLostRefund(sql, account, send, result));
+        } catch (DuplicateKeyException duplicate) {
+            LOG.debug("the call result of {} was already stored", result.key());
+        }
+    }
+}

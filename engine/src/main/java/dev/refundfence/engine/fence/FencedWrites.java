@@ -1,0 +1,358 @@
+package dev.refundfence.engine.fence;
+
+import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
+import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.Truncate;
+import dev.refundfence.engine.books.LockedOutflow;
+import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.books.Outflows;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.MetricEvent;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.evidence.EvidenceFold;
+import dev.refundfence.engine.fence.evidence.Observation;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.engine.fence.rules.RefundPolicy;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Ambiguous;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.CallReport.Verdict;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DuplicateKeyException;
+import dev.refundfence.sql.TransactionResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one write that ends a claim (one worker's exclusive right to act on a refund): locks the refund if the claim's {@link Fence} is still
+ * current, evaluates all stored provider reports, and applies the decision. The fence is its only input, so any worker can run it. A
+ * <em>look-up</em> asks the provider what became of a send; an <em>outflow</em> is our record of money that left a payment. Idempotent,
+ * also after a {@link CommitUnknownException}. Thread-safe.
+ */
+public final class FencedWrites {
+    private static final int MAX_PENDING_REASON_LENGTH = 255;
+    private static final int MAX_FAILURE_CODE_LENGTH = 128;
+
+    private final Transactions transactions;
+    private final String worker;
+    private final Function<String, @Nullable ProviderContract> contracts;
+
+    /**
+     * {@code worker} is recorded as the actor of transitions. {@code contracts} returns null for a provider that is not
+     * configured.
+     */
+    public FencedWrites(
+            Transactions transactions, String worker, Function<String, @Nullable ProviderContract> contracts) {
+        this.transactions = transactions;
+        this.worker = worker;
+        this.contracts = contracts;
+    }
+
+    /** Decides what happens next to the refund, writes that, and ends the claim. */
+    public WriteAnswer write(Fence fence) {
+        return write(fence, FencedWrites::decide);
+    }
+
+    /** Lets tests force a decision. */
+    WriteAnswer write(Fence fence, Policy policy) {
+        WriteAnswer answer;
+        try {
+            answer = transactions.run(sql -> write(sql, fence, policy));
+        } catch (DuplicateKeyException | OutflowOfAnotherRefundException taken) {
+            if (taken instanceof DuplicateKeyException key && !key.violatesKey("uk_refund_jobs_provider_refund_id")) {
+                throw taken;
+            }
+            Decision review = new Decision.ManualReview(
+                    ReviewReason.AMBIGUOUS_LOOKUP,
+                    Decision.Explanation.because("the provider's refund belongs to another refund already"));
+            answer = transactions.run(sql -> write(sql, fence, (refund, contract) -> review));
+        }
+        transactions.report(new MetricEvent.ResultWriteRequested(answer));
+        return answer;
+    }
+
+    /** The provider's refund that would complete this refund already belongs to another refund. Rolls the transaction back. */
+    private static final class OutflowOfAnotherRefundException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    private TransactionResult<WriteAnswer> write(DSLContext sql, Fence fence, Policy policy) {
+        LockedRefund refund = LockedRefund.lock(sql, fence);
+        if (refund == null) {
+            return TransactionResult.rollBack(answerForEndedClaim(sql, fence));
+        }
+        ProviderContract contract = contract(refund);
+        refund.row.setNotBefore(earliestLookUpAt(refund, contract));
+        Decision decision = policy.decide(refund, contract);
+        if (RefundPolicy.areLostCommitsRuledOut(refund.facts(), contract)) {
+            refund.history().lostCommits().markNoSendLost(refund.row);
+        }
+        String decided = applyAndDescribe(refund, decision, contract);
+        return TransactionResult.commit(new WriteAnswer(WriteAnswer.Result.APPLIED, refund.status(), decided));
+    }
+
+    /** What {@link #write} would do now. Changes nothing. */
+    public Verdict preview(Fence fence) {
+        return transactions.read(sql -> {
+            LockedRefund refund = LockedRefund.lock(sql, fence);
+            return refund == null
+                    ? Verdict.RESCHEDULE
+                    : decide(refund, contract(refund)).verdict();
+        });
+    }
+
+    interface Policy {
+        Decision decide(LockedRefund refund, ProviderContract contract);
+    }
+
+    private ProviderContract contract(LockedRefund refund) {
+        String provider = refund.row.getProvider();
+        ProviderContract contract = contracts.apply(provider);
+        if (contract == null) {
+            throw new IllegalStateException(
+                    "provider " + provider + " is not configured here: set refunds.providers." + provider);
+        }
+        return contract;
+    }
+
+    static Decision decide(LockedRefund refund, ProviderContract contract) {
+        RefundHistory history = refund.history();
+        return RefundPolicy.decide(history.facts(), combinedOutcome(refund, contract), contract, history.now());
+    }
+
+    /** Combines the provider's reports into one outcome. An unconfirmed one is left out once a look-up has shown that no money moved. */
+    private static ProviderOutcome combinedOutcome(LockedRefund refund, ProviderContract contract) {
+        RefundHistory history = refund.history();
+        List<Observation> observations = history.observationsOfCurrentKey();
+        if (observations.stream().anyMatch(observation -> !observation.isProof())) {
+            Set<String> refuted = refund.sql
+                    .select(OUTFLOWS.REFERENCE)
+                    .from(OUTFLOWS)
+                    .where(Outflows.ofPayment(refund.row.getCaller(), refund.row.getPaymentId()))
+                    .and(OUTFLOWS.STATE.eq(Outflow.State.REVERSED.word()))
+                    .fetchSet(OUTFLOWS.REFERENCE);
+            observations = observations.stream()
+                    .filter(observation -> observation.isProof() || !refuted.contains(observation.providerRefundId()))
+                    .toList();
+        }
+        ProviderOutcome current = history.outcomeOfNewestClaim();
+        // No send of this refund ever began, for example because a worker stalled, and the fence keeps that worker from
+        // sending later. So an unclear look-up counts as "not found", unless a report names a refund under our
+        // idempotency key. If the look-up saw a refund of the same amount from the provider's dashboard, the checks
+        // before the next send deal with it.
+        if ((current instanceof Unknown || current instanceof Ambiguous)
+                && history.facts().isLookUpOfUnsentRefund()
+                && observations.stream()
+                        .allMatch(seen -> seen.providerRefundId() == null || seen.outcome() instanceof Ambiguous)) {
+            current = new ProviderOutcome.NotFound("our records");
+        }
+        return EvidenceFold.fold(observations, current, contract.isFailureFinal());
+    }
+
+    /**
+     * The earliest time at which a new provider report may cause a look-up: after Retry-After, and, if a report was already waiting when
+     * this claim began, after the contract's first polling interval.
+     */
+    private static Instant earliestLookUpAt(LockedRefund refund, ProviderContract contract) {
+        RefundHistory history = refund.history();
+        RefundHistory.Claim claim = history.claims().getLast();
+        boolean causedByEvidence =
+                history.unread().values().stream().anyMatch(claim.call().claimedAt()::isAfter);
+        Duration interval = causedByEvidence ? contract.timeLimits().polling().getFirst() : Duration.ZERO;
+        return earliestNextCall(refund, interval);
+    }
+
+    /**
+     * The earliest time for the next call: after {@code wait} and the provider's Retry-After. If the refund was claimed ahead of its
+     * {@code not_before}, because a provider's report had proven its outcome, the next call also waits for that time.
+     */
+    private static Instant earliestNextCall(LockedRefund refund, Duration wait) {
+        Duration skipped = EvidenceApplier.hasUnevaluatedFinalOutcome(refund)
+                ? DatabaseClock.timeLeft(refund.now(), refund.row.original(REFUND_JOBS.NOT_BEFORE))
+                : Duration.ZERO;
+        Duration retryAfter = refund.history().claims().getLast().retryAfter();
+        return refund.now().plus(Collections.max(List.of(wait, skipped, retryAfter)));
+    }
+
+    private String applyAndDescribe(LockedRefund refund, Decision decision, ProviderContract contract) {
+        RefundJobsRecord row = refund.row;
+        recordExtraSuccessesAndFailure(refund, decision, contract);
+
+        switch (decision) {
+            case Decision.Complete(String providerRefundId) -> markSucceeded(refund, providerRefundId, contract);
+            case Decision.Reschedule(NextAction next, Duration after, Decision.Explanation why) -> {
+                row.setNextAction(next.word());
+                row.setNextRunAt(earliestNextCall(refund, after).truncatedTo(ChronoUnit.MICROS));
+                setPendingReasonAndRefundId(row, why);
+                updateWait(refund);
+                Transitions.apply(refund, TransitionCause.RESCHEDULED, worker, next.word() + ": " + why.text());
+            }
+            case Decision.Fail(String code) -> {
+                row.setFailureCode(toStoredFailureCode(code));
+                Transitions.apply(refund, TransitionCause.FAILED, worker, code);
+            }
+            case Decision.ManualReview(ReviewReason reason, Decision.Explanation why) -> {
+                row.setReviewReason(reason.word());
+                boolean lacksFunds = reason == ReviewReason.INSUFFICIENT_BALANCE;
+                Waits.set(
+                        row,
+                        Waits.waitsForValue(reason),
+                        lacksFunds ? refund.history().lastSendClaimedAt() : refund.now());
+                setPendingReasonAndRefundId(row, why);
+                Transitions.apply(refund, TransitionCause.REVIEW, worker, why.text());
+            }
+        }
+        return decision.text();
+    }
+
+    /**
+     * Sets what a rescheduled refund waits for. A wait for a top-up of our balance at the provider counts from the send, so that a top-up
+     * between the send and its reply also releases the refund.
+     */
+    private static void updateWait(LockedRefund refund) {
+        if (!(refund.history().outcomeOfNewestClaim() instanceof ProviderOutcome.Pending pending)) {
+            Waits.setFromLatestStop(refund);
+        } else if (pending.awaitsFunds()) {
+            Waits.set(refund.row, WaitingRefunds.TOP_UP, refund.history().lastSendClaimedAt());
+        } else {
+            Waits.setWaitingForProvider(refund.row);
+        }
+    }
+
+    private void markSucceeded(LockedRefund refund, String providerRefundId, ProviderContract contract) {
+        RefundJobsRecord row = refund.row;
+        row.setProviderRefundId(providerRefundId);
+        row.setMovedMinor(row.getAmountMinor());
+        Origin origin = origin(refund, Origin.Grade.LATEST_PROOF, contract.isFailureFinal());
+        if (contract.looksUpByDifference() && !refund.history().hasProviderAcceptedSend()) {
+            origin = refund.payment.origin(Outflow.Source.INFERRED, origin.grade(), true);
+        }
+        // A provider without idempotency keys sends no webhooks either. So the outflow is polled after its success:
+        // only a later query shows a refund that the provider did not list yet, or has cancelled.
+        boolean needsPolling = contract.looksUpByDifference();
+        boolean mayBeReplayed = refund.facts().maySuccessBeReplayed();
+        if (!mayBeReplayed
+                && !needsPolling
+                && refund.outflows().isEmpty()
+                && LockedOutflow.tryInsertSucceededRefund(refund.payment, row, origin.source(), refund.now())) {
+            Transitions.apply(refund, TransitionCause.COMPLETED, worker, providerRefundId);
+            return;
+        }
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(refund.sql, origin, Outflow.Kind.REFUND, providerRefundId);
+        var paid = new ReportedRefund(providerRefundId, List.of(), Jobs.amount(row), ReportedRefund.Status.SUCCEEDED);
+        // The provider has also reported this refund as pending, and that report may be newer than the success, so a
+        // look-up follows.
+        boolean successMayBeOutdated = outflow.outflow().status().proven() == ReportedRefund.Status.PENDING;
+        if (!outflow.applyReport(
+                paid,
+                successMayBeOutdated ? origin(refund, Origin.Grade.PROOF, contract.isFailureFinal()) : origin,
+                row)) {
+            throw new OutflowOfAnotherRefundException();
+        }
+        if (mayBeReplayed) {
+            outflow.requestLookUp(origin);
+        }
+        if (needsPolling) {
+            outflow.startPolling();
+        }
+        outflow.recordAsPayoutOf(row, refund.now());
+        outflow.save();
+
+        Transitions.apply(refund, TransitionCause.COMPLETED, worker, providerRefundId);
+
+        // The provider may have proven this refund's failure before its success reached us. The refund then goes
+        // straight on to the state RETURNED.
+        EvidenceApplier.markReturnedIfUnpaid(refund, "failed");
+    }
+
+    /**
+     * Records the outflows that {@link #markSucceeded} does not: any other success in the provider's replies, and a failure that ends
+     * the refund. {@link CallResults} records no outflow for a success that arrives during its claim.
+     */
+    private static void recordExtraSuccessesAndFailure(
+            LockedRefund refund, Decision decision, ProviderContract contract) {
+        for (Observation reply : refund.history().observations()) {
+            if (reply.attempt() != null
+                    && reply.outcome() instanceof ProviderOutcome.Succeeded(String id)
+                    && !decision.equals(new Decision.Complete(id))) {
+                // A success from an earlier claim was applied before, and the provider may since have proven that this
+                // refund failed. Treat failures as final then, so that applying the old success again does not overturn
+                // that failure.
+                boolean earlier = reply.attempt() < refund.row.getAttempt();
+                applyToOutflow(
+                        refund,
+                        reply.outcome(),
+                        origin(refund, Origin.Grade.PROOF, earlier || contract.isFailureFinal()));
+            }
+        }
+        // The policy fails a refund only when no send can still be executed, so no newer report can contradict this
+        // failure.
+        if (decision instanceof Decision.Fail
+                && combinedOutcome(refund, contract) instanceof ProviderOutcome.Failed failed) {
+            applyToOutflow(refund, failed, origin(refund, Origin.Grade.LATEST_PROOF, contract.isFailureFinal()));
+        }
+    }
+
+    private static void applyToOutflow(LockedRefund refund, ProviderOutcome outcome, Origin origin) {
+        ReportedRefund reported = Objects.requireNonNull(ReportedRefund.of(outcome, Jobs.amount(refund.row)));
+        EvidenceApplier.applyReport(refund.sql, refund, reported, origin, outcome);
+    }
+
+    private static Origin origin(LockedRefund refund, Origin.Grade grade, boolean failureIsFinal) {
+        boolean send = refund.history().claims().getLast().call().kind() == NextAction.SEND;
+        return refund.payment.origin(send ? Outflow.Source.SEND : Outflow.Source.LOOKUP, grade, failureIsFinal);
+    }
+
+    /**
+     * The provider's failure code as it is stored: truncated, and with a prefix if it is {@code paid_another_way}, which is our own code
+     * for a refund that operators have paid outside this system.
+     */
+    static String toStoredFailureCode(String code) {
+        return Truncate.text(
+                code.equals(TransitionCause.PAID_ANOTHER_WAY.word()) ? "provider_" + code : code,
+                MAX_FAILURE_CODE_LENGTH);
+    }
+
+    private static void setPendingReasonAndRefundId(RefundJobsRecord row, Decision.Explanation why) {
+        row.setPendingReason(Truncate.text(why.text(), MAX_PENDING_REASON_LENGTH));
+        if (why.providerRefundId() != null) {
+            row.setProviderRefundId(why.providerRefundId());
+        }
+    }
+
+    /** The answer for a claim that has ended: either its write was applied before, or another worker has taken the refund over. */
+    private static WriteAnswer answerForEndedClaim(DSLContext sql, Fence fence) {
+        String endedAs = sql.select(REFUND_ATTEMPTS.ENDED_AS)
+                .from(REFUND_ATTEMPTS)
+                .where(REFUND_ATTEMPTS.JOB_ID.eq(fence.jobId()))
+                .and(REFUND_ATTEMPTS.ATTEMPT.eq(fence.attempt().number()))
+                .and(REFUND_ATTEMPTS.CLAIM_ID.eq(fence.claimId().toString()))
+                .fetchOne(REFUND_ATTEMPTS.ENDED_AS);
+        if (endedAs == null || endedAs.equals(TransitionCause.TAKEN_OVER.word())) {
+            return WriteAnswer.SUPERSEDED;
+        }
+        return new WriteAnswer(
+                WriteAnswer.Result.ALREADY_APPLIED,
+                LockedRefund.lock(sql, fence.jobId()).status(),
+                endedAs);
+    }
+}

@@ -1,0 +1,199 @@
+package dev.refundfence.engine.fence;
+
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.books.Disputes;
+import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.rules.SendRules;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
+import dev.refundfence.engine.trust.LostCommits;
+import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.refund.RefundState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sets and lifts holds ({@link SendRules#findHold}). A held refund is {@code ready} without a due time, and waits for something like an
+ * approval or the end of a dispute. A hold only spares workers useless attempts: the check before each send would refuse the refund anyway.
+ * Thread-safe.
+ */
+public final class Holds {
+
+    private final Transactions transactions;
+    private final WaitingRefunds.GroupScans heldRefundScan =
+            new WaitingRefunds.GroupScans(group -> group.waitsFor().startsWith(WaitingRefunds.HELD_PREFIX));
+
+    public Holds(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    /** Whether the refund needs an approval and has none for its present {@link #approvalDigest}: neither its own, nor its batch's. */
+    public static boolean lacksApproval(LockedRefund refund) {
+        return lacksApproval(refund.sql, refund.row, refund.payment.row);
+    }
+
+    /** As {@link #lacksApproval(LockedRefund)}, for a refund that need not be locked. */
+    public static boolean lacksApproval(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
+        return row.getApprovalRequired()
+                && !approvalDigest(row, payment.getProviderPaymentId()).equals(row.getApprovedDigest())
+                && !sql.fetchExists(
+                        REVIEW_RESOLUTIONS,
+                        REVIEW_RESOLUTIONS.JOB_ID.eq(row.getId()),
+                        REVIEW_RESOLUTIONS.REQUEST_HASH.eq(approvalDigest(row, payment.getProviderPaymentId())),
+                        PaymentTables.IS_APPROVED_SEND);
+    }
+
+    /** The hexadecimal SHA-256 of the fields that an approval covers. Omits the idempotency key, so a new key needs no new approval. */
+    public static String approvalDigest(RefundJobsRecord row, String providerPaymentId) {
+        // No field can contain a NUL, so different refunds give different text.
+        return Sha256.hex(String.join(
+                "\0",
+                row.getCaller(),
+                row.getOperationKey(),
+                row.getPaymentId(),
+                row.getProvider(),
+                row.getProviderAccount(),
+                providerPaymentId,
+                row.getAmountMinor().toString(),
+                row.getCurrency()));
+    }
+
+    /** Holds a new refund for approval before its row is inserted. {@code requestedBy}: the requesting operator; null for a caller. */
+    public static void requireApproval(RefundJobsRecord row, @Nullable String requestedBy) {
+        row.setApprovalRequired(true);
+        row.setRequestedBy(requestedBy);
+        setHold(row, HoldReason.APPROVAL, row.getCreatedAt());
+        // Start a workflow although no call is due, so that the refund shows in Temporal's UI.
+        row.setLane(Lane.NO_CALL.word());
+        row.setWakeAt(row.getCreatedAt());
+    }
+
+    /** Stores a request to approve the send of this refund, for an operator to accept or reject, unless the same one is already waiting. */
+    public static void requestSendApproval(LockedPayment payment, RefundJobsRecord refund) {
+        String providerPaymentId = payment.row.getProviderPaymentId();
+        String digest = approvalDigest(refund, providerPaymentId);
+        if (payment.sql.fetchExists(
+                REVIEW_RESOLUTIONS,
+                REVIEW_RESOLUTIONS.JOB_ID.eq(refund.getId()),
+                REVIEW_RESOLUTIONS.REQUEST_HASH.eq(digest),
+                REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.REQUESTED.word()))) {
+            return;
+        }
+        ReviewResolutionsRecord row = payment.sql.newRecord(REVIEW_RESOLUTIONS);
+        row.setCaller(refund.getCaller());
+        row.setPaymentId(refund.getPaymentId());
+        row.setJobId(refund.getId());
+        row.setAttempt(refund.getAttempt());
+        row.setRequestHash(digest);
+        row.setVersion("");
+        row.setStatus(ProposalStatus.REQUESTED.word());
+        row.setResolution(Resolution.SEND.word());
+        row.setEffect("send " + Jobs.amount(refund));
+        row.setEvidence("payment " + providerPaymentId + " at " + refund.getProvider() + ", account "
+                + refund.getProviderAccount());
+        row.setReason(Objects.requireNonNullElse(refund.getReason(), ""));
+        row.setProposedBy(Objects.requireNonNullElse(refund.getRequestedBy(), "caller " + refund.getCaller()));
+        row.setProposedAt(refund.getCreatedAt());
+        row.insert();
+    }
+
+    /** Sets or lifts the hold of a ready refund, as it and its payment stand now. Returns whether the row changed. */
+    public static boolean setOrLift(LockedRefund refund) {
+        RefundJobsRecord row = refund.row;
+        if (refund.state() != RefundState.READY) {
+            return false;
+        }
+        HoldReason hold = requiredHold(refund);
+        if (hold == HoldReason.APPROVAL) {
+            requestSendApproval(refund.payment, row);
+        }
+        if (hold == Waits.holdReason(row)) {
+            return false;
+        }
+        if (hold == null) {
+            Waits.setWaitingForProvider(row);
+            row.setPendingReason(null);
+            row.setNextRunAt(refund.now().plus(DatabaseClock.timeLeft(refund.now(), row.getNotBefore())));
+        } else {
+            setHold(row, hold, refund.now());
+        }
+        refund.update();
+        return true;
+    }
+
+    private static void setHold(RefundJobsRecord row, HoldReason hold, Instant now) {
+        Waits.set(row, Waits.waitsForValue(hold), hold == HoldReason.APPROVAL ? row.getCreatedAt() : now);
+        row.setPendingReason(hold.text());
+        row.setNextRunAt(null);
+    }
+
+    private static @Nullable HoldReason requiredHold(LockedRefund refund) {
+        RefundJobsRecord row = refund.row;
+        if (NextAction.of(row.getNextAction()) != NextAction.SEND) {
+            return null;
+        }
+        if (SendRules.isHeldForWebhookGap(refund.facts())) {
+            return HoldReason.WEBHOOK_GAP;
+        }
+        // A refund with a requested cancel is not held, because a worker must pick it up to complete the cancel.
+        if (refund.history().isCancelRequested()) {
+            return null;
+        }
+        boolean lacksApproval = lacksApproval(refund);
+        boolean disputed = Disputes.isDisputed(refund.payment.row);
+        // This runs whenever a worker claims a refund, so the payment's other refunds are loaded only if a hold is
+        // possible.
+        return lacksApproval || disputed || refund.history().hasOtherRefundsToLoad()
+                ? SendRules.findHold(refund.books(), row.getId(), refund.facts(), lacksApproval, disputed)
+                : null;
+    }
+
+    /**
+     * Sets or lifts the holds of the payment's ready refunds. Call it in the transaction that changes the payment's disputes, or that ends
+     * a send at a provider without idempotency keys, where a payment's refunds are sent one at a time.
+     */
+    public static void setOrLift(LockedPayment payment) {
+        DSLContext sql = payment.sql;
+        sql.select(REFUND_JOBS.ID)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .where(
+                        REFUND_JOBS.CALLER.eq(payment.row.getCaller()),
+                        REFUND_JOBS.PAYMENT_ID.eq(payment.row.getPaymentId()))
+                .and(REFUND_JOBS.STATE.eq(RefundState.READY.word()))
+                .and(Disputes.isDisputed(payment.row) ? DSL.noCondition() : REFUND_JOBS.NEXT_RUN_AT.isNull())
+                .orderBy(REFUND_JOBS.ID)
+                .fetch(REFUND_JOBS.ID)
+                .forEach(id -> setOrLift(LockedRefund.lock(sql, id)));
+    }
+
+    /**
+     * Re-evaluates holds after a database failover: those for possibly lost webhooks, once operators have accepted that loss, and others
+     * whose lifting the failover may have lost. Each call continues where the last one ended, and takes at most {@code limit} refunds per
+     * kind of hold and provider. Returns the ids of the refunds that changed.
+     */
+    public List<Long> reevaluateAfterFailover(int limit) {
+        Condition isHeldForWebhookGap = REFUND_JOBS.WAITS_FOR.eq(Waits.waitsForValue(HoldReason.WEBHOOK_GAP));
+        Condition mayBeObsolete = DSL.or(
+                isHeldForWebhookGap.andNot(LostCommits.hasUnacceptedWebhookLoss(REFUND_JOBS.PROVIDER)),
+                LostCommits.MAY_HAVE_LOST_SEND.andNot(isHeldForWebhookGap));
+        return transactions.read(sql -> heldRefundScan.next(sql, mayBeObsolete, limit)).stream()
+                .filter(id -> transactions.write(sql -> setOrLift(LockedRefund.lock(sql, id))))
+                .toList();
+    }
+}

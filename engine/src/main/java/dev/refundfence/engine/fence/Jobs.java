@@ -1,0 +1,133 @@
+package dev.refundfence.engine.fence;
+
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.PlainSql;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.provider.SendRequest;
+import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads {@code refund_jobs} without a lock and converts rows to domain types. Changes go through {@link LockedRefund};
+ * {@link #markReturnHandled} is the one write here.
+ */
+public final class Jobs {
+    private static final ObjectReader METADATA = new ObjectMapper().readerForMapOf(String.class);
+
+    private Jobs() {}
+
+    public static Condition hasKey(RefundKey key) {
+        return REFUND_JOBS
+                .CALLER
+                .eq(key.caller().value())
+                .and(REFUND_JOBS.OPERATION_KEY.eq(key.operationKey().value()));
+    }
+
+    public static @Nullable RefundJobsRecord find(DSLContext sql, RefundKey key) {
+        return sql.fetchOne(REFUND_JOBS, hasKey(key));
+    }
+
+    public static Map<String, RefundJobsRecord> findAll(DSLContext sql, String caller, List<String> keys) {
+        Map<String, RefundJobsRecord> found = new HashMap<>();
+        if (!keys.isEmpty()) {
+            String text = "SELECT " + PlainSql.columns(REFUND_JOBS)
+                    + " FROM refund_jobs FORCE INDEX (uk_refund_jobs_caller_operation_key)"
+                    + " WHERE caller = ? AND operation_key IN (" + PlainSql.placeholders(keys.size()) + ")";
+            Object[] values = Stream.concat(Stream.of(caller), keys.stream()).toArray();
+            PlainSql.list(sql, text, row -> PlainSql.fill(new RefundJobsRecord(), row, 0), values)
+                    .forEach(row -> found.put(row.getOperationKey(), row));
+        }
+        return found;
+    }
+
+    /** Removes a refund whose money came back to the merchant from the operators' to-do list. Returns whether it was on that list. */
+    public static boolean markReturnHandled(DSLContext sql, long id) {
+        return sql.update(REFUND_JOBS)
+                        .setNull(REFUND_JOBS.WAITS_FOR)
+                        .where(REFUND_JOBS.ID.eq(id), REFUND_JOBS.WAITS_FOR.eq(WaitingRefunds.RETURNED))
+                        .execute()
+                == 1;
+    }
+
+    public static RefundKey key(RefundJobsRecord row) {
+        return new RefundKey(new Caller(row.getCaller()), new OperationKey(row.getOperationKey()));
+    }
+
+    public static Money amount(RefundJobsRecord row) {
+        return new Money(row.getAmountMinor(), row.getCurrency());
+    }
+
+    /** The refund's request without reason and metadata, which must not reach Temporal. */
+    public static ValidRefundRequest request(RefundJobsRecord row) {
+        return new ValidRefundRequest(key(row), row.getPaymentId(), amount(row), ValidRefundRequest.Extras.NONE);
+    }
+
+    public static SendRequest sendRequest(RefundJobsRecord row, String providerPaymentId) {
+        return new SendRequest(
+                key(row),
+                row.getProvider(),
+                new ProviderKey(row.getProviderKey()),
+                providerPaymentId,
+                amount(row),
+                row.getProviderRefundId(),
+                row.getSentRequest(),
+                row.getCreatedAt(),
+                new SendRequest.CallerFields(
+                        row.getPaymentId(),
+                        row.getRequestedBy() == null ? Objects.requireNonNullElse(row.getReason(), "") : "",
+                        metadata(row.getOperationKey(), row.getMetadata())));
+    }
+
+    public static Map<String, String> metadata(String operationKey, @Nullable String json) {
+        try {
+            return json == null ? Map.of() : METADATA.readValue(json);
+        } catch (IOException e) {
+            // The parser's exception is left out, because it quotes the metadata, which may hold personal data.
+            throw new IllegalStateException("the metadata of refund " + operationKey + " is unreadable");
+        }
+    }
+
+    /** When a worker may next claim the refund for a provider call; null if no call is planned. */
+    public static @Nullable Instant dueAt(RefundJobsRecord row) {
+        return row.getLeaseUntil() == null ? row.getNextRunAt() : row.getLeaseUntil();
+    }
+
+    public static RefundStatus status(RefundJobsRecord row, Instant now) {
+        Instant due = dueAt(row);
+        String reason = row.getReviewReason() == null ? row.getPendingReason() : row.getReviewReason();
+        return new RefundStatus(
+                row.getId(),
+                row.getProvider(),
+                row.getPaymentId(),
+                amount(row),
+                RefundState.of(row.getState()),
+                NextAction.of(row.getNextAction()),
+                new Attempt(row.getAttempt()),
+                due == null ? null : DatabaseClock.timeLeft(now, due),
+                row.getFailureCode() == null ? reason : row.getFailureCode(),
+                row.getProviderRefundId(),
+                row.getBatchId());
+    }
+}

@@ -1,0 +1,164 @@
+package dev.refundfence.engine.fence;
+
+import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.RefundState;
+import java.time.Instant;
+import java.util.List;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record1;
+import org.jooq.Select;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The refunds that wait because the merchant's balance at their provider is too low. If the provider has refused such a refund, it is in
+ * review as {@code insufficient_balance}. If the provider has queued it, it is polled as usual, because the provider pays it by itself
+ * after a top-up.
+ *
+ * <p>An operator reports a top-up with one write to the provider's controls, however many refunds wait. A periodic task then releases them
+ * page by page, also after a crash. A released refund passes every check of a send again, and waits anew if the money is still not enough.
+ * Thread-safe.
+ */
+public final class LowBalances {
+
+    private static final List<String> LOW_BALANCE_WAITS =
+            List.of(WaitingRefunds.TOP_UP, Waits.waitsForValue(ReviewReason.INSUFFICIENT_BALANCE));
+
+    // A refund stays in review while an operator's decision on it awaits approval, because the decision may close the
+    // refund or record that it was paid in another way.
+    private static final Condition IS_REFUSED_AND_UNDECIDED = REFUND_JOBS
+            .STATE
+            .eq(RefundState.MANUAL_REVIEW.word())
+            .andNotExists(DSL.selectOne()
+                    .from(REVIEW_RESOLUTIONS)
+                    .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID))
+                    .and(REVIEW_RESOLUTIONS.ATTEMPT.eq(REFUND_JOBS.ATTEMPT))
+                    .and(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word())));
+
+    // A refund that the provider has queued is polled right after a top-up. Otherwise operators would see it as waiting
+    // until its next regular poll, which may be hours away.
+    private static final Condition IS_QUEUED_AND_UNPOLLED_SINCE_TOP_UP = REFUND_JOBS
+            .STATE
+            .eq(RefundState.READY.word())
+            .and(REFUND_JOBS.NEXT_RUN_AT.gt(DatabaseClock.NOW))
+            .and(REFUND_JOBS.UPDATED_AT.lt(PROVIDER_CONTROLS.TOPPED_UP_AT));
+
+    /** The operator who has reported the top-up that releases the refund; null if none does. */
+    private static final Field<String> RELEASING_OPERATOR = DSL.field(DSL.select(PROVIDER_CONTROLS.TOPPED_UP_BY)
+            .from(PROVIDER_CONTROLS)
+            .where(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
+            .and(REFUND_JOBS.WAITS_FOR.in(LOW_BALANCE_WAITS))
+            .and(REFUND_JOBS.WAITING_SINCE.le(PROVIDER_CONTROLS.TOPPED_UP_AT))
+            .and(IS_REFUSED_AND_UNDECIDED.or(IS_QUEUED_AND_UNPOLLED_SINCE_TOP_UP)));
+
+    private final Transactions transactions;
+    private final WaitingRefunds.GroupScans waitingRefundScan =
+            new WaitingRefunds.GroupScans(LowBalances::waitsForTopUp);
+
+    public LowBalances(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    /**
+     * What waits for a top-up at one provider in one currency.
+     *
+     * @param missingMinor the sum of the waiting refunds, in minor units. It ignores what is left of the balance, so a smaller top-up may
+     *     be enough
+     * @param since when the oldest of them was sent, in UTC
+     */
+    public record LowBalance(String provider, String currency, int refunds, long missingMinor, Instant since) {}
+
+    /** The exact sums by provider and currency; empty if no refund waits. Reads every refund that waits for a top-up, and no other. */
+    public List<LowBalance> list() {
+        return transactions.read(sql -> sumByProviderAndCurrency(
+                sql,
+                WaitingRefunds.longestWaitingIds(
+                        sql, LowBalances::waitsForTopUp, DSL.noCondition(), Integer.MAX_VALUE)));
+    }
+
+    /**
+     * As {@link #list}, but cheap, for a metric: counts at most {@link WaitingRefunds#MAX_PER_GROUP} refunds per provider and kind of wait.
+     */
+    public static List<LowBalance> listCapped(DSLContext sql) {
+        return sumByProviderAndCurrency(sql, WaitingRefunds.longestWaitingIds(sql, LowBalances::waitsForTopUp));
+    }
+
+    private static List<LowBalance> sumByProviderAndCurrency(DSLContext sql, Select<Record1<Long>> refunds) {
+        return sql.select(
+                        REFUND_JOBS.PROVIDER,
+                        REFUND_JOBS.CURRENCY,
+                        DSL.count(),
+                        DSL.sum(REFUND_JOBS.AMOUNT_MINOR),
+                        DSL.min(REFUND_JOBS.WAITING_SINCE))
+                .from(WaitingRefunds.joinRefunds(refunds))
+                .where(REFUND_JOBS.WAITS_FOR.in(LOW_BALANCE_WAITS))
+                .groupBy(REFUND_JOBS.PROVIDER, REFUND_JOBS.CURRENCY)
+                .orderBy(REFUND_JOBS.PROVIDER, REFUND_JOBS.CURRENCY)
+                .fetch(row -> new LowBalance(
+                        row.value1(), row.value2(), row.value3(), row.value4().longValue(), row.value5()));
+    }
+
+    /** A provider that lacked the balance for a send of this batch after {@code since}, and has had no top-up since; null if none. */
+    public static @Nullable String providerLackingBalance(DSLContext sql, long batchId, Instant since) {
+        return sql.select(REFUND_JOBS.PROVIDER)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
+                .leftJoin(PROVIDER_CONTROLS)
+                .on(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
+                .where(REFUND_JOBS.BATCH_ID.eq(batchId), REFUND_JOBS.BATCH_STATUS.in(LOW_BALANCE_WAITS))
+                .and(REFUND_JOBS.WAITING_SINCE.gt(since))
+                .and(PROVIDER_CONTROLS
+                        .TOPPED_UP_AT
+                        .isNull()
+                        .or(REFUND_JOBS.WAITING_SINCE.gt(PROVIDER_CONTROLS.TOPPED_UP_AT)))
+                .limit(1)
+                .fetchOne(REFUND_JOBS.PROVIDER);
+    }
+
+    private static boolean waitsForTopUp(WaitingRefunds.Group group) {
+        return LOW_BALANCE_WAITS.contains(group.waitsFor());
+    }
+
+    /**
+     * Releases the refunds that were sent before their provider's last top-up: a refused one is sent again, and a queued one is polled now.
+     * Each call continues where the last one ended, and releases at most {@code limit} of each kind and provider. Returns their ids.
+     */
+    public List<Long> releaseToppedUp(int limit) {
+        return transactions.read(sql -> waitingRefundScan.next(sql, RELEASING_OPERATOR.isNotNull(), limit)).stream()
+                .filter(id -> transactions.write(sql -> release(LockedRefund.lock(sql, id))))
+                .toList();
+    }
+
+    private static boolean release(LockedRefund refund) {
+        RefundJobsRecord row = refund.row;
+        // Check again under the lock, because another instance or an operator may have released the refund meanwhile.
+        String operator = refund.sql
+                .select(RELEASING_OPERATOR)
+                .from(REFUND_JOBS)
+                .where(REFUND_JOBS.ID.eq(row.getId()))
+                .fetchOne(RELEASING_OPERATOR);
+        if (operator == null) {
+            return false;
+        }
+        row.setNextRunAt(refund.now());
+        if (refund.state() == RefundState.MANUAL_REVIEW) {
+            row.setNextAction(NextAction.SEND.word());
+            row.setPendingReason("the balance was topped up");
+            Transitions.apply(refund, TransitionCause.SEND_AGAIN, operator, "send: the balance was topped up");
+        } else {
+            refund.update();
+        }
+        return true;
+    }
+}

@@ -1,0 +1,73 @@
+package dev.refundfence.engine.fence;
+
+import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
+
+import dev.refundfence.engine.books.Outflows;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.fence.rules.SendFacts;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.provider.ProviderContract;
+import java.time.Instant;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+
+/**
+ * The refunds that a provider has told us of without naming their payment, for example in a webhook that carries only an id, and that we
+ * are still asking it about. Any of them may already have paid the customer for the same thing as a refund or bank transfer that we are
+ * about to make.
+ */
+public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
+
+    /** All such refunds of the job's merchant account, whatever their amount. */
+    public static RefundsWithoutPayment ofAnyAmount(DSLContext sql, RefundJobsRecord job) {
+        return new RefundsWithoutPayment(
+                sql,
+                Outflows.ofAccount(job.getProvider(), job.getProviderAccount(), Outflow.Kind.REFUND)
+                        .and(OUTFLOWS.PROVIDER_PAYMENT_ID.isNull())
+                        .and(OUTFLOWS.CALLER.isNull())
+                        .and(OUTFLOWS.STATE.eq(Outflow.State.REPORTED.word()))
+                        .and(OUTFLOWS.NEXT_LOOK_UP_AT.isNotNull()));
+    }
+
+    /**
+     * Whether sending {@code refund} could duplicate a refund whose payment is unknown, and if so, whether the send must wait. Normally
+     * only refunds of the same or an unknown amount are considered. All are if somebody had a reason to refund by hand, for example after a
+     * failure or a manual review.
+     */
+    static SendFacts.RefundWithoutPayment checkBeforeSend(
+            LockedRefund refund, ProviderContract contract, Instant askedAt) {
+        boolean mayBePaidByHand = refund.books().hasUnpaidRequestOrOutsideOutflow()
+                || refund.history().wasInReview();
+        if (!mayBePaidByHand && !refund.history().hasSimilarRefundWithoutPayment()) {
+            return SendFacts.RefundWithoutPayment.NONE;
+        }
+        RefundsWithoutPayment all = ofAnyAmount(refund.sql, refund.row);
+        Condition hasSameOrUnknownAmount =
+                OUTFLOWS.AMOUNT_MINOR.eq(refund.row.getAmountMinor()).or(OUTFLOWS.AMOUNT_MINOR.isNull());
+        RefundsWithoutPayment candidates = mayBePaidByHand
+                ? all
+                : new RefundsWithoutPayment(refund.sql, all.condition.and(hasSameOrUnknownAmount));
+        if (!refund.sql.fetchExists(OUTFLOWS, candidates.condition)) {
+            return SendFacts.RefundWithoutPayment.NONE;
+        }
+        return candidates.mustWaitForTheirPaymentIds(contract, askedAt)
+                ? SendFacts.RefundWithoutPayment.AWAITED
+                : SendFacts.RefundWithoutPayment.LISTED;
+    }
+
+    /**
+     * Whether a send or transfer must wait until the provider has named these refunds' payments. It need not if the provider lists the
+     * payment's refunds, unless one of these is too new to be in that list. Nor does it wait for a refund marked overdue (our queries have
+     * not settled it): that wait might last for ever, and operators could not end it.
+     *
+     * @param askedAt a database time before we fetched the payment's refunds from the provider; unused if the provider cannot list them
+     */
+    public boolean mustWaitForTheirPaymentIds(ProviderContract contract, Instant askedAt) {
+        Condition mayBeUnlisted = contract.canReadRefundsOfPayment()
+                ? OUTFLOWS.HINTED_AT.gt(askedAt.minus(contract.lookup().visibilityDelay()))
+                : DSL.noCondition();
+        return contract.lookup().findsRefundsMadeElsewhere()
+                && sql.fetchExists(OUTFLOWS, condition, OUTFLOWS.OVERDUE.isFalse(), mayBeUnlisted);
+    }
+}

@@ -1,0 +1,172 @@
+package dev.refundfence.engine.fence;
+
+import dev.refundfence.core.Truncate;
+import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.PaymentReads;
+import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.books.outbox.OutboxWriter;
+import dev.refundfence.engine.db.MetricEvent;
+import dev.refundfence.engine.db.PlainSql;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.Witnesses;
+import dev.refundfence.engine.fence.rules.RefundTransitions;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.schema.tables.records.RefundTransitionsRecord;
+import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.sql.DuplicateKeyException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The only place that changes a refund's state. Applies a row of {@link RefundTransitions}: the UPDATE that rejects stale writers, the
+ * payment's balance, the row in {@code refund_transitions} and the outgoing event. An open refund reserves its amount, so only an
+ * acceptance and a transition to a closed state change the balance.
+ */
+public final class Transitions {
+    /** The recorded actor of a change that the application makes by itself. */
+    public static final String SYSTEM_ACTOR = "refund-fence";
+
+    private static final int MAX_REASON_LENGTH = 500;
+    private static final int MAX_ACTOR_LENGTH = 128;
+
+    // The class Witnesses detects commits that a database failover has lost. For these frequent causes it later looks
+    // for the row in refund_transitions, which costs no extra write. Any other transition, such as a cancel, may forbid
+    // a send, so its commit raises a counter that is checked before every send.
+    private static final Set<TransitionCause> CAUSES_CHECKED_BY_HISTORY_ROW = Set.of(
+            TransitionCause.ACCEPTED, TransitionCause.CLAIMED, TransitionCause.RESCHEDULED, TransitionCause.COMPLETED);
+
+    private Transitions() {}
+
+    /** Stores a new refund of this payment. Throws {@link DuplicateKeyException} if its key is taken. */
+    public static void insert(LockedPayment payment, RefundJobsRecord row, TransitionCause cause) {
+        DSLContext sql = payment.sql;
+        RefundTransitions.Row transition = RefundTransitions.require(null, cause);
+        if (row.getWaitsFor() == null) {
+            Waits.setWaitingForProvider(row);
+        }
+        setStateAndDependentColumns(row, transition.to(), row.getCreatedAt());
+        row.setRefused(cause == TransitionCause.REFUSED);
+        List<@Nullable Object> values = new ArrayList<>();
+        String text = "INSERT INTO refund_jobs" + PlainSql.buildSetClause(values, row);
+        row.setId(PlainSql.insert(sql, text, values.toArray()));
+        String actor = Objects.requireNonNullElse(row.getRequestedBy(), "caller " + row.getCaller());
+        appendHistoryAndEvent(sql, row, transition, actor, row.getFailureCode());
+        if (!transition.to().isClosed()) {
+            payment.reserve(row.getAmountMinor());
+            // An operator's refund may duplicate one that the calling service asked for, so recheck all of the
+            // payment's refunds.
+            if (row.getRequestedBy() != null) {
+                payment.markForRecount();
+            }
+        }
+    }
+
+    /** Applies the transition, and saves any other changes to {@code refund.row}. Save the refund's money movements first. */
+    public static void apply(LockedRefund refund, TransitionCause cause, String actor, String reason) {
+        RefundTransitions.Row transition = RefundTransitions.require(refund.state(), cause);
+        RefundState to = transition.to();
+        if (to != RefundState.RUNNING) {
+            refund.endClaim(cause.word());
+        }
+        if (transition.from() == RefundState.MANUAL_REVIEW) {
+            Waits.setWaitingForProvider(refund.row);
+        }
+        setStateAndDependentColumns(refund.row, to, refund.now());
+        if (to.isClosed() && (to != RefundState.SUCCEEDED || refund.row.getRefused())) {
+            refund.row.setEndedUnpaid(true);
+            refund.row.setRefused(false);
+        }
+        // The provider's replies and webhooks count as evaluated once the refund leaves RUNNING or closes. If one still
+        // needs the provider's confirmation, the query for that stays scheduled in the table outflows.
+        if (to.isClosed() || (transition.from() == RefundState.RUNNING && to != RefundState.RUNNING)) {
+            EvidenceApplier.clearUnreadEvidence(refund);
+        }
+        if (to.isClosed()) {
+            refund.payment.applyRefundChange(
+                    refund.row.getId(), books -> books.with(refund.history().asBooksEntry(refund.row)));
+        }
+        refund.update();
+        releaseNextRefundOfPayment(refund, transition);
+        appendHistoryAndEvent(refund.sql, refund.row, transition, actor, reason);
+    }
+
+    /**
+     * A provider without idempotency keys gets one refund of a payment at a time. Lifts the hold on the next one when this one closes, or
+     * none of its sends can have paid.
+     */
+    private static void releaseNextRefundOfPayment(LockedRefund refund, RefundTransitions.Row transition) {
+        RefundState from = Objects.requireNonNull(transition.from());
+        RefundHistory history = refund.history();
+        if (history.wasSentWithoutIdempotencyKey()
+                && !from.isClosed()
+                && (transition.to().isClosed() || !history.maySendHavePaid())) {
+            Holds.setOrLift(refund.payment);
+            // While this refund was open, a rise of the refunded total that the provider shows could have been its
+            // send, and was not recorded as somebody else's refund. That send may also still be executed. So fetch the
+            // payment again.
+            if (transition.to() != RefundState.SUCCEEDED && history.maySendHavePaid()) {
+                PaymentReads.requestAndStopSends(refund.payment);
+            }
+        }
+    }
+
+    private static void setStateAndDependentColumns(RefundJobsRecord row, RefundState state, Instant now) {
+        // A returned refund keeps the time of its success, and a refund that another system has paid keeps the time
+        // that the calling service gave for it.
+        boolean keepsTime = state == RefundState.RETURNED || state.word().equals(row.getState());
+        row.setState(state.word());
+
+        if (state == RefundState.MANUAL_REVIEW) {
+            row.setNextRunAt(null);
+        } else {
+            row.setReviewReason(null);
+        }
+        if (state.isClosed()) {
+            row.setNextRunAt(null);
+            row.setNotBefore(null);
+            row.setPendingReason(null);
+            row.setClosedAt(keepsTime ? row.getClosedAt() : now);
+            boolean isCustomerStillOwed = state == RefundState.RETURNED
+                    && !TransitionCause.PAID_ANOTHER_WAY.word().equals(row.getFailureCode());
+            Waits.set(row, isCustomerStillOwed ? WaitingRefunds.RETURNED : null, now);
+        }
+    }
+
+    private static void appendHistoryAndEvent(
+            DSLContext sql,
+            RefundJobsRecord row,
+            RefundTransitions.Row transition,
+            String actor,
+            @Nullable String reason) {
+        RefundState from = transition.from();
+        var historyRow = new RefundTransitionsRecord();
+        historyRow.setJobId(row.getId());
+        historyRow.setAttempt(row.getAttempt());
+        historyRow.setFromState(from == null ? null : from.word());
+        historyRow.setToState(row.getState());
+        historyRow.setCause(transition.cause().word());
+        historyRow.setActor(Truncate.text(actor, MAX_ACTOR_LENGTH));
+        historyRow.setReason(Truncate.textOrNull(reason, MAX_REASON_LENGTH));
+        historyRow.setReviewReason(row.getReviewReason());
+        historyRow.setAt(row.getUpdatedAt());
+        Long id = PlainSql.insertOrDefer(sql, historyRow);
+        if (id != null && CAUSES_CHECKED_BY_HISTORY_ROW.contains(transition.cause())) {
+            Witnesses.rememberTransitionOnCommit(sql, id, row.getUpdatedAt());
+        }
+        if (transition.event() != null) {
+            OutboxWriter.publish(sql, transition.event(), row, PaymentTables.paidAmountToldToCaller(row));
+            if (from != null && from != transition.to()) {
+                Duration sinceAccepted = Duration.between(row.getCreatedAt(), row.getUpdatedAt());
+                Transactions.reportAfterCommit(
+                        sql, new MetricEvent.StateChanged(transition.to(), row.getReviewReason(), sinceAccepted));
+            }
+        }
+    }
+}

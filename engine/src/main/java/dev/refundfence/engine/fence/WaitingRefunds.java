@@ -1,0 +1,132 @@
+package dev.refundfence.engine.fence;
+
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.engine.db.RollingScan;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record1;
+import org.jooq.Records;
+import org.jooq.Select;
+import org.jooq.Table;
+import org.jooq.impl.DSL;
+
+/**
+ * Reads the refunds that wait for something, at a cost that does not depend on how many there are. The column {@code waits_for} and the
+ * provider divide them into groups, and each group is one index range, the longest waiting first. Pages and gauges read the start of
+ * each group, so 100,000 refunds that wait for an approval do not hide one that is in review.
+ */
+public final class WaitingRefunds {
+
+    /** How many refunds of each group are listed and counted. */
+    public static final int MAX_PER_GROUP = 1_000;
+
+    /** The {@code waits_for} of an open refund in the normal case: it waits only for its provider. */
+    public static final String PROVIDER = "provider";
+
+    /** The {@code waits_for} of a refund that its provider has queued until the balance is topped up. */
+    public static final String TOP_UP = "top_up";
+
+    /** The {@code waits_for} of a refund whose money came back, until an operator has dealt with it. */
+    public static final String RETURNED = "returned";
+
+    /** The prefix of {@code waits_for} for a refund whose send is on hold, as in {@code held_disputed}. */
+    public static final String HELD_PREFIX = "held_";
+
+    /** The prefix of {@code waits_for} for a refund in review, as in {@code review_outcome_unknown}. */
+    public static final String REVIEW_PREFIX = "review_";
+
+    private static final Table<?> JOBS_BY_WAIT_INDEX = REFUND_JOBS.forceIndex("ix_refund_jobs_waiting");
+
+    private WaitingRefunds() {}
+
+    /** The refunds of one provider that wait for the same thing. */
+    public record Group(String waitsFor, String provider) {
+
+        private Condition indexRange() {
+            return REFUND_JOBS.WAITS_FOR.eq(waitsFor).and(REFUND_JOBS.PROVIDER.eq(provider));
+        }
+    }
+
+    /** Selects the ids of the {@link #MAX_PER_GROUP} longest waiting refunds of each chosen group. */
+    public static Select<Record1<Long>> longestWaitingIds(DSLContext sql, Predicate<Group> groupFilter) {
+        return longestWaitingIds(sql, groupFilter, DSL.noCondition(), MAX_PER_GROUP);
+    }
+
+    /**
+     * Selects a page of at most {@code limit} ids per group. {@code after} is the cursor's condition on {@code waiting_since} and
+     * {@code id}.
+     */
+    public static Select<Record1<Long>> longestWaitingIds(
+            DSLContext sql, Predicate<Group> groupFilter, Condition after, int limit) {
+        Select<Record1<Long>> ids = selectIds(DSL.falseCondition());
+        for (Group group : groups(sql, groupFilter)) {
+            ids = ids.unionAll(DSL.select(REFUND_JOBS.ID)
+                    .from(JOBS_BY_WAIT_INDEX)
+                    .where(group.indexRange(), after)
+                    .orderBy(REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID)
+                    .limit(limit));
+        }
+        return ids;
+    }
+
+    /** Selects the ids of the refunds that meet the condition, for {@link #joinRefunds}. */
+    public static Select<Record1<Long>> selectIds(Condition which) {
+        return DSL.select(REFUND_JOBS.ID.as("listed_id")).from(REFUND_JOBS).where(which);
+    }
+
+    /** {@code refund_jobs}, limited to the ids that a method of this class has selected. */
+    public static Table<?> joinRefunds(Select<Record1<Long>> ids) {
+        Table<?> listed = ids.asTable("listed");
+        Field<Long> id = Objects.requireNonNull(listed.field(0, Long.class));
+        return listed.straightJoin(REFUND_JOBS).on(REFUND_JOBS.ID.eq(id));
+    }
+
+    // Lists the groups that have refunds and pass the filter. Cheap: one index seek per group (a loose index scan).
+    private static List<Group> groups(DSLContext sql, Predicate<Group> groupFilter) {
+        return sql
+                .select(REFUND_JOBS.WAITS_FOR, REFUND_JOBS.PROVIDER)
+                .from(JOBS_BY_WAIT_INDEX)
+                .where(REFUND_JOBS.WAITS_FOR.isNotNull())
+                .groupBy(REFUND_JOBS.WAITS_FOR, REFUND_JOBS.PROVIDER)
+                .fetch(Records.mapping(Group::new))
+                .stream()
+                .filter(groupFilter)
+                .toList();
+    }
+
+    /** A {@link RollingScan} of each chosen group, for a periodic task. Thread-safe. */
+    static final class GroupScans {
+
+        private final Map<Group, RollingScan> scans = new ConcurrentHashMap<>();
+        private final Predicate<Group> groupFilter;
+
+        GroupScans(Predicate<Group> groupFilter) {
+            this.groupFilter = groupFilter;
+        }
+
+        /**
+         * Continues each group's scan, and returns the ids of the refunds that match {@code wanted}, at most {@code limit} of each group.
+         */
+        List<Long> next(DSLContext sql, Condition wanted, int limit) {
+            return groups(sql, groupFilter).stream()
+                    .flatMap(group ->
+                            scans.computeIfAbsent(group, GroupScans::newScan).next(sql, wanted, limit).stream())
+                    .map(row -> row.get(REFUND_JOBS.ID))
+                    .toList();
+        }
+
+        private static RollingScan newScan(Group group) {
+            return new RollingScan(
+                    JOBS_BY_WAIT_INDEX,
+                    group.indexRange(),
+                    List.of(REFUND_JOBS.WAITING_SINCE.asc(), REFUND_JOBS.ID.asc()));
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Every change of a refund: claim, begin-call and the write that ends the claim. Start with {@code FenceStatements}. */
+@NullMarked
+package dev.refundfence.engine.fence;
+
+import org.jspecify.annotations.NullMarked;

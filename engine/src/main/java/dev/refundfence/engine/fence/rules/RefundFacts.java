@@ -1,0 +1,330 @@
+package dev.refundfence.engine.fence.rules;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.trust.rules.DatabaseTrust;
+import dev.refundfence.engine.trust.rules.FailoverDoubt;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.Attempt;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The claims and provider calls of one refund, as {@link RefundPolicy} needs them. A worker takes a <em>claim</em> for each call: a
+ * <em>send</em>, which asks the provider to pay, or a <em>look-up</em> of its outcome. All times are database time.
+ *
+ * @param action what the current claim is for
+ * @param firstSentAt when the first send under the present idempotency key began; null if none has
+ * @param calls all claims under that key, oldest first; the last is the current one, with its call's outcome already recorded
+ * @param pauseChangedAt when sends to the provider, or those of the refund's batch, were last paused or resumed; null if never
+ * @param trust what a database failover may have lost about the refund
+ * @param lockedUntil when the provider's latest lock-out of our account ends; null if it never had one
+ * @param waitBefore why and since when the refund's calls had been failing to reach the provider when the current claim began; null if the
+ *     refund was not waiting
+ */
+public record RefundFacts(
+        NextAction action,
+        @Nullable Instant firstSentAt,
+        List<Call> calls,
+        @Nullable Instant pauseChangedAt,
+        DatabaseTrust trust,
+        @Nullable Instant lockedUntil,
+        @Nullable Wait waitBefore) {
+
+    public RefundFacts {
+        calls = List.copyOf(calls);
+    }
+
+    public @Nullable FailoverDoubt failoverDoubt() {
+        return trust.doubt();
+    }
+
+    /** Why and since when the refund's calls fail to reach the provider, counting the current claim; null if the refund is not waiting. */
+    public @Nullable Wait currentWait() {
+        return calls.isEmpty()
+                ? waitBefore
+                : Wait.afterCall(
+                        waitBefore, calls.getLast(), !sendsThatMayHaveArrived().isEmpty());
+    }
+
+    /** The claims that have not reached the provider since {@link #currentWait} began, oldest first. */
+    List<Call> unsentCallsOfCurrentWait() {
+        Wait wait = currentWait();
+        return calls.stream()
+                .filter(call ->
+                        wait != null && call.isUnsent() && !call.claimedAt().isBefore(wait.since()))
+                .toList();
+    }
+
+    /** Whether the provider declined a send, and no later attempt has found a cause, such as a missing capture, or led to a review. */
+    public boolean isDeclineUnexplained() {
+        List<Call> since = latestCallsWhile(call -> !call.isDeclined());
+        return since.size() < calls.size()
+                && since.stream()
+                        .map(Call::stopReason)
+                        .noneMatch(reason -> reason == StopReason.NOT_CAPTURED
+                                || reason == StopReason.OTHER_REFUND_PENDING
+                                || reason == StopReason.TOTAL_DIFFERS
+                                || (reason != null
+                                        && SendRules.consequence(reason).effect() == SendRules.Effect.REVIEW));
+    }
+
+    /** The sends that may have reached the provider, oldest first. */
+    public List<Call> sendsThatMayHaveArrived() {
+        return calls.stream().filter(Call::isSendThatMayHaveArrived).toList();
+    }
+
+    /** The sends that may have reached the provider, and that it has not declined, oldest first. */
+    public List<Call> undeclinedSendsThatMayHaveArrived() {
+        return calls.stream().filter(Call::isUndeclinedSendThatMayHaveArrived).toList();
+    }
+
+    /** When the latest send began, counting one that the database may have lost; empty if there is none. */
+    public Optional<Instant> lastSendBegunAt() {
+        return latestStartIncludingLost(begunSends());
+    }
+
+    /** When the latest send without an answer began, counting one that the database may have lost; empty if none. */
+    public Optional<Instant> lastUnansweredSendAt() {
+        return latestStartIncludingLost(sendsThatMayHaveArrived().stream()
+                .filter(send -> send.outcome() == null || Call.UNKNOWN.equals(send.outcome())));
+    }
+
+    private Optional<Instant> latestStartIncludingLost(Stream<Call> sends) {
+        return Stream.concat(
+                        sends.map(Call::begunAt),
+                        Stream.ofNullable(failoverDoubt()).map(FailoverDoubt::until))
+                .max(Comparator.naturalOrder());
+    }
+
+    /** The time from which a look-up shows every send that has arrived, and every send that the database has lost. */
+    public Instant sendsVisibleFrom(ProviderContract contract) {
+        Instant recorded =
+                lastSendBegunAt().orElse(Instant.EPOCH).plus(contract.lookup().visibilityDelay());
+        FailoverDoubt doubt = failoverDoubt();
+        return doubt == null || recorded.isAfter(doubt.lostSendVisibleFrom(contract))
+                ? recorded
+                : doubt.lostSendVisibleFrom(contract);
+    }
+
+    /** Whether the current claim is a look-up, although no send can have reached the provider, not even one that the database has lost. */
+    public boolean isLookUpOfUnsentRefund() {
+        return action == NextAction.RECONCILE
+                && failoverDoubt() == null
+                && sendsThatMayHaveArrived().isEmpty();
+    }
+
+    /** Whether the current claim's look-up was not made, because the provider offers none for this payment. */
+    boolean isLookUpUnsupported() {
+        return !calls.isEmpty() && calls.getLast().stopReason() == StopReason.NO_LOOK_UP;
+    }
+
+    /**
+     * Whether a send got no answer, and no look-up has begun since the latest time at which it can have arrived.
+     * {@code arrivesBy} computes that time from the send's start.
+     */
+    public boolean needsLookUpAfterUnansweredSend(UnaryOperator<Instant> arrivesBy) {
+        return lastUnansweredSendAt()
+                .map(arrivesBy)
+                .filter(arrived -> calls.stream()
+                        .noneMatch(call -> call.kind() == NextAction.RECONCILE
+                                && call.calledAt() != null
+                                && !call.begunAt().isBefore(arrived)))
+                .isPresent();
+    }
+
+    /** Whether a look-up that began at this time or later has got an answer. */
+    public boolean hasAnsweredLookUpSince(Instant time) {
+        return calls.stream()
+                .filter(call ->
+                        call.kind() == NextAction.RECONCILE && !call.begunAt().isBefore(time))
+                .anyMatch(call -> !call.isInconclusive() || Call.NOT_FOUND.equals(call.outcome()));
+    }
+
+    /** Whether the current claim is a look-up that began after {@code time} and reported a failure. */
+    public boolean isFailureReportedAfter(Instant time) {
+        return !calls.isEmpty()
+                && calls.getLast().isLookUpWithOutcome(Call.FAILED)
+                && calls.getLast().begunAt().isAfter(time);
+    }
+
+    /** The start times of the look-ups that began after {@code time} and found nothing, oldest first. */
+    List<Instant> notFoundLookUpStartsAfter(Instant time) {
+        return calls.stream()
+                .filter(call -> call.isLookUpWithOutcome(Call.NOT_FOUND))
+                .map(Call::begunAt)
+                .filter(time::isBefore)
+                .sorted()
+                .toList();
+    }
+
+    public boolean hasDeclinedSend() {
+        return begunSends().anyMatch(Call::isDeclined);
+    }
+
+    /** How many of the newest sends that may have reached the provider it has declined in a row. */
+    long declinedSendsInARow() {
+        return sendsThatMayHaveArrived().reversed().stream()
+                .takeWhile(Call::isDeclined)
+                .count();
+    }
+
+    /** Whether the provider has answered any send by creating a refund, whatever that refund's status. */
+    boolean hasAcceptedSend() {
+        return begunSends().anyMatch(Call::hasCreatedRefund);
+    }
+
+    /** Whether the provider declined all sends that may have reached it, and at least one, so that no money moved or will move. */
+    public boolean everySendWasDeclined() {
+        return hasDeclinedSend() && undeclinedSendsThatMayHaveArrived().isEmpty();
+    }
+
+    /**
+     * Whether a send may have moved money. A declined send counts too if the provider stores refusals under the idempotency key. See the
+     * guards every-send-was-refused and stored-refusal-is-final in docs/reference/fencing-guards.md.
+     */
+    public boolean maySendHaveMovedMoney(ProviderContract contract) {
+        return !(contract.key().resend().storesRefusals()
+                        ? sendsThatMayHaveArrived()
+                        : undeclinedSendsThatMayHaveArrived())
+                .isEmpty();
+    }
+
+    /**
+     * Whether a reported success may be outdated: the provider may have replayed its stored reply to an earlier send,
+     * although the refund has failed since.
+     */
+    public boolean maySuccessBeReplayed() {
+        return undeclinedSendsThatMayHaveArrived().size() > 1
+                && !calls.getLast().isLookUpWithOutcome(Call.SUCCEEDED);
+    }
+
+    /** Whether a send at {@code now} could pay twice, because the provider may have forgotten our idempotency key by its arrival. */
+    public boolean isKeyTooOld(ProviderContract contract, Instant now) {
+        return maySendHaveMovedMoney(contract)
+                && firstSentAt != null
+                && !firstSentAt.plus(contract.resendWindow()).isAfter(now);
+    }
+
+    /** The latest consecutive look-ups that returned no refund, oldest first. */
+    public List<Call> latestInconclusiveLookUps() {
+        return latestCallsWhile(call -> call.kind() == NextAction.RECONCILE && call.isInconclusive());
+    }
+
+    /**
+     * When the refund's time limits start: at its first send, or at its first claim if nothing was sent. After a
+     * declined send, which may be weeks old, they start at the first send that was not declined, if there is one.
+     * Claims from before a database failover do not count.
+     */
+    public Optional<Instant> timeLimitsStart() {
+        return undeclinedSendsThatMayHaveArrived().stream()
+                .filter(send -> hasDeclinedSend())
+                .findFirst()
+                .map(Call::begunAt)
+                .or(() -> Optional.ofNullable(firstSentAt))
+                .or(() -> calls.stream()
+                        .map(Call::claimedAt)
+                        .filter(this::isAfterLostCommits)
+                        .findFirst());
+    }
+
+    /**
+     * Since when the refund's outcome is unknown: normally {@link #timeLimitsStart}. If only a send that the database has lost could have
+     * paid, it is the start of the latest series of unanswered look-ups. For example, a refund has waited three days for a dispute to end
+     * when commits are lost. If a look-up then times out, the time limit starts now, not three days ago.
+     */
+    Optional<Instant> outcomeUnknownSince() {
+        return failoverDoubt() == null || !sendsThatMayHaveArrived().isEmpty()
+                ? timeLimitsStart()
+                : latestCallsWhile(call -> call.kind() == NextAction.RECONCILE
+                                && call.isInconclusive()
+                                && !Call.NOT_FOUND.equals(call.outcome()))
+                        .stream()
+                        .map(Call::claimedAt)
+                        .filter(this::isAfterLostCommits)
+                        .findFirst();
+    }
+
+    private boolean isAfterLostCommits(Instant time) {
+        FailoverDoubt doubt = failoverDoubt();
+        return doubt == null || !time.isBefore(doubt.until());
+    }
+
+    private Stream<Call> begunSends() {
+        return calls.stream().filter(call -> call.kind() == NextAction.SEND && call.calledAt() != null);
+    }
+
+    private List<Call> latestCallsWhile(Predicate<Call> matches) {
+        int from = calls.size();
+        while (from > 0 && matches.test(calls.get(from - 1))) {
+            from--;
+        }
+        return calls.subList(from, calls.size());
+    }
+
+    /**
+     * One claim and its call.
+     *
+     * @param calledAt when its call began; null if it did not
+     * @param outcome the outcome's {@link ProviderOutcome#word}; null if no call result was stored
+     * @param stopReason why it did not reach the provider; null if it did, or if that is unknown
+     */
+    public record Call(
+            Attempt attempt,
+            NextAction kind,
+            Instant claimedAt,
+            @Nullable Instant calledAt,
+            @Nullable String outcome,
+            @Nullable StopReason stopReason) {
+
+        private static final String NOT_SENT = new ProviderOutcome.NotSent("").word();
+        private static final String NOT_FOUND = new ProviderOutcome.NotFound("").word();
+        private static final String SUCCEEDED = new ProviderOutcome.Succeeded("").word();
+        private static final String PENDING = new ProviderOutcome.Pending(null, "").word();
+        private static final String FAILED = new ProviderOutcome.Failed("", "").word();
+        private static final String DECLINED = new ProviderOutcome.Declined("").word();
+        private static final String UNKNOWN = new ProviderOutcome.Unknown("").word();
+        private static final Set<String> INCONCLUSIVE = Set.of(UNKNOWN, NOT_FOUND, NOT_SENT);
+
+        public boolean isUndeclinedSendThatMayHaveArrived() {
+            return isSendThatMayHaveArrived() && !isDeclined();
+        }
+
+        public boolean isSendThatMayHaveArrived() {
+            return kind == NextAction.SEND && !isUnsent();
+        }
+
+        /** Whether this claim certainly did not reach the provider: no call began, or its outcome is {@code not_sent}. */
+        public boolean isUnsent() {
+            return calledAt == null || NOT_SENT.equals(outcome);
+        }
+
+        public boolean isDeclined() {
+            return DECLINED.equals(outcome);
+        }
+
+        private boolean isLookUpWithOutcome(String word) {
+            return kind == NextAction.RECONCILE && word.equals(outcome);
+        }
+
+        private boolean hasCreatedRefund() {
+            return PENDING.equals(outcome) || SUCCEEDED.equals(outcome) || FAILED.equals(outcome);
+        }
+
+        private boolean isInconclusive() {
+            return outcome == null || INCONCLUSIVE.contains(outcome);
+        }
+
+        Instant begunAt() {
+            return calledAt == null ? claimedAt : calledAt;
+        }
+    }
+}

@@ -1,0 +1,561 @@
+package dev.refundfence.engine.fence.rules;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.books.rules.Backoff;
+import dev.refundfence.engine.fence.rules.Decision.Complete;
+import dev.refundfence.engine.fence.rules.Decision.Explanation;
+import dev.refundfence.engine.fence.rules.Decision.Fail;
+import dev.refundfence.engine.fence.rules.Decision.ManualReview;
+import dev.refundfence.engine.fence.rules.Decision.Reschedule;
+import dev.refundfence.engine.trust.rules.FailoverDoubt;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Ambiguous;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.Mismatch;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what happens to an open refund after a provider call: a <em>send</em>, which asks the provider to pay, or a <em>look-up</em> of
+ * its outcome. A worker takes a <em>claim</em> on the refund for each call. <em>The key</em> is our idempotency key at the provider. This
+ * is a pure function that runs under the row lock, in the transaction that writes its decision. What it cannot decide goes to manual
+ * review, never to {@code fail} or another send.
+ *
+ * <p>An unknown outcome is looked up with {@link Backoff} until {@link ProviderContract.TimeLimits#unknownFor} has passed since the first
+ * send: one day for the shipped providers. {@code docs/reference/refund-policy.md} lists every rule.
+ */
+public final class RefundPolicy {
+
+    /** How long a refund waits for its payment's capture. Providers capture once a day, and this covers a weekend. */
+    private static final Duration MAX_WAIT_FOR_CAPTURE = Duration.ofDays(3);
+
+    private final RefundFacts facts;
+    private final ProviderContract contract;
+    private final Instant now;
+    private final AbsenceCheck absenceCheck;
+
+    private RefundPolicy(RefundFacts facts, ProviderContract contract, Instant now) {
+        this.facts = facts;
+        this.contract = contract;
+        this.now = now;
+        this.absenceCheck = new AbsenceCheck(facts, contract);
+    }
+
+    /**
+     * Decides the refund's next step. Never throws; {@code now} is database time.
+     *
+     * @param facts the refund's calls so far, including the current one
+     * @param outcome the combined result of all that the provider has reported about the refund
+     */
+    public static Decision decide(RefundFacts facts, ProviderOutcome outcome, ProviderContract contract, Instant now) {
+        RefundPolicy policy = new RefundPolicy(facts, contract, now);
+        Decision decision = policy.decideOnOutcome(outcome);
+        return decision instanceof ManualReview review ? policy.postponeReviewForLastLookUp(review) : decision;
+    }
+
+    /**
+     * After a database failover: whether look-ups have ruled out a send that the database lost, and the refund is so new that no cancel or
+     * operator's decision can have been lost.
+     */
+    public static boolean areLostCommitsRuledOut(RefundFacts facts, ProviderContract contract) {
+        FailoverDoubt doubt = facts.failoverDoubt();
+        return doubt != null && !doubt.needsOperatorDecision() && new AbsenceCheck(facts, contract).isConfirmed();
+    }
+
+    /** After a database failover: whether further look-ups could tell nothing more about a send that may be lost. */
+    public static boolean areLookUpsForLostSendExhausted(RefundFacts facts, ProviderContract contract) {
+        return !contract.lookup().findsWithoutId()
+                || new AbsenceCheck(facts, contract).isConfirmed()
+                || facts.isFailureReportedAfter(facts.sendsVisibleFrom(contract));
+    }
+
+    private Decision decideOnOutcome(ProviderOutcome outcome) {
+        return switch (outcome) {
+            // A success that matches the request is final, even if other sends are still unanswered.
+            case Succeeded succeeded -> new Complete(succeeded.providerRefundId());
+            case Pending pending -> onPending(pending);
+            case Failed failed -> onFailed(failed);
+            case Declined declined -> onDeclined(declined);
+            case NotSent notSent -> onNotSent(notSent);
+            case Unknown unknown -> onUnknown(unknown);
+            case NotFound notFound -> onNotFound(notFound);
+            // The look-up cannot tell which refund is ours, and a wrong guess could pay twice or not at all.
+            case Ambiguous ambiguous ->
+                contract.looksUpByDifference()
+                        ? review(
+                                ReviewReason.DIFFERENCE_UNCLEAR,
+                                "the payment's total does not tell whether our send was paid")
+                        : review(ReviewReason.AMBIGUOUS_LOOKUP, "the look-up found " + ambiguous.candidates());
+            // Money moved or will move, but not as requested: an operator must decide what to record.
+            case Mismatch mismatch -> review(ReviewReason.AMOUNT_MISMATCH, "not as requested: " + mismatch.what());
+        };
+    }
+
+    private Decision onPending(Pending pending) {
+        String text = "pending at the provider: " + pending.reason()
+                + (pending.awaitsFunds() ? "; it waits for a top-up of the balance" : "");
+        Explanation why = new Explanation(text, pending.providerRefundId());
+        // A refund goes to review if it is pending for too long, but not while it waits for a top-up of the merchant's
+        // balance, because operators are already shown those refunds.
+        if (!pending.awaitsFunds() && hasExpired(contract.timeLimits().pendingFor(), facts.timeLimitsStart())) {
+            return new ManualReview(ReviewReason.PENDING_TOO_LONG, why);
+        }
+        Duration age = Duration.between(facts.timeLimitsStart().orElse(now), now);
+        return new Reschedule(NextAction.RECONCILE, contract.timeLimits().pendingPollDelay(age), why);
+    }
+
+    private Decision onFailed(Failed failed) {
+        // If only one send may have reached the provider, the failure is final. Some providers execute a failed refund
+        // again when another send arrives, so after several sends, wait until none of them can arrive any more.
+        boolean hasOtherSend = facts.sendsThatMayHaveArrived().size() > 1 || facts.failoverDoubt() != null;
+        if (!hasOtherSend
+                || contract.key().resend().keepsFailedRefundsFailed()
+                || isFailureAfterLastPossibleArrival()) {
+            return onFinalFailure(failed);
+        }
+        String text = "failed (" + failed.code() + "), but another send may have arrived since";
+        if (isUnknownForTooLong()) {
+            return review(ReviewReason.OUTCOME_UNKNOWN, text);
+        }
+        return lookUpAfter(Backoff.longer(timeLeftForSendToArrive(), lookUpBackoff()), text);
+    }
+
+    private Decision onFinalFailure(Failed failed) {
+        ReviewReason reason = failed.reviewReason();
+        if (reason == null) {
+            return new Fail(failed.code());
+        }
+        String text = "failed (" + failed.code() + ")";
+        Decision lostSendDecision = decideIfSendMayBeLost(text);
+        if (lostSendDecision != null) {
+            return lostSendDecision;
+        }
+        // From the review, an operator can have the refund sent under a new key, so no send of ours may still be
+        // under way. Unless the provider has accepted one of our sends, the failure may be that of a refund which
+        // somebody made by hand under our key, and our own request may still be carried out.
+        if (!facts.hasAcceptedSend() && !timeLeftForSendToArrive().isNegative()) {
+            return lookUpAfter(
+                    Backoff.longer(timeLeftForSendToArrive(), lookUpBackoff()), text + ", but a send may still arrive");
+        }
+        return review(reason, text + "; our request paid nothing");
+    }
+
+    private Decision onDeclined(Declined declined) {
+        // A refusal is about one send. It ends the whole refund only if no other send can have paid, or if the provider
+        // stores its first reply to a key, even a refusal: had an earlier send paid, it would have replayed that
+        // success.
+        String text = "declined (" + declined.code() + ")";
+        if (contract.key().resend().storesRefusals() && facts.hasDeclinedSend()) {
+            return new Fail(declined.code());
+        }
+        Decision lostSendDecision = decideIfSendMayBeLost(text);
+        if (lostSendDecision != null) {
+            return lostSendDecision;
+        }
+        if (!facts.everySendWasDeclined()) {
+            return mayResendToLearnOutcome(declined)
+                            && resendOrReview(text + ", and another send got no answer") instanceof Reschedule again
+                    ? again
+                    : onDeclinedButMayBePaid(text);
+        }
+        ReviewReason reason = declined.reviewReason();
+        if (reason == null) {
+            return new Fail(declined.code());
+        }
+        // A provider without keys has declined for an unclear reason, so the next attempt first fetches the payment. If
+        // that shows a cause, such as a missing capture, it waits and sends again; otherwise the refund goes to review.
+        if (contract.looksUpByDifference()
+                && reason == ReviewReason.REFUSAL_UNCLEAR
+                && facts.action() == NextAction.SEND) {
+            return new Reschedule(
+                    NextAction.SEND,
+                    contract.lookup().visibilityDelay(),
+                    Explanation.because(text + "; the payment is read again"));
+        }
+        // The provider replayed its old refusal without evaluating the request, and the cause may have ended since. The
+        // next claim replaces the key (KeyRenewal). This applies only to a resend: the first send under a key cannot
+        // get a replayed reply, and must not start an endless series of new keys.
+        if (declined.replayed()
+                && facts.sendsThatMayHaveArrived().size() > 1
+                && facts.action() == NextAction.SEND
+                && !hasExpired(contract.timeLimits().pendingFor(), facts.timeLimitsStart())) {
+            return new Reschedule(
+                    NextAction.SEND,
+                    Backoff.delayAfterTries(facts.sendsThatMayHaveArrived().size() - 1),
+                    Explanation.because(text + "; that is the provider's stored reply, so it is sent under a new key"));
+        }
+        return review(reason, text + "; our request paid nothing");
+    }
+
+    /**
+     * After a database failover, a send whose record was lost may have paid although the provider's answer says "not paid". Returns a
+     * further look-up or a review in that case; null if the answer can be trusted.
+     */
+    private @Nullable Decision decideIfSendMayBeLost(String text) {
+        FailoverDoubt doubt = facts.failoverDoubt();
+        if (doubt == null || areLostCommitsRuledOut(facts, contract)) {
+            return null;
+        }
+        if (areLookUpsForLostSendExhausted(facts, contract)) {
+            return review(
+                    ReviewReason.LOST_COMMITS, text + "; the database may have lost a cancel, a decision or a send");
+        }
+        String why = text + "; a send that the database has lost may not show yet";
+        // The time limit runs from the first inconclusive look-up, not from the send: the refusal that led here may be
+        // weeks old, and stays the refund's outcome while every look-up fails.
+        Optional<Instant> lookUpsFailingSince = facts.latestInconclusiveLookUps().stream()
+                .map(RefundFacts.Call::claimedAt)
+                .filter(doubt.lostSendVisibleFrom(contract)::isBefore)
+                .findFirst();
+        return hasExpired(contract.timeLimits().unknownFor(), lookUpsFailingSince)
+                ? review(ReviewReason.OUTCOME_UNKNOWN, why)
+                : lookUpAfter(Backoff.longer(absenceCheck.untilNextLookUp(now), lookUpBackoff()), why);
+    }
+
+    /**
+     * Whether a resend under the same key may settle a send that got no answer, although another send was refused. For example, Stripe
+     * refuses 45.00 for a low balance, and the reply to the send after the top-up is lost. The resend gets the stored reply, or makes the
+     * one refund. Two refusals in a row show that the provider stores none, so a third send would settle nothing.
+     */
+    private boolean mayResendToLearnOutcome(Declined declined) {
+        return declined.reviewReason() != null
+                && facts.action() == NextAction.RECONCILE
+                && absenceCheck.isConfirmed()
+                && isResendAllowedNow()
+                && facts.declinedSendsInARow() < 2;
+    }
+
+    private Decision onDeclinedButMayBePaid(String refusal) {
+        String text = refusal + ", but another send may have been carried out";
+        // Look-ups that find nothing do not prove that nothing was paid, so this ends in review, never in failure.
+        if (absenceCheck.isConfirmed() || isUnknownForTooLong()) {
+            return review(ReviewReason.DECLINED_AFTER_UNKNOWN, text);
+        }
+        Duration wait = switch (facts.action()) {
+            case SEND -> contract.lookup().visibilityDelay();
+            case RECONCILE -> Backoff.longer(absenceCheck.untilNextLookUp(now), lookUpBackoff());
+        };
+        return lookUpAfter(wait, text);
+    }
+
+    private Decision onNotSent(NotSent notSent) {
+        Explanation why = Explanation.because("not sent: " + notSent.why());
+        SendRules.Consequence consequence = SendRules.consequence(notSent.reason());
+        boolean mayHavePaid = !facts.undeclinedSendsThatMayHaveArrived().isEmpty();
+        return switch (consequence.effect()) {
+            case LOOK_UP -> onUnknown(new Unknown(notSent.why()));
+            case RETRY, WAIT -> retryOrReview(notSent, why);
+            case REVIEW -> new ManualReview(consequence.review(), why);
+            case REVIEW_UNLESS_SENT ->
+                mayHavePaid ? retryOrReview(notSent, why) : new ManualReview(consequence.review(), why);
+            case FAIL ->
+                mayHavePaid
+                        ? retryOrReview(notSent, why)
+                        : new Fail(notSent.reason().word());
+        };
+    }
+
+    private Decision retryOrReview(NotSent notSent, Explanation why) {
+        StopReason reason = notSent.reason();
+        Wait before = facts.currentWait();
+        Wait wait = before == null ? new Wait(reason, now) : before.afterCall(reason, now);
+        // A stop for another cause than the wait's extends the time limit. Example: a refund waits for a capture, and
+        // at the limit the provider is unreachable. The capture may have come meanwhile, so we keep retrying.
+        Duration grace =
+                reason == wait.cause() ? Duration.ZERO : contract.timeLimits().unknownFor();
+        // A refund that waits because a database failover may have lost webhooks never goes to review: operators accept
+        // that risk once, for all refunds.
+        if (reason != StopReason.WEBHOOK_GAP
+                && !timeUntilReview(wait).plus(grace).isPositive()
+                && !isFirstOverdueStopWithNewCause(reason, wait)) {
+            return reviewAfterTimeLimit(wait, why);
+        }
+        int tries = facts.unsentCallsOfCurrentWait().size();
+        Duration pause = switch (reason) {
+            // No backoff is needed: the refund cannot be claimed for a call while one of these causes lasts.
+            case TURN_TAKEN, WEBHOOK_GAP, LOCKED_OUT -> Duration.ZERO;
+            case DAILY_BATCH -> contract.account().timeUntilBatchEnds(now, contract.longestCallTimeout());
+            case NOT_CAPTURED, OTHER_REFUND_PENDING ->
+                Backoff.shorter(
+                        timeUntilReview(wait), contract.timeLimits().pollDelayIgnoringWebhooks(Math.max(0, tries - 1)));
+            case TOTAL_DIFFERS -> backoffAfterTries(tries);
+            default -> Backoff.atLeastRetryAfter(Backoff.delayAfterTries(tries), notSent);
+        };
+        return new Reschedule(actionToRetry(), Backoff.longer(Backoff.MIN_WAIT, pause), why);
+    }
+
+    /**
+     * Whether this is the first call that was stopped after the wait's time limit, and for another cause than before. For example, a refund
+     * waits a day until a webhook about its payment proves false, and its send then gets one 429. It is retried, not sent to review.
+     */
+    private boolean isFirstOverdueStopWithNewCause(StopReason reason, Wait wait) {
+        Wait before = facts.waitBefore();
+        return before != null
+                && before.cause() != reason
+                && reason == wait.cause()
+                && countStopsAfterTimeLimit(wait) == 1;
+    }
+
+    private long countStopsAfterTimeLimit(Wait wait) {
+        Instant limit = now.plus(timeUntilReview(wait));
+        return facts.unsentCallsOfCurrentWait().stream()
+                .filter(call -> !call.claimedAt().isBefore(limit))
+                .count();
+    }
+
+    // The time until the waiting refund goes to review. The limit restarts whenever sending is paused or resumed,
+    // because nothing is sent during a pause.
+    private Duration timeUntilReview(Wait wait) {
+        ProviderContract.TimeLimits limits = contract.timeLimits();
+        boolean isLongWait = SendRules.consequence(wait.cause()).effect() == SendRules.Effect.WAIT;
+        Duration limit = wait.cause() == StopReason.NOT_CAPTURED
+                ? MAX_WAIT_FOR_CAPTURE
+                : isLongWait ? limits.pendingFor() : limits.unknownFor();
+        Instant changed = facts.pauseChangedAt();
+        Instant since = changed != null && changed.isAfter(wait.since()) ? changed : wait.since();
+        return Duration.between(now, deadlineExtendedForLockout(limit, since));
+    }
+
+    // Although the current call was not made, an earlier send may have paid. The review reason is then OUTCOME_UNKNOWN.
+    private Decision reviewAfterTimeLimit(Wait wait, Explanation why) {
+        return new ManualReview(
+                facts.undeclinedSendsThatMayHaveArrived().isEmpty()
+                        ? SendRules.consequence(wait.cause()).review()
+                        : ReviewReason.OUTCOME_UNKNOWN,
+                why);
+    }
+
+    private NextAction actionToRetry() {
+        // Retry a resend only while resending is still allowed. If the key expired during the outage, look up instead.
+        boolean maySend = facts.sendsThatMayHaveArrived().isEmpty()
+                || isResendAllowedNow()
+                || (facts.everySendWasDeclined() && !contract.key().resend().storesRefusals());
+        // While a resend keeps being stopped, the unanswered send may arrive after all. Look it up once it no longer
+        // can.
+        Duration untilLookUp = untilLastLookUp();
+        return maySend && (untilLookUp == null || untilLookUp.isPositive()) ? facts.action() : NextAction.RECONCILE;
+    }
+
+    private Decision onUnknown(Unknown unknown) {
+        return switch (facts.action()) {
+            // A look-up before the visibility delay finds nothing even if the money moved.
+            case SEND -> lookUpAfter(contract.lookup().visibilityDelay(), "outcome unknown: " + unknown.why());
+            case RECONCILE -> onInconclusiveLookUp("the look-up was inconclusive: " + unknown.why());
+        };
+    }
+
+    private Decision onInconclusiveLookUp(String text) {
+        if (!contract.lookup().findsWithoutId()
+                && facts.sendsThatMayHaveArrived().isEmpty()) {
+            // No send can have reached the provider, and it has no look-up that could confirm that, so send now.
+            return onNoSendReachedProvider();
+        }
+        if (facts.hasDeclinedSend()) {
+            // The provider declined an earlier send, so the refund counts as declined until a look-up finds it.
+            return onDeclinedButMayBePaid(text);
+        }
+        if (isUnknownForTooLong()) {
+            return review(ReviewReason.OUTCOME_UNKNOWN, text);
+        }
+        if (facts.isLookUpUnsupported()
+                && facts.failoverDoubt() == null
+                && !facts.sendsThatMayHaveArrived().isEmpty()) {
+            // The provider does not support the look-up, so only a resend can reveal the outcome, while it remembers
+            // the key.
+            return isResendAllowedNow() && resendOrReview(text) instanceof Reschedule again
+                    ? again
+                    : review(ReviewReason.OUTCOME_UNKNOWN, text);
+        }
+        // If a look-up needs the provider's refund id, resend under the same key instead: that gets the provider's
+        // stored reply, or pays the refund if the earlier send never arrived.
+        return !contract.lookup().findsWithoutId() && isResendAllowedNow()
+                ? resendOrReview(text)
+                : lookUpAfter(lookUpBackoff(), text);
+    }
+
+    private Decision onNotFound(NotFound notFound) {
+        String text = "the provider did not find the refund (" + notFound.how() + ")";
+        Decision lostSendDecision = contract.lookup().findsWithoutId() ? decideIfSendMayBeLost(text) : null;
+        if (lostSendDecision != null) {
+            return lostSendDecision;
+        }
+        if (facts.sendsThatMayHaveArrived().isEmpty()) {
+            return onNoSendReachedProvider();
+        }
+        if (!contract.lookup().findsWithoutId()) {
+            // This provider finds a refund only by its own refund id, so "not found" proves nothing.
+            return onInconclusiveLookUp(text);
+        }
+        if (facts.hasDeclinedSend()) {
+            return onDeclinedButMayBePaid("declined");
+        }
+        if (!absenceCheck.isConfirmed()) {
+            // The refund may not be visible yet, and a resend now could pay twice.
+            return lookUpAfter(
+                    absenceCheck.untilNextLookUp(now), text + "; too early or too few look-ups to mean anything");
+        }
+        // Enough look-ups have found nothing, but a resend is safe only while the provider still remembers the key.
+        return isResendAllowedNow() ? resendOrReview(text) : review(ReviewReason.NO_RESEND_GUARANTEE, text);
+    }
+
+    /**
+     * Puts a review off until an unanswered send can no longer arrive, and has been looked up once more. Operators could not end the refund
+     * any earlier, and that look-up completes the refund if the send has arrived after all.
+     */
+    private Decision postponeReviewForLastLookUp(ManualReview review) {
+        Duration wait = untilLastLookUp();
+        // One try is enough, so that a look-up which is stopped again and again cannot put the review off for ever.
+        boolean hasTriedLastLookUp = facts.action() == NextAction.RECONCILE
+                && wait != null
+                && !facts.calls().getLast().claimedAt().isBefore(now.plus(wait));
+        return wait == null || hasTriedLastLookUp || facts.isLookUpUnsupported()
+                ? review
+                : lookUpAfter(
+                        Backoff.longer(Backoff.MIN_WAIT, wait),
+                        review.why().text() + "; a send got no answer, so it is looked up once more");
+    }
+
+    /** The time until an unanswered send can no longer arrive, when a last look-up is due; null if none is needed or possible. */
+    private @Nullable Duration untilLastLookUp() {
+        boolean isNeeded = facts.failoverDoubt() == null
+                && contract.lookup().findsWithoutId()
+                && facts.needsLookUpAfterUnansweredSend(this::latestArrivalOfSend);
+        return isNeeded
+                ? Duration.between(
+                        now, latestArrivalOfSend(facts.lastUnansweredSendAt().orElseThrow()))
+                : null;
+    }
+
+    /** Decides for a refund of which no send can have reached the provider. The fencing token keeps older claims from sending. */
+    private Decision onNoSendReachedProvider() {
+        String text = "no send can have reached the provider";
+        // If a worker dies before its send, another takes the refund over, looks it up and arrives here. That can
+        // repeat, so it needs backoff and a time limit, or it would loop unnoticed.
+        Wait waiting = facts.currentWait();
+        if (waiting != null && countStopsAfterTimeLimit(waiting) > 0) {
+            return reviewAfterTimeLimit(waiting, Explanation.because(text + "; retried until the time limit"));
+        }
+        int repeats = facts.unsentCallsOfCurrentWait().size() - 1;
+        Duration wait = repeats <= 0 ? Duration.ZERO : Backoff.delayAfterTries(repeats);
+        return new Reschedule(NextAction.SEND, wait, Explanation.because(text));
+    }
+
+    /** For a send that is confirmed absent or cannot be looked up: a resend under the same key, or a review if it is too late for one. */
+    private Decision resendOrReview(String text) {
+        // Resends and look-ups could alternate for ever, so the first resend after the time limit for unknown outcomes
+        // is the last.
+        boolean wasLastResend = facts.lastSendBegunAt()
+                .filter(begun -> hasExpired(contract.timeLimits().unknownFor(), facts.timeLimitsStart(), begun))
+                .isPresent();
+        if (wasLastResend) {
+            return review(ReviewReason.OUTCOME_UNKNOWN, text + "; resent until the time limit");
+        }
+        // The first resend replaces a lost request. Later ones wait longer, as the provider may replay the same reply.
+        Duration wait = facts.undeclinedSendsThatMayHaveArrived().size() == 1
+                ? Backoff.MIN_WAIT
+                : Backoff.equalToElapsed(sinceFirstUndeclinedSend());
+        // If the key would be too old by the time of the resend, go to review now.
+        return sinceFirstSend().plus(wait).compareTo(contract.resendWindow()) < 0
+                ? new Reschedule(NextAction.SEND, wait, Explanation.because(text + "; the same key may be sent again"))
+                : review(ReviewReason.NO_RESEND_GUARANTEE, text);
+    }
+
+    /** Whether the provider still remembers the key, so that a resend is safe. {@link SendRules} checks again just before the send. */
+    private boolean isResendAllowedNow() {
+        return facts.firstSentAt() != null && sinceFirstSend().compareTo(contract.resendWindow()) < 0;
+    }
+
+    /** Leaves out the time between a refusal and the next send, such as the wait for a top-up. */
+    private Duration sinceFirstUndeclinedSend() {
+        Instant start = facts.timeLimitsStart().orElse(now);
+        return Backoff.shorter(sinceFirstSend(), Duration.between(start, now));
+    }
+
+    private Duration sinceFirstSend() {
+        Instant first = facts.firstSentAt();
+        return first == null ? Duration.ZERO : Duration.between(first, now);
+    }
+
+    /**
+     * Whether the failure was reported when no send could still arrive at the provider. An earlier report may be outdated by a send that
+     * arrived later and paid (docs/reference/fencing-guards.md, failed-looks-again).
+     */
+    private boolean isFailureAfterLastPossibleArrival() {
+        return facts.lastSendBegunAt()
+                .map(this::latestArrivalOfSend)
+                .filter(facts::isFailureReportedAfter)
+                .isPresent();
+    }
+
+    /** For how long the latest send may still reach the provider, zero included. Negative once it cannot, or if there was no send. */
+    private Duration timeLeftForSendToArrive() {
+        return facts.lastSendBegunAt()
+                .map(begun -> Duration.between(now, latestArrivalOfSend(begun)))
+                .orElse(Duration.ofNanos(-1));
+    }
+
+    private Instant latestArrivalOfSend(Instant sent) {
+        return sent.plus(contract.timeLimits().maxInFlight());
+    }
+
+    private boolean isUnknownForTooLong() {
+        return hasExpired(contract.timeLimits().unknownFor(), facts.outcomeUnknownSince());
+    }
+
+    private boolean hasExpired(Duration limit, Optional<Instant> since) {
+        return hasExpired(limit, since, now);
+    }
+
+    /** A limit counts as expired at its exact end. False if {@code since} is empty. */
+    private boolean hasExpired(Duration limit, Optional<Instant> since, Instant at) {
+        return since.filter(start -> !at.isBefore(deadlineExtendedForLockout(limit, start)))
+                .isPresent();
+    }
+
+    /**
+     * When a time limit ends. It is extended, by at most the time limit for pending refunds, so that it ends neither while the provider has
+     * locked our account out nor in the hour after that.
+     */
+    private Instant deadlineExtendedForLockout(Duration limit, Instant start) {
+        Instant usual = start.plus(limit);
+        Instant lockedUntil = facts.lockedUntil();
+        if (lockedUntil == null || !lockedUntil.isAfter(start)) {
+            return usual;
+        }
+        Duration delay = Duration.between(usual, lockedUntil.plus(Duration.ofHours(1)));
+        return delay.isNegative()
+                ? usual
+                : usual.plus(Backoff.shorter(delay, contract.timeLimits().pendingFor()));
+    }
+
+    private Duration lookUpBackoff() {
+        return backoffAfterTries(facts.latestInconclusiveLookUps().size());
+    }
+
+    private Duration backoffAfterTries(int tries) {
+        Duration usual = Backoff.delayAfterTries(tries);
+        // Providers without keys lock out an account that calls too often, so they are polled more slowly.
+        return contract.looksUpByDifference()
+                ? Backoff.longer(usual, contract.timeLimits().pollDelayIgnoringWebhooks(Math.max(0, tries - 1)))
+                : usual;
+    }
+
+    private static Decision lookUpAfter(Duration wait, String text) {
+        return new Reschedule(NextAction.RECONCILE, wait, Explanation.because(text));
+    }
+
+    private static Decision review(ReviewReason reason, String text) {
+        return new ManualReview(reason, Explanation.because(text));
+    }
+}

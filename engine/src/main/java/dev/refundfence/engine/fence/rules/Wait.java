@@ -1,0 +1,51 @@
+package dev.refundfence.engine.fence.rules;
+
+import dev.refundfence.provider.StopReason;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why a refund's calls do not reach the provider, and since when by the database's clock. If the wait outlasts its time limit, the refund
+ * goes to manual review.
+ *
+ * <p>For example, the provider is unreachable from 10:00, and the refund goes to review a day later. Operators retry it, which ends that
+ * wait. If the next send gets one 429, a new wait begins, with a whole day of retries.
+ */
+public record Wait(StopReason cause, Instant since) {
+
+    /**
+     * The refund's wait after this attempt to call the provider; null if the refund is not waiting then.
+     *
+     * @param hasOpenSend whether a send may have reached the provider. If none has, a look-up that gets through does not end the wait,
+     *     because the refund has still to be sent
+     */
+    public static @Nullable Wait afterCall(@Nullable Wait before, RefundFacts.Call call, boolean hasOpenSend) {
+        if (!call.isUnsent()) {
+            return hasOpenSend ? null : before;
+        }
+        StopReason cause = Objects.requireNonNullElse(call.stopReason(), StopReason.STALLED);
+        return before == null ? new Wait(cause, call.claimedAt()) : before.afterCall(cause, call.claimedAt());
+    }
+
+    /**
+     * The wait after one more call that did not reach the provider. Only a cause of higher priority restarts the time limit, so causes that
+     * alternate cannot put it off for ever. For example, a 429 does not restart the three days that we wait for a capture.
+     */
+    Wait afterCall(StopReason next, Instant at) {
+        int comparison = Integer.compare(priority(next), priority(cause));
+        return comparison < 0 ? this : new Wait(next, comparison > 0 ? at : since);
+    }
+
+    private static int priority(StopReason cause) {
+        return switch (cause) {
+            case DAILY_BATCH, LOCKED_OUT, TURN_TAKEN, WEBHOOK_GAP -> 0;
+            // SendRules checks the next three causes in this order, so a stop by a later one proves that the earlier
+            // ones are over.
+            case NOT_CAPTURED -> 2;
+            case OTHER_REFUND_PENDING -> 3;
+            case TOTAL_DIFFERS -> 4;
+            default -> 1;
+        };
+    }
+}

@@ -1,0 +1,394 @@
+package dev.refundfence.engine.inbox;
+
+import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.books.DisputeReports;
+import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.books.Outflows;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.PaymentReads;
+import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.db.MetricEvent;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.EvidenceApplier;
+import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.fence.evidence.Observation;
+import dev.refundfence.engine.fence.evidence.ObservationLog;
+import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DuplicateKeyException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores providers' webhooks and settlement lines, whenever they arrive and even if they match no refund. Unlike a worker's writes, they
+ * need no fencing token. A <em>hint</em> is a report that a look-up at the provider must check; a <em>proof</em> needs no check.
+ * Thread-safe.
+ */
+public final class EvidenceInbox {
+
+    /** The longest event id that fits into the column {@code dedup_key} beside the account's name. A longer one is hashed. */
+    private static final int MAX_UNHASHED_EVENT_ID_LENGTH = 100;
+
+    // Kept small, because the payment stays locked until the COMMIT, and other transactions wait only two seconds for a
+    // lock.
+    private static final int CONFIRMATIONS_PER_TRANSACTION = 50;
+
+    private final Transactions transactions;
+
+    public EvidenceInbox(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    public sealed interface InboxAnswer {
+
+        /** The report was stored as {@code observationId}, and is about one of our refunds; {@code refund} is that refund's request. */
+        record Matched(long observationId, ValidRefundRequest refund) implements InboxAnswer {}
+
+        /** The stored report matches no refund of ours but names a payment of ours, whose balance it lowers until it is looked up. */
+        record OutsideRefund(long observationId) implements InboxAnswer {}
+
+        /** The report was stored, and matches no known refund and no known payment. */
+        record Unmatched(long observationId) implements InboxAnswer {}
+
+        /** The same event was stored before: nothing was done. */
+        record Duplicate() implements InboxAnswer {}
+    }
+
+    public RefundedTotals refundedTotals() {
+        return new RefundedTotals(transactions);
+    }
+
+    /** Stores a webhook and applies it to its refund. Idempotent, also after a {@link CommitUnknownException}. */
+    public InboxAnswer store(Origin origin, ProviderEvent event) {
+        return store(origin, dedupKey(origin, event.id()), event);
+    }
+
+    /** Stores a settlement file's line, to be checked by a look-up. A repeated line is stored once, but applied again. */
+    public void store(String provider, String account, SettlementLine line) {
+        var origin = new Origin(provider, account, Outflow.Source.SETTLEMENT, Origin.Grade.HINT, true);
+        if (store(origin, dedupKey(origin, line), line.toEvent()) instanceof InboxAnswer.Duplicate) {
+            applyRepeatedReport(origin, line.toEvent().refundRef(), line.toReportedRefund());
+        }
+    }
+
+    // A repeat is not ignored: the provider or operators may have refuted the first report, and it may have become true
+    // since.
+    private void applyRepeatedReport(Origin origin, ProviderEvent.RefundRef about, ReportedRefund reported) {
+        transactions.write(sql -> {
+            LockedRefund refund = lockMatchingRefund(sql, origin, about);
+            return EvidenceApplier.applyReport(sql, refund, reported, origin, reported.outcome());
+        });
+    }
+
+    private static String dedupKey(Origin origin, SettlementLine line) {
+        return "settlement/"
+                + Sha256.hex(String.join(
+                        "\n",
+                        origin.account(),
+                        line.providerRefundId(),
+                        Objects.requireNonNullElse(line.providerKey(), ""),
+                        line.status().word(),
+                        line.amount().toString()));
+    }
+
+    /** Stores the refunds of a provider's list that our records lack, to be checked by look-ups. Idempotent. */
+    public void storeListedRefunds(
+            String provider, String account, ProviderContract contract, List<ProviderEvent> listed) {
+        if (listed.isEmpty()) {
+            return;
+        }
+        var origin = Origin.ofLookUp(provider, account, contract, Origin.Grade.HINT);
+        for (ProviderEvent event : transactions.read(sql -> ListedRefunds.newOrChanged(sql, origin, listed))) {
+            String status = event.reply().statusWord();
+            InboxAnswer answer =
+                    store(origin, "listed/" + Sha256.hex(account + "/" + event.id() + "/" + status), event);
+            ReportedRefund reported = event.refund();
+            if (answer instanceof InboxAnswer.Duplicate
+                    && reported != null
+                    && transactions.read(sql -> EvidenceApplier.mustApplyAgain(sql, origin, reported))) {
+                applyRepeatedReport(origin, event.refundRef(), reported);
+            }
+        }
+    }
+
+    /**
+     * Marks as confirmed the succeeded refunds in the provider's list that we did not send, which saves one look-up for each. Overrules no
+     * earlier confirmation, no decision of operators and no report of a failure. Idempotent.
+     */
+    public void confirmListedRefunds(PaymentQuery query, ProviderContract contract, List<ProviderEvent> listed) {
+        var origin = Origin.ofLookUp(query.provider(), query.account(), contract, Origin.Grade.PROOF);
+        List<ProviderEvent> outside = listed.stream()
+                .filter(event -> ListedRefunds.isSucceededOutsideRefund(event, query))
+                .toList();
+        List<ProviderEvent> toConfirm = outside.isEmpty()
+                ? outside
+                : transactions.read(sql -> ListedRefunds.newOrChanged(sql, origin, outside));
+        for (int from = 0; from < toConfirm.size(); from += CONFIRMATIONS_PER_TRANSACTION) {
+            List<ProviderEvent> part =
+                    toConfirm.subList(from, Math.min(from + CONFIRMATIONS_PER_TRANSACTION, toConfirm.size()));
+            transactions.write(sql -> {
+                LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()));
+                part.forEach(event -> ListedRefunds.confirmUnlessDecidedOrDoubted(sql, origin, event));
+                return true;
+            });
+        }
+    }
+
+    /** The provider's ids of the payment's refunds that lower its balance, or that the provider has ever shown. Reads without a lock. */
+    public List<String> knownRefundIds(PaymentQuery payment) {
+        var at = new Payment.ProviderRef(payment.provider(), payment.account(), payment.providerPaymentId());
+        return transactions.read(sql -> sql.select(OUTFLOWS.REFERENCE)
+                .from(PAYMENTS)
+                .join(OUTFLOWS)
+                .on(OUTFLOWS.CALLER.eq(PAYMENTS.CALLER), OUTFLOWS.PAYMENT_ID.eq(PAYMENTS.PAYMENT_ID))
+                .where(PaymentTables.isPayment(PAYMENTS, at))
+                .and(OUTFLOWS.KIND.eq(Outflow.Kind.REFUND.word()))
+                .and(OUTFLOWS.STATE.ne(Outflow.State.REVERSED.word()).or(OUTFLOWS.PROVEN.isNotNull()))
+                .fetch(OUTFLOWS.REFERENCE));
+    }
+
+    /**
+     * Handles a payment whose listed refunds do not explain its refunded total: see {@link ListedRefunds#handleIncompleteList}. Idempotent.
+     *
+     * @param total the refunded total that the provider shows; null if it is unknown, or not above the sum of {@code listed}
+     */
+    public void followUpIncompleteList(
+            Origin origin, PaymentQuery query, List<ProviderEvent> listed, @Nullable PaymentHint total) {
+        transactions.write(sql -> {
+            LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()))
+                    .forEach(payment -> ListedRefunds.handleIncompleteList(payment, origin, listed, total));
+            return true;
+        });
+    }
+
+    /**
+     * Stores a report that money may have left a payment of ours. The amount lowers the balance until the provider's list of refunds and
+     * disputes explains it.
+     */
+    public void store(Origin origin, PaymentHint hint) {
+        transactions.write(sql -> {
+            // If the report stores nothing new, losing this commit in a failover is harmless, so skip the work that
+            // detects it.
+            if (!applyPaymentHint(sql, origin, hint)) {
+                Transactions.skipLostCommitCounter(sql);
+            }
+            return true;
+        });
+    }
+
+    /**
+     * Stores that a payment's money was never collected. Nothing of it can be refunded until operators decide, even if the payment is
+     * registered only later.
+     */
+    public void storeUncollected(Origin origin, WebhookMessage.Uncollected event) {
+        transactions.write(sql -> {
+            Outflows.recordUncollected(sql, origin.with(Origin.Grade.HINT), event);
+            return true;
+        });
+    }
+
+    /** Undoes an earlier {@link WebhookMessage.Uncollected}, because the money was collected after all. Does nothing if none was stored. */
+    public void reverseUncollected(Origin origin, WebhookMessage.Collected event) {
+        transactions.write(sql -> {
+            Outflows.reverseUncollected(sql, origin.provider(), origin.account(), event);
+            return true;
+        });
+    }
+
+    /** Applies the hint to the payments that it names, or has unregistered ones fetched later. Returns whether anything was stored. */
+    private static boolean applyPaymentHint(DSLContext sql, Origin origin, PaymentHint hint) {
+        List<LockedPayment> payments =
+                LockedPayment.lock(sql, origin.provider(), origin.account(), hint.providerPaymentIds());
+        boolean stored = false;
+        for (LockedPayment payment : payments) {
+            stored |= Outflows.applyPaymentHint(payment, origin, hint);
+        }
+        // The payment is not registered yet. Usually it is fetched from the provider before its first refund is sent,
+        // which shows the money reported here. But that fetch may be skipped for a provider whose webhooks are trusted,
+        // and a dispute must never be missed. So have the payment fetched once it is registered.
+        if (payments.isEmpty() && (origin.isProof() || hint.disputeId() != null)) {
+            hint.providerPaymentIds()
+                    .forEach(id -> PaymentReads.requestOnceRegistered(
+                            sql, new Payment.ProviderRef(origin.provider(), origin.account(), id)));
+            return true;
+        }
+        return stored;
+    }
+
+    /** Stores a dispute's report, and blocks or releases unsent refunds. Returns whether it updated a registered payment. Idempotent. */
+    public boolean store(Origin origin, Dispute dispute) {
+        boolean applied = new DisputeInbox(transactions).storeEvent(origin.provider(), origin.account(), dispute);
+        if (dispute.providerPaymentIds().isEmpty()
+                && transactions.read(
+                        sql -> DisputeReports.paymentIds(sql, origin.provider(), origin.account(), dispute.id())
+                                .isEmpty())) {
+            // No payment is known for this dispute. Store it as an unmatched report too, so that operators see it.
+            String status = dispute.status().word();
+            store(
+                    origin,
+                    ProviderEvent.unreadable(
+                            "dispute/" + dispute.id() + "/" + status,
+                            "{\"dispute_without_payment\":%s,\"status\":\"%s\"}"
+                                    .formatted(Json.quoted(dispute.id()), status)));
+        }
+        return applied;
+    }
+
+    /** Stores a dispute just fetched from the provider, in a call that lasted {@code took}. It overrides older reports. */
+    public boolean storeDisputeFromPaymentRead(String provider, String account, Dispute dispute, Duration took) {
+        return new DisputeInbox(transactions).storeFromPaymentRead(provider, account, dispute, took);
+    }
+
+    private InboxAnswer store(Origin origin, String dedupKey, ProviderEvent event) {
+        try {
+            return transactions.write(sql -> appendAndApply(sql, origin, dedupKey, event));
+        } catch (DuplicateKeyException seen) {
+            return new InboxAnswer.Duplicate();
+        }
+    }
+
+    private static InboxAnswer appendAndApply(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
+        LockedRefund refund = lockMatchingRefund(sql, origin, event.refundRef());
+        ReportedRefund reported = event.refund();
+        ReportedRefund reportToApply =
+                reported == null && refund == null ? lookUpTriggerIfPaidOut(sql, origin, event.refundRef()) : reported;
+        InboxAnswer answer;
+        if (refund == null) {
+            long id = appendUnmatched(sql, origin, dedupKey, event);
+            boolean ours = reportToApply != null
+                    && EvidenceApplier.applyReport(sql, null, reportToApply, origin, reportToApply.outcome())
+                                    .row()
+                                    .getCaller()
+                            != null;
+            answer = ours ? new InboxAnswer.OutsideRefund(id) : new InboxAnswer.Unmatched(id);
+        } else {
+            ProviderOutcome outcome = event.outcomeFor().apply(refund.sendRequest());
+            answer = storeMatched(refund, origin, dedupKey, event);
+            if (reported == null) {
+                EvidenceApplier.applyReport(refund, outcome, event.reply(), origin);
+            } else {
+                boolean isKnown = EvidenceApplier.applyReport(sql, refund, reported, origin, outcome)
+                        .isUnchanged();
+                // Most webhooks repeat a recorded success. Losing such a commit in a failover is harmless, so skip the
+                // work that detects lost commits.
+                if (isKnown
+                        && refund.state().isClosed()
+                        && !refund.payment.row.touched()
+                        && event.reply().hint() == null
+                        && reported.status() == ReportedRefund.Status.SUCCEEDED
+                        && origin.grade() == Origin.Grade.HINT) {
+                    Transactions.skipLostCommitCounter(sql);
+                }
+            }
+        }
+        // Apply what the webhook says about the payment, such as its refunded total. If the webhook only names a refund
+        // and we know that refund, skip this: the look-up of that refund will show what changed.
+        if (event.reply().hint() != null && (reported != null || (refund == null && reportToApply == null))) {
+            applyPaymentHint(sql, origin, event.reply().hint());
+        }
+        return answer;
+    }
+
+    /**
+     * Turns a webhook that gives only a refund's id into a report of unknown status, so that the refund is looked up. Returns null unless
+     * that refund lowers a payment's balance in our records. For example, Adyen reports the reversal of a refund whose idempotency key a
+     * failover has erased from our database.
+     */
+    private static @Nullable ReportedRefund lookUpTriggerIfPaidOut(
+            DSLContext sql, Origin origin, ProviderEvent.RefundRef about) {
+        String id = about.providerRefundId();
+        OutflowsRecord row = id == null ? null : Outflows.findRefund(sql, origin.provider(), origin.account(), id);
+        return row != null && Outflows.toOutflow(row).lowersBalance()
+                ? new ReportedRefund(row.getReference(), List.of(), null, ReportedRefund.Status.UNKNOWN)
+                : null;
+    }
+
+    /** Stores an event that matches no refund, with its reported outcome, because it may be matched to a refund later. */
+    static long appendUnmatched(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
+        ReportedRefund reported = event.refund();
+        ProviderOutcome outcome = reported == null ? ProviderEvent.CHANGED : reported.outcome();
+        return appendObservation(
+                sql, origin, dedupKey, event, null, event.refundRef().providerKey(), outcome);
+    }
+
+    static InboxAnswer.Matched storeMatched(LockedRefund refund, Origin origin, String dedupKey, ProviderEvent event) {
+        ProviderOutcome outcome = event.outcomeFor().apply(refund.sendRequest());
+        long id = appendObservation(
+                refund.sql, origin, dedupKey, event, refund.row.getId(), refund.row.getProviderKey(), outcome);
+        if (!refund.state().isClosed()) {
+            EvidenceApplier.onNewObservation(
+                    refund,
+                    new Observation(
+                            id, origin.source().word(), null, outcome, outcome.namedRefundId(), origin.isProof()));
+        }
+        return new InboxAnswer.Matched(id, Jobs.request(refund.row));
+    }
+
+    private static long appendObservation(
+            DSLContext sql,
+            Origin origin,
+            String dedupKey,
+            ProviderEvent event,
+            @Nullable Long jobId,
+            @Nullable String providerKey,
+            ProviderOutcome outcome) {
+        Transactions.reportAfterCommit(
+                sql, new MetricEvent.EvidenceStored(origin.source().word(), jobId != null));
+        var about = new ObservationLog.RefundReference(
+                jobId, null, providerKey, event.refundRef().providerRefundId());
+        return ObservationLog.append(sql, origin, dedupKey, about, outcome, event.reply());
+    }
+
+    /** Finds and locks our refund by the report's idempotency key, or else by the provider's refund id; null if neither finds one. */
+    static @Nullable LockedRefund lockMatchingRefund(DSLContext sql, Origin origin, ProviderEvent.RefundRef about) {
+        String key = about.providerKey();
+        String id = about.providerRefundId();
+        LockedRefund byKey =
+                key == null ? null : LockedRefund.lockByProviderKey(sql, origin.provider(), origin.account(), key);
+        Long jobId = byKey != null || id == null ? null : findJobIdByProviderRefundId(sql, origin, id);
+        return jobId == null ? byKey : LockedRefund.lock(sql, jobId);
+    }
+
+    private static @Nullable Long findJobIdByProviderRefundId(DSLContext sql, Origin origin, String providerRefundId) {
+        OutflowsRecord outflow = Outflows.findRefund(sql, origin.provider(), origin.account(), providerRefundId);
+        if (outflow != null) {
+            // A refund at the provider may be recorded as paying our refund although we did not send it: for example,
+            // the caller's old system paid the same request. Its failure must not be taken for the failure of our own
+            // send.
+            boolean wasSentByAnotherSystem = outflow.getAssigned() && outflow.getBookedAt() == null;
+            return Outflows.isRefundLinkTrusted(outflow) && !wasSentByAnotherSystem ? outflow.getJobId() : null;
+        }
+        return sql.fetchValue(
+                REFUND_JOBS.ID,
+                DSL.and(
+                        REFUND_JOBS.PROVIDER.eq(origin.provider()),
+                        REFUND_JOBS.PROVIDER_ACCOUNT.eq(origin.account()),
+                        REFUND_JOBS.PROVIDER_REFUND_ID.eq(providerRefundId)));
+    }
+
+    private static String dedupKey(Origin origin, String id) {
+        return "event/" + origin.account() + "/" + (id.length() <= MAX_UNHASHED_EVENT_ID_LENGTH ? id : Sha256.hex(id));
+    }
+}

@@ -1,0 +1,125 @@
+package dev.refundfence.engine.inbox;
+
+import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Cases;
+import dev.refundfence.engine.books.LockedOutflow;
+import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.books.Outflows;
+import dev.refundfence.engine.books.PaymentReads;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.OutflowStatus;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.refund.RefundState;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** Compares a provider's list of refunds with our records. */
+final class ListedRefunds {
+
+    private ListedRefunds() {}
+
+    /**
+     * Handles a list that does not explain the provider's refunded total. Starts polling the refunds that we have recorded as paid but the
+     * list lacks, and lowers the payment's balance by the part of the total that our records lack.
+     */
+    static void handleIncompleteList(
+            LockedPayment payment, Origin origin, List<ProviderEvent> listed, @Nullable PaymentHint total) {
+        Set<String> ids = listed.stream()
+                .map(event -> event.refundRef().providerRefundId())
+                .collect(Collectors.toSet());
+        Cases.startPollingOutflows(payment, it -> it.kind() == Outflow.Kind.REFUND && !ids.contains(it.reference()));
+        if (total == null || payment.books().isUnexplainedAmountDecided(total.refunded())) {
+            // Operators may already have confirmed or dismissed this total. Recording it again each time the payment is
+            // fetched would block the payment's unsent refunds for ever.
+            return;
+        }
+        Money refunded = total.refunded();
+        if (refunded != null && payment.books().unexplainedMinor(refunded.minor()) == 0) {
+            // Our records explain the total, so only fetch the payment again in the background. The incomplete list
+            // already blocks the payment's unsent refunds, in a way that operators can overrule. A requested read would
+            // block them again after each fetch, whatever operators decide.
+            PaymentReads.scheduleInBackground(payment);
+        } else {
+            Outflows.applyPaymentHint(payment, origin, total);
+        }
+    }
+
+    /**
+     * The listed refunds whose status differs from the confirmed status in our records, or that have none there. A failed refund that we
+     * never heard of is left out, unless it has the idempotency key of a refund that we have sent and whose outcome is still open.
+     */
+    static List<ProviderEvent> newOrChanged(DSLContext sql, Origin origin, List<ProviderEvent> listed) {
+        Set<String> openSendKeys = sql.select(REFUND_JOBS.PROVIDER_KEY)
+                .from(REFUND_JOBS.forceIndex("uk_refund_jobs_provider_key"))
+                .where(REFUND_JOBS.PROVIDER.eq(origin.provider()), REFUND_JOBS.PROVIDER_ACCOUNT.eq(origin.account()))
+                .and(REFUND_JOBS.PROVIDER_KEY.in(listed.stream()
+                        .flatMap(event -> Stream.ofNullable(event.refundRef().providerKey()))
+                        .toList()))
+                .and(REFUND_JOBS.STATE.in(RefundState.READY.word(), RefundState.RUNNING.word()))
+                .and(REFUND_JOBS.FIRST_SENT_AT.isNotNull())
+                .fetchSet(REFUND_JOBS.PROVIDER_KEY);
+        Map<String, String> proven = sql.select(OUTFLOWS.REFERENCE, OUTFLOWS.PROVEN)
+                .from(OUTFLOWS)
+                .where(Outflows.ofAccount(origin.provider(), origin.account(), Outflow.Kind.REFUND))
+                .and(OUTFLOWS.REFERENCE.in(listed.stream()
+                        .flatMap(event -> Stream.ofNullable(event.refund()))
+                        .map(ReportedRefund::providerRefundId)
+                        .toList()))
+                .fetchMap(OUTFLOWS.REFERENCE, OUTFLOWS.PROVEN);
+        return listed.stream()
+                .filter(event -> {
+                    ReportedRefund reported = event.refund();
+                    // Some providers also list the requests that they refused. A failure under the key of a send that
+                    // may have arrived is kept, because it may arrive before the send's reply.
+                    if (reported == null) {
+                        return true;
+                    }
+                    boolean isUnknownFailure = reported.status() == ReportedRefund.Status.FAILED
+                            && !openSendKeys.contains(event.refundRef().providerKey())
+                            && !proven.containsKey(reported.providerRefundId());
+                    return !isUnknownFailure
+                            && !reported.status().word().equals(proven.get(reported.providerRefundId()));
+                })
+                .toList();
+    }
+
+    /** Whether the entry is a succeeded refund of this payment that we did not send, as it has no idempotency key of ours. */
+    static boolean isSucceededOutsideRefund(ProviderEvent event, PaymentQuery payment) {
+        ReportedRefund reported = event.refund();
+        return reported != null
+                && event.refundRef().providerKey() == null
+                && reported.status() == ReportedRefund.Status.SUCCEEDED
+                && reported.providerPaymentIds().contains(payment.providerPaymentId());
+    }
+
+    /**
+     * Records the listed refund as confirmed by the provider. Does nothing if it has a confirmed status or a reported failure already, if
+     * it is polled (as after an operator's decision), or if it pays one of our refunds.
+     */
+    static void confirmUnlessDecidedOrDoubted(DSLContext sql, Origin origin, ProviderEvent event) {
+        ReportedRefund reported = Objects.requireNonNull(event.refund());
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, reported.providerRefundId());
+        Outflow known = outflow.outflow();
+        OutflowStatus.OpenHint hint = known.status().openHint();
+        boolean mayHaveFailed = hint != null && hint.reportedStatus() == ReportedRefund.Status.FAILED;
+        if (known.status().proven() == null && !known.watched() && known.paysRefundId() == null && !mayHaveFailed) {
+            outflow.applyReport(reported, origin, null);
+            outflow.save();
+            EvidenceInbox.appendUnmatched(sql, origin, "outflow/" + UUID.randomUUID(), event);
+        }
+    }
+}

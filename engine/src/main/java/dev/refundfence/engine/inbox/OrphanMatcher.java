@@ -1,0 +1,151 @@
+package dev.refundfence.engine.inbox;
+
+import static dev.refundfence.engine.schema.Tables.OBSERVATION_MATCHES;
+import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.books.Outflows;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.RollingScan;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.EvidenceApplier;
+import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.fence.evidence.Observation;
+import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.sql.DuplicateKeyException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.Field;
+import org.jooq.Records;
+import org.jooq.impl.DSL;
+
+/**
+ * Matches <em>orphans</em>, the provider reports that matched no refund when they came, to refunds that have become known since, by our
+ * idempotency key or by the provider's refund id. An orphan was never checked against the refund's request, so it cannot decide the
+ * refund's outcome, and only causes a look-up at the provider. Thread-safe.
+ */
+public final class OrphanMatcher {
+
+    // An orphan that names an idempotency key is never matched by the provider's refund id.
+    private static final Field<Long> MATCHING_JOB_ID = DSL.when(
+                    PROVIDER_OBSERVATIONS.PROVIDER_KEY.isNull(),
+                    jobIdWhere(REFUND_JOBS.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)))
+            .otherwise(jobIdWhere(REFUND_JOBS.PROVIDER_KEY.eq(PROVIDER_OBSERVATIONS.PROVIDER_KEY)));
+
+    private static final Condition IS_NEW_MATCH = MATCHING_JOB_ID
+            .isNotNull()
+            .andNotExists(DSL.selectOne()
+                    .from(OBSERVATION_MATCHES)
+                    .where(OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)));
+
+    private final Transactions transactions;
+    private final RollingScan cyclingScan = newScanFromNewest();
+
+    public OrphanMatcher(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    /**
+     * Matches orphans and returns how many. Orphans grow without limit where other systems refund through the same account. So each call
+     * examines the newest ones, which are the likeliest to match, and the next part of a scan that cycles through all of them, and matches
+     * at most {@code limit} from each of the two groups.
+     */
+    public int matchNext(int limit) {
+        List<Match> found = transactions.read(sql -> {
+            List<Long> ids = Stream.of(newScanFromNewest(), cyclingScan)
+                    .flatMap(scan -> scan.next(sql, IS_NEW_MATCH, limit).stream())
+                    .map(row -> row.get(PROVIDER_OBSERVATIONS.ID))
+                    .toList();
+            return sql.select(PROVIDER_OBSERVATIONS.ID, MATCHING_JOB_ID)
+                    .from(PROVIDER_OBSERVATIONS)
+                    .where(PROVIDER_OBSERVATIONS.ID.in(ids), IS_NEW_MATCH)
+                    .orderBy(PROVIDER_OBSERVATIONS.ID)
+                    .fetch(Records.mapping(Match::new));
+        });
+        return (int) found.stream().filter(this::tryStoreMatch).count();
+    }
+
+    private record Match(long observationId, long jobId) {}
+
+    private static RollingScan newScanFromNewest() {
+        return new RollingScan(
+                PROVIDER_OBSERVATIONS.forceIndex("ix_provider_observations_job"),
+                PROVIDER_OBSERVATIONS.JOB_ID.isNull(),
+                List.of(PROVIDER_OBSERVATIONS.ID.desc()));
+    }
+
+    private static Field<Long> jobIdWhere(Condition same) {
+        return DSL.field(DSL.select(REFUND_JOBS.ID)
+                .from(REFUND_JOBS)
+                .where(REFUND_JOBS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER))
+                .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT))
+                .and(same));
+    }
+
+    /** Returns false if another instance stored the match first. */
+    private boolean tryStoreMatch(Match match) {
+        try {
+            return transactions.write(sql -> {
+                LockedRefund refund = LockedRefund.lock(sql, match.jobId());
+                storeMatches(refund, List.of(match.observationId()));
+                if (refund.state().isClosed()) {
+                    scheduleOutflowLookUp(refund, refund.history().observation(match.observationId()));
+                }
+                return true;
+            });
+        } catch (DuplicateKeyException alreadyMatched) {
+            return false;
+        }
+    }
+
+    /** No worker polls a closed refund, so have the provider's refund that the orphan names looked up: it may have paid {@code refund}. */
+    private static void scheduleOutflowLookUp(LockedRefund refund, Observation orphan) {
+        String id = orphan.providerRefundId();
+        if (id == null) {
+            return;
+        }
+        RefundJobsRecord job = refund.row;
+        OutflowsRecord outflow = Outflows.findRefund(refund.sql, job.getProvider(), job.getProviderAccount(), id);
+        if (outflow == null || !job.getId().equals(outflow.getJobId())) {
+            Origin origin = refund.payment.origin(
+                    LowerCaseEnum.parse(Outflow.Source.class, orphan.kind()), Origin.Grade.HINT, true);
+            var changed = new ReportedRefund(id, List.of(), null, ReportedRefund.Status.UNKNOWN);
+            EvidenceApplier.applyReport(refund.sql, refund, changed, origin, changed.outcome());
+        }
+    }
+
+    /** Matches the orphans with this refund id to {@code refund}. Call it before {@code refund.history()}, which is cached. */
+    static void matchByProviderRefundId(LockedRefund refund, String providerRefundId) {
+        List<Long> orphans = refund.sql
+                .select(PROVIDER_OBSERVATIONS.ID)
+                .from(PROVIDER_OBSERVATIONS)
+                .leftAntiJoin(OBSERVATION_MATCHES)
+                .on(OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID))
+                .where(PROVIDER_OBSERVATIONS.PROVIDER.eq(refund.row.getProvider()))
+                .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(refund.row.getProviderAccount()))
+                .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(providerRefundId))
+                .and(PROVIDER_OBSERVATIONS.JOB_ID.isNull())
+                .fetch(PROVIDER_OBSERVATIONS.ID);
+        storeMatches(refund, orphans);
+    }
+
+    // All matches are inserted first, because refund.history() loads the refund's reports once and then caches them.
+    private static void storeMatches(LockedRefund refund, List<Long> observationIds) {
+        for (long id : observationIds) {
+            refund.sql
+                    .insertInto(OBSERVATION_MATCHES)
+                    .set(OBSERVATION_MATCHES.OBSERVATION_ID, id)
+                    .set(OBSERVATION_MATCHES.JOB_ID, refund.row.getId())
+                    .set(OBSERVATION_MATCHES.AT, DatabaseClock.NOW)
+                    .execute();
+        }
+        observationIds.forEach(
+                id -> EvidenceApplier.onNewObservation(refund, refund.history().observation(id)));
+    }
+}

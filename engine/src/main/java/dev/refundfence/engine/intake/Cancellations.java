@@ -1,0 +1,59 @@
+package dev.refundfence.engine.intake;
+
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.CancelRule;
+import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.CancelAnswer.AlreadyBegun;
+import dev.refundfence.refund.CancelAnswer.Cancelled;
+import dev.refundfence.refund.CancelAnswer.Closed;
+import dev.refundfence.refund.CancelAnswer.InProgress;
+import dev.refundfence.refund.CancelAnswer.NotFound;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.TransactionResult;
+import java.time.Duration;
+import java.util.Objects;
+
+/** Cancels refunds that were never sent. Thread-safe. */
+public final class Cancellations {
+    private static final Duration RETRY_AFTER_WHILE_IN_REVIEW = Duration.ofSeconds(30);
+    private final Transactions transactions;
+
+    public Cancellations(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    /** Cancels a refund in state READY whose send was never begun. Idempotent, also after a {@link CommitUnknownException}. */
+    public CancelAnswer cancel(RefundKey key) {
+        return transactions.run(sql -> {
+            LockedRefund refund = LockedRefund.lock(sql, key);
+            if (refund == null) {
+                return TransactionResult.rollBack(new NotFound());
+            }
+            if (!CancelRule.canCancel(refund)) {
+                CancelAnswer answer = answerWhenNotCancellable(refund);
+                // A repeated cancel commits although it changes nothing. Each commit raises a counter, which we
+                // remember in order to notice when a failover loses the commit. If the first cancel's COMMIT went
+                // unanswered, its counter was not remembered, so the repeat's counter must protect the cancel.
+                return answer instanceof Cancelled || CancelRule.requestCancelIfSendMayBeLost(refund)
+                        ? TransactionResult.commit(answer)
+                        : TransactionResult.rollBack(answer);
+            }
+            CancelRule.cancel(refund);
+            return TransactionResult.commit(new Cancelled(refund.status()));
+        });
+    }
+
+    private static CancelAnswer answerWhenNotCancellable(LockedRefund refund) {
+        RefundStatus status = refund.status();
+        if (status.state().isClosed()) {
+            return status.state() == RefundState.CANCELLED ? new Cancelled(status) : new Closed(status);
+        }
+        return refund.row.getFirstSentAt() == null
+                ? new InProgress(Objects.requireNonNullElse(status.dueIn(), RETRY_AFTER_WHILE_IN_REVIEW))
+                : new AlreadyBegun(status);
+    }
+}

@@ -1,0 +1,132 @@
+package dev.refundfence.engine.intake;
+
+import static dev.refundfence.engine.schema.Tables.DAILY_TOTALS;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.schema.tables.records.DailyTotalsRecord;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How much a caller may refund per day (UTC, by the database's clock), across all instances. Limits the damage from a stolen secret. A
+ * refund counts on the day it is accepted, however it ends. A refund that an operator requested counts on the day of its approval.
+ *
+ * @param byCaller each caller's limits in minor units, by upper-case currency. A caller that has none is unlimited; the others may refund
+ *     only in their listed currencies
+ */
+public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
+
+    public DailyLimits {
+        byCaller = Map.copyOf(byCaller);
+    }
+
+    /**
+     * Adds the refund to its caller's total for today, and locks that row; take no further lock afterwards. Returns null if the total is
+     * within the limit, or else a refusal, after which the transaction must be rolled back.
+     */
+    public AcceptAnswer.@Nullable Refused tryAddToDailyTotal(DSLContext sql, ValidRefundRequest request, Instant now) {
+        return refuseIfOverLimit(
+                request, () -> addToTodaysTotal(sql, request.key().caller().value(), request.amount(), now));
+    }
+
+    /** Adds many refunds of one caller to the day's total, which stays locked from the first refund until the commit. */
+    final class BatchTally {
+        private final DSLContext sql;
+        private final Instant now;
+        private final Map<String, Long> totalBeforeByCurrency = new HashMap<>();
+        private final Map<String, Long> addedByCurrency = new HashMap<>();
+
+        BatchTally(DSLContext sql, String caller) {
+            this.sql = sql;
+            this.now = DatabaseClock.read(sql);
+            Transactions.beforeCommit(
+                    sql,
+                    () -> addedByCurrency.forEach(
+                            (currency, minor) -> addToTodaysTotal(sql, caller, new Money(minor, currency), now)));
+        }
+
+        /**
+         * Counts the refund and returns null if it is within the limit. A refused refund is not counted, so the transaction may continue.
+         */
+        AcceptAnswer.@Nullable Refused tryAdd(ValidRefundRequest request) {
+            String caller = request.key().caller().value();
+            String currency = request.amount().currency();
+            long addedWithThisRefund = addedByCurrency.getOrDefault(currency, 0L)
+                    + request.amount().minor();
+            AcceptAnswer.Refused refusal = refuseIfOverLimit(
+                    request,
+                    () -> totalBeforeByCurrency.computeIfAbsent(
+                                    currency, any -> addToTodaysTotal(sql, caller, new Money(0, currency), now))
+                            + addedWithThisRefund);
+            if (refusal == null && totalBeforeByCurrency.containsKey(currency)) {
+                addedByCurrency.put(currency, addedWithThisRefund);
+            }
+            return refusal;
+        }
+    }
+
+    /** The minor units that the caller may still refund today, by currency; empty if it has no limit. Locks nothing. */
+    public Map<String, Long> leftToday(DSLContext sql, String caller) {
+        Map<String, Long> left = new HashMap<>(byCaller.getOrDefault(caller, Map.of()));
+        left.replaceAll((currency, limit) -> limit - todaysTotal(sql, caller, currency, DatabaseClock.read(sql)));
+        return left;
+    }
+
+    /** Refuses a refund that alone exceeds the daily limit; null otherwise. Counts nothing. */
+    AcceptAnswer.@Nullable Refused refuseIfAloneOverLimit(ValidRefundRequest request) {
+        return refuseIfOverLimit(request, () -> request.amount().minor());
+    }
+
+    private AcceptAnswer.@Nullable Refused refuseIfOverLimit(
+            ValidRefundRequest request, LongSupplier totalWithThisRefund) {
+        String caller = request.key().caller().value();
+        Map<String, Long> limits = byCaller.getOrDefault(caller, Map.of());
+        if (limits.isEmpty()) {
+            return null;
+        }
+        Money amount = request.amount();
+        Money limit = new Money(limits.getOrDefault(amount.currency(), 0L), amount.currency());
+        return amount.minor() <= limit.minor() && totalWithThisRefund.getAsLong() <= limit.minor()
+                ? null
+                : new AcceptAnswer.Refused(
+                        RefusalCode.DAILY_LIMIT_EXCEEDED,
+                        "amount_minor: this would take " + caller + " over its " + limit + " a day (refunds.callers."
+                                + caller + ".limits." + amount.currency()
+                                + "); ask again with the same key after 00:00 UTC, or when the limit is raised");
+    }
+
+    /** Returns the new total. */
+    private static long addToTodaysTotal(DSLContext sql, String caller, Money amount, Instant now) {
+        Instant today = now.truncatedTo(ChronoUnit.DAYS);
+        var insert = sql.insertInto(DAILY_TOTALS)
+                .set(DAILY_TOTALS.CALLER, caller)
+                .set(DAILY_TOTALS.CURRENCY, amount.currency())
+                .set(DAILY_TOTALS.UTC_DAY, today)
+                .set(DAILY_TOTALS.ACCEPTED_MINOR, amount.minor());
+        // Plain SQL, because MariaDB rejects what jOOQ generates for MySQL.
+        sql.execute(
+                "{0} ON DUPLICATE KEY UPDATE accepted_minor = accepted_minor + {1}", insert, DSL.val(amount.minor()));
+        return todaysTotal(sql, caller, amount.currency(), now);
+    }
+
+    private static long todaysTotal(DSLContext sql, String caller, String currency, Instant now) {
+        return sql.fetchOptional(
+                        DAILY_TOTALS,
+                        DAILY_TOTALS.CALLER.eq(caller),
+                        DAILY_TOTALS.CURRENCY.eq(currency),
+                        DAILY_TOTALS.UTC_DAY.eq(now.truncatedTo(ChronoUnit.DAYS)))
+                .map(DailyTotalsRecord::getAcceptedMinor)
+                .orElse(0L);
+    }
+}

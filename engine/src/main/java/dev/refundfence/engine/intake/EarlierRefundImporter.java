@@ -1,0 +1,348 @@
+package dev.refundfence.engine.intake;
+
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.books.LockedOutflow;
+import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.books.Outflows;
+import dev.refundfence.engine.books.rules.DifferenceRules;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.OutflowStatus;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.intake.RegisterAnswer.RefusedException;
+import dev.refundfence.engine.intake.rules.HistoryMatching;
+import dev.refundfence.engine.intake.rules.HistoryMatching.KnownRefund;
+import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.provider.AccountTerms;
+import dev.refundfence.provider.ParsedRefund;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.RefundedTotal;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Imports the refunds that another system made, as a caller declares them when it registers a payment (docs/explanation/outflows.md,
+ * History). Each is stored as an outflow, which lowers the payment's balance. What else happens depends on its operation key:
+ *
+ * <ul>
+ *   <li>With a new key it is stored as a succeeded refund, so that a request under this key is a repeat.
+ *   <li>With the key of a refund that was asked for here, both systems have got that request. The outflow is recorded as paying our
+ *       refund, which is then not sent. If it was sent already, operators are asked about the double payment.
+ *   <li>Without a key, it stops no later refund if nobody has asked for a refund of the payment yet. Otherwise it may have paid such a
+ *       request, and is checked as a possible double payment like any refund that we did not send.
+ * </ul>
+ *
+ * <p>An import never removes a recorded outflow. After a {@link RefusedException} the transaction must be rolled back.
+ */
+final class EarlierRefundImporter {
+
+    /** How far in the future {@code refunded_at} may be, because a caller may give its local time as UTC. */
+    private static final Duration MAX_FUTURE_OFFSET = Duration.ofDays(1);
+
+    private final LockedPayment payment;
+    private final DeclaredHistory history;
+    private final PaymentRead.@Nullable Described read;
+    private final @Nullable RefundedTotal total;
+    private final Map<String, ReportedRefund> listedByRefundId = new HashMap<>();
+    private final Map<String, KnownRefund> storedOrListedByRefundId;
+    private final boolean hasNoRefundRequest;
+
+    private EarlierRefundImporter(LockedPayment payment, DeclaredHistory history) {
+
+        this.payment = payment;
+        this.history = history;
+        this.read = history.read();
+        this.total = read == null ? null : read.total();
+        this.storedOrListedByRefundId = storedRefundsById(payment, read != null);
+        this.hasNoRefundRequest = payment.allBooks().hasNoRefundRequestToUs();
+        history.listed().stream()
+                .filter(entry -> entry.refund() != null)
+                .forEach(entry -> addRefundListedByProvider(
+                        Objects.requireNonNull(entry.refund()), operationKeyIfSentByUs(entry)));
+        if (total != null) {
+            total.listed().forEach((id, minor) -> addRefundListedByProvider(succeededReport(id, minor, null), null));
+        }
+    }
+
+    /** Returns whether the payment's records have changed. */
+    static boolean importDeclared(LockedPayment payment, DeclaredHistory history) {
+        payment.markForRecount();
+        return new EarlierRefundImporter(payment, history).importAll();
+    }
+
+    /** Whether the payment's records already have all these refunds, with the same amounts and operation keys. */
+    static boolean areImported(LockedPayment payment, List<EarlierRefund> refunds) {
+        String currency = payment.row.getCurrency();
+        Map<Integer, KnownRefund> matches = HistoryMatching.match(
+                refunds, currency, storedRefundsById(payment, false).values());
+        return IntStream.range(0, refunds.size()).allMatch(i -> {
+            KnownRefund match = matches.get(i);
+            String key = refunds.get(i).operationKey();
+            return match != null
+                    && new Money(refunds.get(i).amountMinor(), currency).equals(match.amount())
+                    && (key == null ? match.shouldBeDeclared() : key.equals(match.operationKey()));
+        });
+    }
+
+    private static Map<String, KnownRefund> storedRefundsById(LockedPayment payment, boolean wasReadAtProvider) {
+        PaymentBooks books = payment.allBooks();
+        Map<String, KnownRefund> known = new HashMap<>();
+        for (Outflow outflow : books.outflows()) {
+            if (outflow.kind() == Outflow.Kind.REFUND) {
+                known.put(
+                        outflow.reference(),
+                        new KnownRefund(
+                                outflow.reference(),
+                                outflow.hasProviderRefundId(),
+                                outflow.amount(),
+                                outflow.lowersBalance(),
+                                outflow.createdNoLaterThan(),
+                                books.entry(outflow).operationKey(),
+                                wasReadAtProvider || outflow.isHistory() || outflow.source() == Outflow.Source.CALLER));
+            }
+        }
+        return known;
+    }
+
+    private void addRefundListedByProvider(ReportedRefund refund, @Nullable String ownKey) {
+        String id = refund.providerRefundId();
+        KnownRefund stored = storedOrListedByRefundId.get(id);
+        listedByRefundId.put(id, refund);
+        storedOrListedByRefundId.put(
+                id,
+                new KnownRefund(
+                        id,
+                        true,
+                        refund.amount(),
+                        refund.status() != ReportedRefund.Status.FAILED,
+                        refund.createdNoLaterThan(),
+                        stored == null || stored.operationKey() == null ? ownKey : stored.operationKey(),
+                        true));
+    }
+
+    /** The operation key of the listed refund; null unless we sent it. Found by idempotency key, as we may not know its refund id yet. */
+    private @Nullable String operationKeyIfSentByUs(ProviderEvent entry) {
+        return entry.refundRef().providerKey() == null
+                ? null
+                : payment.sql.fetchValue(
+                        REFUND_JOBS.OPERATION_KEY,
+                        DSL.and(
+                                REFUND_JOBS.PROVIDER.eq(payment.row.getProvider()),
+                                REFUND_JOBS.PROVIDER_ACCOUNT.eq(payment.row.getProviderAccount()),
+                                REFUND_JOBS.PROVIDER_KEY.eq(entry.refundRef().providerKey()),
+                                REFUND_JOBS.CALLER.eq(payment.row.getCaller())));
+    }
+
+    private boolean importAll() {
+        // A provider without idempotency keys shows only a refunded total, in which a send of ours that is under way
+        // would look like a declared refund.
+        if (payment.allBooks().hasRefundInFlightWithoutKey()) {
+            throw new RefusedException(
+                    RefusalCode.PROVIDER_UNAVAILABLE,
+                    "earlier_refunds: a refund of this payment is being sent; repeat this request when it has ended");
+        }
+        long before = DifferenceRules.expectedTotal(payment.allBooks());
+        Map<Integer, KnownRefund> matches =
+                HistoryMatching.match(history.declared(), payment.row.getCurrency(), storedOrListedByRefundId.values());
+        boolean changed = false;
+        for (int i = 0; i < history.declared().size(); i++) {
+            changed |= importOneRefund(
+                    "earlier_refunds[" + i + "]", history.declared().get(i), matches.get(i));
+        }
+        long after = DifferenceRules.expectedTotal(payment.allBooks());
+        if (after > before && after > payment.row.getCapturedMinor()) {
+            throw invalid("earlier_refunds: with them " + money(after) + " would be refunded of "
+                    + money(payment.row.getCapturedMinor()) + "; check their amounts, or raise captured_minor");
+        }
+        if (after > before && total != null && after > total.minor()) {
+            throw invalid("earlier_refunds: with them " + money(after) + " would be refunded, but the provider shows "
+                    + money(total.minor()) + "; name only refunds that it has made");
+        }
+        return changed;
+    }
+
+    /**
+     * Whether the match rests only on amount and date, while the matched refund may have paid an open or unpaid request. For example, a
+     * request for 30.00 is in review because support has refunded 30.00 in Adyen's dashboard. The caller then declares 30.00 of the day
+     * before, without an id. Treating the two as one refund would send the request, and treating them as two may count one refund twice.
+     */
+    private boolean isAmbiguousMatch(EarlierRefund refund, KnownRefund match) {
+        PaymentBooks books = payment.allBooks();
+        return !match.shouldBeDeclared()
+                && !match.reference().equals(refund.providerRefundId())
+                && (books.balance().reserved() > 0 || books.hasUnpaidRequest());
+    }
+
+    /** Returns whether our records have changed. {@code match} is the same refund in our records or the provider's list, or null. */
+    private boolean importOneRefund(String field, EarlierRefund refund, @Nullable KnownRefund match) {
+        String key = refund.operationKey();
+        RefundJobsRecord requested = key == null ? null : Jobs.find(payment.sql, refundKey(key));
+        validate(field, refund, match, requested);
+        if (match != null && match.operationKey() != null) {
+            return false;
+        }
+        boolean isHistory = key == null ? hasNoRefundRequest : requested == null;
+        String reference = match == null ? declaredOrGeneratedId(refund) : match.reference();
+        Origin origin = payment.origin(
+                Outflow.Source.CALLER, Origin.Grade.PROOF, history.contract().isFailureFinal());
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.REFUND, reference);
+        if (isOfAnotherPayment(outflow.row())) {
+            throw invalid(field + ".provider_refund_id: it is a refund of another payment; check both ids");
+        }
+        OutflowStatus status = outflow.outflow().status();
+        if (listedByRefundId.containsKey(reference)) {
+            outflow.applyReport(listedByRefundId.get(reference), origin, null);
+        } else if (status.proven() == null && !status.overruled()) {
+            outflow.applyReport(succeededReport(reference, refund.amountMinor(), refund.refundedAt()), origin, null);
+        }
+        if (!outflow.outflow().isConfirmed() || outflow.row().getCaller() == null) {
+            throw invalid(field + ": the provider or operators say that this refund has paid nothing; leave it out");
+        }
+        boolean isNewlyDeclared =
+                key != null || (isHistory && !outflow.outflow().isHistory());
+        if (isHistory) {
+            outflow.markAsDeclaredEarlierRefund();
+        }
+        if (requested != null) {
+            outflow.assignTo(requested);
+        } else if (key != null) {
+            storeAsSucceeded(key, refund, outflow);
+        }
+        return outflow.save() || isNewlyDeclared;
+    }
+
+    private void validate(
+            String field, EarlierRefund refund, @Nullable KnownRefund match, @Nullable RefundJobsRecord requested) {
+        Instant at = refund.refundedAt();
+        Money amount = money(refund.amountMinor());
+        AccountTerms account = history.contract().account();
+        if (at != null && at.isAfter(payment.lockedAt.plus(MAX_FUTURE_OFFSET))) {
+            throw invalid(field + ".refunded_at is in the future; give the time at which the refund was made");
+        }
+        if (account.onlyRefunder() && (at == null || at.isAfter(account.onlyRefunderSince()))) {
+            throw invalid(field
+                    + ".refunded_at must be given, and be before the provider's setting only-refunder-since; set that"
+                    + " to a time after the last refund of any other system");
+        }
+        if (requested != null && !requested.getPaymentId().equals(payment.row.getPaymentId())) {
+            throw invalid(field + ".operation_key names a refund of payment " + requested.getPaymentId()
+                    + "; each key has one payment");
+        }
+        if (requested != null && requested.getAmountMinor() != refund.amountMinor() && wasDeclared(requested)) {
+            throw invalid(field + ".amount_minor: this key was declared with " + Jobs.amount(requested)
+                    + ", which cannot change");
+        }
+        if (match == null && isListComplete()) {
+            throw invalid(field + ": the provider lists no such refund of " + amount
+                    + " for this payment; check its id, amount and"
+                    + " date, or repeat this request when the provider has made it");
+        }
+        if (match != null && refund.operationKey() != null && requested == null && isAmbiguousMatch(refund, match)) {
+            throw invalid(field + ".provider_refund_id is needed, because refund " + match.reference()
+                    + " has this amount and date and may have paid a request here; give the id, or leave out"
+                    + " refunded_at if yours is another refund");
+        }
+        if (match != null && match.amount() != null && !match.amount().equals(amount)) {
+            throw invalid(field + ".amount_minor: refund " + match.reference() + " has " + match.amount() + ", not "
+                    + amount);
+        }
+        if (match != null
+                && match.operationKey() != null
+                && refund.operationKey() != null
+                && !match.operationKey().equals(refund.operationKey())) {
+            throw invalid(
+                    field + ".operation_key: refund " + match.reference() + " has the key " + match.operationKey());
+        }
+    }
+
+    private boolean wasDeclared(RefundJobsRecord job) {
+        PaymentBooks books = payment.allBooks();
+        return books.unreversedOutflowsOf(books.refund(job.getId())).stream().anyMatch(Outflow::isHistory);
+    }
+
+    /** Whether the provider has listed all refunds of the payment. If it has not, a declared refund is believed without being listed. */
+    private boolean isListComplete() {
+        return total == null
+                ? read != null && read.coverage() == PaymentRead.RefundCoverage.EXPLAINED
+                : !total.listed().isEmpty();
+    }
+
+    private boolean isOfAnotherPayment(OutflowsRecord row) {
+        List<String> ids = Outflows.paymentIds(row);
+        return row.getCaller() == null
+                ? !ids.isEmpty()
+                        && !ids.contains(payment.row.getProviderPaymentId())
+                        && !listedByRefundId.containsKey(row.getReference())
+                : !row.getCaller().equals(payment.row.getCaller())
+                        || !row.getPaymentId().equals(payment.row.getPaymentId());
+    }
+
+    private void storeAsSucceeded(String key, EarlierRefund refund, LockedOutflow outflow) {
+        var request = new ValidRefundRequest(
+                refundKey(key),
+                payment.row.getPaymentId(),
+                money(refund.amountMinor()),
+                ValidRefundRequest.Extras.NONE);
+        Instant at = Objects.requireNonNullElse(outflow.outflow().createdNoLaterThan(), payment.lockedAt);
+        RefundJobsRecord row = RefundIntake.newRow(request, payment, history.contract());
+        row.setState(RefundState.SUCCEEDED.word());
+        row.setLane(Lane.NO_CALL.word());
+        row.setProviderRefundId(outflow.row().getReference());
+        row.setMovedMinor(refund.amountMinor());
+        row.setFirstSentAt(at);
+        row.setClosedAt(at);
+        Transitions.insert(payment, row, TransitionCause.DECLARED);
+        outflow.linkToRefund(row);
+        outflow.recordAsPayoutOf(row, at);
+    }
+
+    private static String declaredOrGeneratedId(EarlierRefund refund) {
+        return Objects.requireNonNullElseGet(
+                refund.providerRefundId(), () -> ParsedRefund.LOCAL_ID_PREFIX + UUID.randomUUID());
+    }
+
+    private ReportedRefund succeededReport(String id, long minor, @Nullable Instant createdNoLaterThan) {
+        return new ReportedRefund(
+                id,
+                List.of(payment.row.getProviderPaymentId()),
+                money(minor),
+                ReportedRefund.Status.SUCCEEDED,
+                createdNoLaterThan);
+    }
+
+    private RefundKey refundKey(String key) {
+        return new RefundKey(new Caller(payment.row.getCaller()), new OperationKey(key));
+    }
+
+    private Money money(long minor) {
+        return new Money(minor, payment.row.getCurrency());
+    }
+
+    private static RefusedException invalid(String message) {
+        return new RefusedException(RefusalCode.HISTORY_INVALID, message);
+    }
+}

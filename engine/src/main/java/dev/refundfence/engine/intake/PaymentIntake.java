@@ -1,0 +1,353 @@
+package dev.refundfence.engine.intake;
+
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.engine.books.KnownPayments;
+import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.books.Payments;
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.EvidenceApplier;
+import dev.refundfence.engine.fence.Holds;
+import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.intake.RegisterAnswer.RefusedException;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DuplicateKeyException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Registers and corrects callers' payments, raises their captured amounts and stores the refunds that other systems made earlier. Each of
+ * these is one transaction, and is idempotent, also after a {@link CommitUnknownException}. Thread-safe.
+ */
+public final class PaymentIntake {
+
+    /**
+     * The review reasons for which an unsent refund is checked again when its payment changes. {@code captured_less} and
+     * {@code captured_more} are left out: a caller that gave the payment's amount in the wrong unit (euros for cents) has probably done so
+     * for the refund too.
+     */
+    private static final List<String> RECHECKED_REVIEW_REASONS = Stream.of(
+                    ReviewReason.REFUNDED_OUTSIDE,
+                    ReviewReason.EXCEEDS_REFUNDABLE,
+                    ReviewReason.REFUSED_FOR_NOW,
+                    ReviewReason.NOT_CAPTURED,
+                    ReviewReason.PAYMENT_UNSUPPORTED)
+            .map(ReviewReason::word)
+            .toList();
+
+    private final Transactions transactions;
+    private final Payments payments;
+
+    public PaymentIntake(Transactions transactions) {
+        this.transactions = transactions;
+        this.payments = new Payments(transactions);
+    }
+
+    public RegisterAnswer register(Payment payment) {
+        return register(payment, null);
+    }
+
+    /**
+     * Stores the payment, or brings the stored one up to date. For example, a payment of 40.00 is registered again with 100.00 after a
+     * further capture. Its captured amount becomes 100.00, and a late repeat of the 40.00 then changes nothing.
+     *
+     * @param history null if the payment has no earlier refunds
+     */
+    public RegisterAnswer register(Payment payment, @Nullable DeclaredHistory history) {
+        return RegisterAnswer.catchingRefusal(() -> {
+            try {
+                return writeRefusingHistoryConflicts(
+                        sql -> new RegisterAnswer.Registered(insert(sql, payment, history)));
+            } catch (DuplicateKeyException taken) {
+                requireNoConflict(payments, payment);
+                if (payments.find(payment.providerRef()).isEmpty()) {
+                    throw taken;
+                }
+                return writeRefusingHistoryConflicts(
+                        sql -> new RegisterAnswer.AlreadyRegistered(update(lock(sql, payment), payment, history)));
+            }
+        });
+    }
+
+    /**
+     * As {@link #register(Payment)} for many payments of one caller. New payments are inserted together, and one by one only after a
+     * conflict. Returns the refusals by payment id.
+     */
+    public Map<String, RegisterAnswer.Refused> registerAll(String caller, List<Payment> all) {
+        Set<Payment> stored =
+                transactions
+                        .read(sql -> PaymentTables.findAll(
+                                sql,
+                                caller,
+                                all.stream().map(Payment::paymentId).toList()))
+                        .stream()
+                        .map(PaymentTables::toPayment)
+                        .collect(Collectors.toSet());
+        Set<String> taken = stored.stream().map(Payment::paymentId).collect(Collectors.toCollection(HashSet::new));
+        Map<List<String>, List<Payment>> newByAccount = new HashMap<>();
+        List<Payment> oneByOne = new ArrayList<>();
+        for (Payment payment : all) {
+            List<String> account = List.of(
+                    payment.providerRef().provider(), payment.providerRef().account());
+            if (taken.add(payment.paymentId())) {
+                newByAccount.computeIfAbsent(account, any -> new ArrayList<>()).add(payment);
+            } else if (!stored.contains(payment)) {
+                oneByOne.add(payment);
+            }
+        }
+        for (List<Payment> together : newByAccount.values()) {
+            try {
+                transactions.write(sql -> {
+                    LockedPayment.insertAll(sql, together);
+                    return together;
+                });
+            } catch (DuplicateKeyException conflict) {
+                oneByOne.addAll(0, together);
+            }
+        }
+        Map<String, RegisterAnswer.Refused> refusals = new HashMap<>();
+        for (Payment payment : oneByOne) {
+            if (register(payment) instanceof RegisterAnswer.Refused refused) {
+                refusals.put(payment.paymentId(), refused);
+            }
+        }
+        return refusals;
+    }
+
+    private RegisterAnswer writeRefusingHistoryConflicts(Function<DSLContext, RegisterAnswer> work) {
+        try {
+            return transactions.write(work);
+        } catch (DuplicateKeyException taken) {
+            // A concurrent request has stored one of the earlier refunds, or its key, for another payment.
+            if (taken.violatesKey("uk_refund_jobs_provider_refund_id")
+                    || taken.violatesKey("uk_refund_jobs_caller_operation_key")) {
+                throw new RefusedException(
+                        RefusalCode.HISTORY_INVALID,
+                        "earlier_refunds: an operation_key or a provider_refund_id belongs to another refund; check both");
+            }
+            throw taken;
+        }
+    }
+
+    private static StoredPayment insert(DSLContext sql, Payment payment, @Nullable DeclaredHistory history) {
+        StoredPayment stored = LockedPayment.insert(sql, payment);
+        return history == null ? stored : update(lock(sql, payment), payment, history);
+    }
+
+    private static StoredPayment update(LockedPayment locked, Payment payment, @Nullable DeclaredHistory history) {
+        requireSameExceptAmount(PaymentTables.toPayment(locked.row), payment);
+        boolean changed = payment.captured().minor() > locked.row.getCapturedMinor();
+        if (changed) {
+            locked.replaceRegistration(payment);
+        }
+        changed |= history != null && EarlierRefundImporter.importDeclared(locked, history);
+        if (changed) {
+            recheckUnsentRefundsInReview(locked);
+        }
+        return locked.snapshot();
+    }
+
+    /** Whether the stored payment has all of these refunds already, so that its provider need not be asked about them again. */
+    public boolean areEarlierRefundsStored(Payment stored, List<EarlierRefund> refunds) {
+        return refunds.isEmpty()
+                || transactions.read(sql -> EarlierRefundImporter.areImported(lock(sql, stored), refunds));
+    }
+
+    /** Throws a {@link RefusedException} if {@code payment_id} or {@code provider_payment_id} is registered for another payment. */
+    public static void requireNoConflict(KnownPayments payments, Payment payment) {
+        payments.find(payment.caller(), payment.paymentId())
+                .ifPresent(stored -> requireSameExceptAmount(stored.payment(), payment));
+        requireProviderIdNotTaken(payments, payment);
+    }
+
+    private static void requireSameExceptAmount(Payment stored, Payment payment) {
+        if (!isSameExceptAmount(stored, payment)) {
+            throw conflict("payment_id stands for another payment: " + describe(stored)
+                    + "; if that was a mistake, send a correction");
+        }
+    }
+
+    private static boolean isSameExceptAmount(Payment one, Payment other) {
+        return one.providerRef().equals(other.providerRef())
+                && one.captured().currency().equals(other.captured().currency());
+    }
+
+    /** Throws a {@link RefusedException} if another payment has the provider's id. Its message hides other callers' payment ids. */
+    public static void requireProviderIdNotTaken(KnownPayments payments, Payment payment) {
+        Payment owner =
+                payments.find(payment.providerRef()).map(StoredPayment::payment).orElse(payment);
+        if (!owner.caller().equals(payment.caller())) {
+            throw conflict("provider_payment_id is registered by another caller; only its owner can refund a payment");
+        }
+        if (!owner.paymentId().equals(payment.paymentId())) {
+            throw conflict("provider_payment_id is registered already, as payment_id " + owner.paymentId()
+                    + "; one payment has one balance: register further captures and ask for refunds under that id");
+        }
+    }
+
+    /** Replaces a wrong registration, with an audit entry. Once a refund was sent, only the captured amount can change. */
+    public RegisterAnswer correct(Payment right) {
+        return RegisterAnswer.catchingRefusal(() -> {
+            try {
+                return transactions.write(
+                        sql -> new RegisterAnswer.AlreadyRegistered(correct(lock(sql, right), right)));
+            } catch (DuplicateKeyException taken) {
+                requireProviderIdNotTaken(payments, right);
+                throw taken;
+            }
+        });
+    }
+
+    private static StoredPayment correct(LockedPayment locked, Payment right) {
+        Payment wrong = PaymentTables.toPayment(locked.row);
+        if (wrong.equals(right)) {
+            return locked.snapshot();
+        }
+        boolean onlyAmountChanges = isSameExceptAmount(wrong, right);
+        if (!onlyAmountChanges) {
+            requireNothingSent(locked);
+            requireCorrectionLosesNoRecord(locked.allBooks(), wrong, right);
+            requireNoOpenRefundByProviderId(locked);
+        }
+        locked.replaceRegistration(right);
+        long missing = locked.row.getExcessMinor() - locked.allBooks().reservedUnsentMinor();
+        if (onlyAmountChanges
+                && missing > 0
+                && right.captured().minor() < wrong.captured().minor()) {
+            throw new RefusedException(
+                    RefusalCode.AMOUNT_INVALID,
+                    "captured_minor must cover what has left the payment or is being sent; it is " + missing
+                            + " too low");
+        }
+        if (!wrong.providerRef().equals(right.providerRef())) {
+            lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(LockedRefund::unmarkNoSendLost);
+        }
+        recheckUnsentRefundsInReview(locked);
+        // Approvals and disputes are tied to the provider's payment id, which may have changed, so decide again which
+        // refunds they block.
+        lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(Holds::setOrLift);
+        OperatorActions.record(
+                locked.sql,
+                new OperatorActions.Action(
+                        "caller " + right.caller(),
+                        OperatorActions.Kind.CORRECT_PAYMENT,
+                        new OperatorActions.ActionTarget(
+                                right.caller().value(), null, right.paymentId(), right.captured()),
+                        "was " + describe(wrong),
+                        null));
+        return locked.snapshot();
+    }
+
+    /**
+     * Refuses a correction while the payment has an open refund whose request named it by the provider's payment id. For example, order-7
+     * is wrongly registered as pi_1, and somebody requests a refund of pi_1. After the correction, that refund would go to order-7's
+     * customer.
+     */
+    private static void requireNoOpenRefundByProviderId(LockedPayment locked) {
+        LockedRefund other = lockRefunds(
+                        locked, REFUND_JOBS.CLOSED_AT.isNull().and(REFUND_JOBS.NAMED_BY_PROVIDER_PAYMENT_ID.isTrue()))
+                .findAny()
+                .orElse(null);
+        if (other != null) {
+            throw conflict("refund " + other.row.getOperationKey()
+                    + " was asked for by the old provider_payment_id; cancel it,"
+                    + " or have operators end its review, and repeat this correction");
+        }
+    }
+
+    private static void requireNothingSent(LockedPayment locked) {
+        if (locked.allBooks().hasSentAnyRefund()) {
+            throw conflict(
+                    "a refund of this payment was sent, so only captured_minor can be corrected; register the right"
+                            + " payment under another payment_id");
+        }
+    }
+
+    /**
+     * Refuses a correction that would lose money which only our records know: a bank transfer, a declared refund, or a loss that the caller
+     * reported. The old provider id could be registered again without it, and be refunded twice. And an unsent refund of ours that is
+     * recorded as paid by another system would lose that record, and be sent.
+     *
+     * <p>It also refuses another provider, account or currency while a refund is open, because the refund's row stores those.
+     */
+    private static void requireCorrectionLosesNoRecord(PaymentBooks books, Payment wrong, Payment right) {
+        Set<Outflow.Source> onlyInOurRecords =
+                Set.of(Outflow.Source.HISTORY, Outflow.Source.CALLER, Outflow.Source.OPERATOR);
+        if (!wrong.providerRef().equals(right.providerRef())
+                && books.outflows().stream()
+                        .filter(Outflow::lowersBalance)
+                        .anyMatch(outflow -> outflow.assigned() || onlyInOurRecords.contains(outflow.source()))) {
+            throw conflict(
+                    "earlier refunds, a lost dispute or a transfer are recorded for this provider_payment_id; register the"
+                            + " right payment under another payment_id");
+        }
+        boolean onlyIdChanges = wrong.providerRef()
+                        .provider()
+                        .equals(right.providerRef().provider())
+                && wrong.providerRef().account().equals(right.providerRef().account())
+                && wrong.captured().currency().equals(right.captured().currency());
+        if (!onlyIdChanges && books.balance().reserved() > 0) {
+            throw conflict(
+                    "the payment has an open refund at the old provider or in the old currency; cancel it, or have"
+                            + " operators end its review, and repeat this correction");
+        }
+    }
+
+    private static void recheckUnsentRefundsInReview(LockedPayment locked) {
+        locked.flush();
+        lockRefunds(
+                        locked,
+                        REFUND_JOBS.FIRST_SENT_AT.isNull().and(REFUND_JOBS.REVIEW_REASON.in(RECHECKED_REVIEW_REASONS)))
+                .forEach(refund -> EvidenceApplier.scheduleReconcile(refund, "its caller has changed the payment"));
+    }
+
+    private static Stream<LockedRefund> lockRefunds(LockedPayment locked, Condition which) {
+        return locked
+                .sql
+                .select(REFUND_JOBS.ID)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .where(PaymentTables.refundsOf(locked.row), which)
+                .fetch(REFUND_JOBS.ID)
+                .stream()
+                .map(id -> LockedRefund.lock(locked.sql, id));
+    }
+
+    private static LockedPayment lock(DSLContext sql, Payment payment) {
+        LockedPayment locked = LockedPayment.lock(sql, payment.caller().value(), payment.paymentId());
+        if (locked == null) {
+            throw new RefusedException(
+                    RefusalCode.PAYMENT_UNKNOWN,
+                    "payment_id: caller " + payment.caller() + " has no payment " + payment.paymentId()
+                            + "; register it first");
+        }
+        return locked;
+    }
+
+    private static String describe(Payment payment) {
+        return payment.captured() + ", taken with " + payment.providerRef().provider() + " as "
+                + payment.providerRef().providerPaymentId();
+    }
+
+    private static RefusedException conflict(String message) {
+        return new RefusedException(RefusalCode.PAYMENT_CONFLICT, message);
+    }
+}

@@ -1,0 +1,596 @@
+package dev.refundfence.engine.intake;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.books.Disputes;
+import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.MetricEvent;
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.PlainSql;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.Admissions;
+import dev.refundfence.engine.fence.Holds;
+import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.trust.LostCommits;
+import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.AcceptAnswer.Accepted;
+import dev.refundfence.refund.AcceptAnswer.AlreadyAccepted;
+import dev.refundfence.refund.AcceptAnswer.Conflict;
+import dev.refundfence.refund.AcceptAnswer.Refused;
+import dev.refundfence.refund.Permits;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DuplicateKeyException;
+import dev.refundfence.sql.TransactionResult;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Accepts refunds: stores the row and reserves its amount in one transaction. A repeated request finds the stored refund. Thread-safe. */
+public final class RefundIntake {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RefundIntake.class);
+
+    private final Transactions transactions;
+    private final Function<String, @Nullable ProviderContract> contracts;
+    private final DailyLimits limits;
+    private final Map<String, Long> approvalAbove;
+    private final @Nullable Admissions admissions;
+    private final Consumer<ValidRefundRequest> startWorkflow;
+
+    /**
+     * @param contracts the contract of a provider by its name; null for a provider that is not configured here
+     * @param approvalAbove how many minor units of one payment may be refunded without an approval, by upper-case currency. If it is empty
+     *     there is no limit; otherwise the limit of an unlisted currency is zero
+     * @param admissions lets a new refund skip the dispatcher's queue if nothing waits there; null to queue every refund
+     * @param startWorkflow starts the workflow of a refund that has skipped the queue, after the commit; must not block
+     */
+    public RefundIntake(
+            Transactions transactions,
+            Function<String, @Nullable ProviderContract> contracts,
+            DailyLimits limits,
+            Map<String, Long> approvalAbove,
+            @Nullable Admissions admissions,
+            Consumer<ValidRefundRequest> startWorkflow) {
+        this.approvalAbove = Map.copyOf(approvalAbove);
+        this.transactions = transactions;
+        this.limits = limits;
+        this.contracts = contracts;
+        this.admissions = admissions;
+        this.startWorkflow = startWorkflow;
+    }
+
+    /** A copy that starts no workflow, for a request that is accepted from within its own workflow. */
+    public RefundIntake withoutWorkflowStart() {
+        return new RefundIntake(transactions, contracts, limits, approvalAbove, admissions, request -> {});
+    }
+
+    /**
+     * Stores the refund, or returns what is stored under its key. An invalid request is not stored. A refusal for a dispute or for too
+     * little balance is stored as a failed refund that reserves nothing, unless the amount would fit without the deductions that await an
+     * approval or the provider's confirmation. Idempotent, also after a {@link CommitUnknownException}.
+     */
+    public AcceptAnswer accept(ValidRefundRequest request) {
+        return accept(request, null);
+    }
+
+    /**
+     * As {@link #accept(ValidRefundRequest)}. {@code operator}: the person who asks, and whose request a second operator must approve; null
+     * if the caller (the calling service) asks.
+     */
+    public AcceptAnswer accept(ValidRefundRequest request, @Nullable String operator) {
+        return logAnswerAndRecordRefusal(request, operator, storeOrReplay(request, operator));
+    }
+
+    /** Refuses a request whose payment could not be registered or read. If the same request is stored already, returns that instead. */
+    public AcceptAnswer refuse(ValidRefundRequest request, @Nullable String operator, Refused refusal) {
+        AcceptAnswer stored = transactions.read(sql -> replayIfStored(sql, request));
+        // A key conflict is not reported: the stored refund may be the same request, with the payment under another id.
+        return logAnswerAndRecordRefusal(
+                request, operator, stored == null || stored instanceof Conflict ? refusal : stored);
+    }
+
+    public boolean exists(RefundKey key) {
+        return transactions.read(sql -> Jobs.find(sql, key) != null);
+    }
+
+    private AcceptAnswer logAnswerAndRecordRefusal(
+            ValidRefundRequest request, @Nullable String operator, AcceptAnswer answer) {
+        if (answer instanceof Conflict conflict) {
+            // The caller has reused a key, and may ignore our answer. The log lets operators find that bug.
+            LOG.warn(
+                    "operation_key_conflict: refund {} is stored with request hash {} and was requested with {}",
+                    request.key(),
+                    conflict.storedHash(),
+                    conflict.givenHash());
+        }
+        if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
+            LOG.warn("daily_limit_exceeded: refund {} of {} is refused", request.key(), request.amount());
+        }
+        // After a refusal, somebody may pay the customer another way while the caller asks again, so the payment
+        // records the refusal for the check against double payments. That includes a caller's repeat of an operator's
+        // unpaid request, which may yet be rejected.
+        if (operator == null
+                && (answer instanceof Conflict
+                        || answer instanceof Refused
+                        || repeatsUnpaidOperatorRequest(request, answer))) {
+            recordFirstRefusalTime(request.key().caller().value(), request.paymentId());
+        }
+        transactions.report(new MetricEvent.RefundRequested(answer));
+        return answer;
+    }
+
+    /**
+     * Records when a request for this payment was first refused. From then on, money that leaves the payment may have paid that request,
+     * and is checked as a possible double payment. Ignores an unknown payment.
+     */
+    public void recordFirstRefusalTime(String caller, String paymentId) {
+        transactions.write(sql -> recordFirstRefusalTime(LockedPayment.lock(sql, caller, paymentId)));
+    }
+
+    private static boolean recordFirstRefusalTime(@Nullable LockedPayment payment) {
+        if (payment == null || payment.row.getFirstRefusedAt() != null) {
+            return false;
+        }
+        payment.row.setFirstRefusedAt(payment.lockedAt);
+        if (!payment.row.getPlain()) {
+            payment.markForRecount();
+        }
+        return true;
+    }
+
+    /**
+     * Fast path: accepts a caller's new refund, and runs {@code alongside} in the same transaction. If the request is a repeat or is
+     * refused, or if {@code alongside} violates a unique key, it stores nothing and returns null; call {@link #accept} then.
+     */
+    public @Nullable Accepted tryToAccept(ValidRefundRequest request, Consumer<DSLContext> alongside) {
+        AcceptAnswer answer;
+        try {
+            answer = transactions.run(sql -> {
+                alongside.accept(sql);
+                AcceptAnswer stored = store(sql, lockPayment(sql, request), request, null, null)
+                        .value();
+                return stored instanceof Accepted
+                        ? TransactionResult.commit(stored)
+                        : TransactionResult.rollBack(stored);
+            });
+        } catch (DuplicateKeyException repeated) {
+            return null;
+        }
+        if (answer instanceof Accepted accepted) {
+            transactions.report(new MetricEvent.RefundRequested(accepted));
+            return accepted;
+        }
+        return null;
+    }
+
+    /** Whether the caller has repeated the key of an operator's unpaid request, which operators can still reject or withdraw. */
+    private boolean repeatsUnpaidOperatorRequest(ValidRefundRequest request, AcceptAnswer answer) {
+        return answer instanceof AlreadyAccepted
+                && transactions.read(
+                        sql -> isUnpaidOperatorRequest(Objects.requireNonNull(Jobs.find(sql, request.key()))));
+    }
+
+    public static boolean isUnpaidOperatorRequest(RefundJobsRecord stored) {
+        return stored.getRequestedBy() != null && RefundState.of(stored.getState()) != RefundState.SUCCEEDED;
+    }
+
+    /**
+     * What applies to all lines of a started batch.
+     *
+     * @param operator the operator who uploaded it; null if the caller did
+     * @param isApproved whether an approver has approved the batch, and with it each of its refunds
+     * @param mayHaveRunBeforeFailover whether its lines may have been accepted and sent before, in commits that a failover has lost
+     * @param isCancelled whether the batch is cancelled. Its lines are then accepted only to ask the provider whether they were sent before
+     *     a failover, so the daily limit does not apply
+     */
+    public record BatchTerms(
+            long id,
+            String caller,
+            Instant uploadedAt,
+            @Nullable String operator,
+            boolean isApproved,
+            boolean mayHaveRunBeforeFailover,
+            boolean isCancelled) {}
+
+    /**
+     * A batch line, with the provider's id of its payment and the id of that payment's newest refund (or 0), both as they were when the
+     * file was validated.
+     */
+    public record BatchRequest(
+            ValidRefundRequest request, Payment.ProviderRef providerRef, long newestRefundIdAtCheck) {}
+
+    private record BatchContext(BatchTerms terms, BatchRequest line, DailyLimits.BatchTally dailyTally) {}
+
+    /**
+     * Accepts a batch's lines in order, in the given transaction. A refusal is not stored, so that a corrected file can use the same key.
+     * Throws a {@link DuplicateKeyException} if a refund of another payment takes one of the keys meanwhile.
+     *
+     * @param lines at least one, with different keys
+     * @return the answers for the first lines: it stops before a line whose payment is locked, and after one that exceeds the daily limit
+     */
+    public List<AcceptAnswer> acceptBatchLines(DSLContext sql, BatchTerms batch, List<BatchRequest> lines) {
+        List<ValidRefundRequest> requests =
+                lines.stream().map(BatchRequest::request).toList();
+        // Wait only for the first payment's lock, so that we never wait while holding another payment.
+        lockPayment(sql, requests.getFirst());
+        Map<String, LockedPayment> payments = LockedPayment.lockSkippingBusy(
+                sql,
+                batch.caller(),
+                requests.stream().map(ValidRefundRequest::paymentId).toList());
+        Map<String, RefundJobsRecord> taken = Jobs.findAll(
+                sql,
+                batch.caller(),
+                requests.stream()
+                        .map(request -> request.key().operationKey().value())
+                        .toList());
+        PlainSql.deferInserts(sql);
+        DailyLimits.BatchTally dailyTally = limits.new BatchTally(sql, batch.caller());
+        List<AcceptAnswer> answers = new ArrayList<>();
+        for (BatchRequest line : lines) {
+            ValidRefundRequest request = line.request();
+            LockedPayment payment = payments.get(request.paymentId());
+            if (payment == null && !answers.isEmpty()) {
+                break;
+            }
+            RefundJobsRecord stored = taken.get(request.key().operationKey().value());
+            AcceptAnswer answer = stored != null
+                    ? answerForStoredKey(sql, stored, request)
+                    : store(sql, payment, request, batch.operator(), new BatchContext(batch, line, dailyTally))
+                            .value();
+            answers.add(answer);
+            if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
+                break;
+            }
+            boolean isUnpaid = answer instanceof Conflict
+                    || answer instanceof Refused
+                    || (stored != null && isUnpaidOperatorRequest(stored));
+            if (batch.operator() == null && isUnpaid) {
+                recordFirstRefusalTime(payment);
+            }
+            Transactions.reportAfterCommit(sql, new MetricEvent.RefundRequested(answer));
+        }
+        LockedPayment.recountTogether(sql, batch.caller(), payments.values());
+        return answers;
+    }
+
+    /**
+     * Why {@link #acceptBatchLines} would now refuse a new line; null if it would not. Locks and stores nothing.
+     *
+     * @param payment need not be registered yet; null if the line's payment is unknown
+     * @param earlierMinor the sum of the batch's earlier lines for the same payment
+     */
+    public @Nullable Refused previewLineRefusal(
+            ValidRefundRequest request, @Nullable PaymentsRecord payment, long earlierMinor) {
+        Refused invalid = RequestValidation.firstError(
+                request, payment, payment == null ? null : contracts.apply(payment.getProvider()));
+        if (invalid != null || payment == null) {
+            return invalid;
+        }
+        RefusalCode refusal = balanceOrDisputeRefusal(
+                payment,
+                earlierMinor + request.amount().minor(),
+                () -> transactions.read(
+                        sql -> provisionallyDeductedMinor(sql, payment, PaymentTables.readBooks(sql, payment))));
+        return refusal == null
+                ? limits.refuseIfAloneOverLimit(request)
+                : batchLineRefusal(refusal, payment, earlierMinor);
+    }
+
+    /** Whether refunding this much more of the payment would need an operator's approval. The payment need not be registered yet. */
+    public boolean needsApproval(PaymentsRecord payment, long amountMinor) {
+        return needsApproval(
+                payment,
+                amountMinor,
+                () -> transactions.read(sql -> PaymentTables.sumNeedingNoApprovalMinor(sql, payment)));
+    }
+
+    /** Unlike {@link #replayableRefusal}, this refusal is never stored and replayed, so its message can name the current balance. */
+    private static Refused batchLineRefusal(RefusalCode code, PaymentsRecord payment, long earlierMinor) {
+        var left = new Money(
+                Math.max(0, StoredPayment.of(payment).refundableMinor() - earlierMinor), payment.getCurrency());
+        String message = switch (code) {
+            case PAYMENT_DISPUTED -> "payment_id: the payment is disputed; upload the line again if the dispute is won";
+            case BALANCE_UNDECIDED ->
+                "amount: only " + left + " is left for now, because another refund awaits its approval or is reported"
+                        + " and not confirmed; upload the line again when that is decided";
+            default -> "amount: only " + left + " is left of the payment; lower the amount, or delete the line";
+        };
+        return new Refused(code, message);
+    }
+
+    /** Returns the stored answer if this exact request is stored; otherwise logs and returns {@code refusal}. Stores nothing. */
+    public AcceptAnswer refuseUnlessStored(ValidRefundRequest request, Refused refusal) {
+        AcceptAnswer stored = transactions.read(sql -> replayIfStored(sql, request));
+        if (stored != null && !(stored instanceof Conflict)) {
+            return stored;
+        }
+        LOG.warn("{}: refund {} of {} is refused", refusal.code().word(), request.key(), request.amount());
+        transactions.report(new MetricEvent.RefundRequested(refusal));
+        return refusal;
+    }
+
+    /** What {@link #accept(ValidRefundRequest, String)} would answer now to an operator's request. Leaves no row, log line or metric. */
+    public AcceptAnswer preview(ValidRefundRequest request, String operator) {
+        // transactions.read rolls back, so what store writes here is discarded.
+        return transactions.read(sql -> {
+            LockedPayment payment = lockPayment(sql, request);
+            AcceptAnswer stored = replayIfStored(sql, request);
+            return stored != null
+                    ? stored
+                    : store(sql, payment, request, operator, null).value();
+        });
+    }
+
+    /** Null if the request's payment is not registered. */
+    private static @Nullable LockedPayment lockPayment(DSLContext sql, ValidRefundRequest request) {
+        return LockedPayment.lock(sql, request.key().caller().value(), request.paymentId());
+    }
+
+    private AcceptAnswer storeOrReplay(ValidRefundRequest request, @Nullable String operator) {
+        try {
+            return transactions.run(sql -> store(sql, lockPayment(sql, request), request, operator, null));
+        } catch (DuplicateKeyException taken) {
+            // The key is looked for only after the insert has failed, which saves a query for every new request.
+            AcceptAnswer answer = transactions.read(sql -> replayIfStored(sql, request));
+            if (answer == null) {
+                throw taken;
+            }
+            return answer;
+        }
+    }
+
+    /**
+     * Whether this amount takes the sum of the payment's refunds without approval over {@code approvalAbove}. Skips the query for that sum
+     * if even the sum of all its refunds stays within the limit.
+     */
+    private boolean needsApproval(PaymentsRecord payment, long amountMinor, LongSupplier withoutApproval) {
+        long room = approvalAbove.getOrDefault(payment.getCurrency(), 0L) - amountMinor;
+        boolean surelyFits = payment.getPlain() && payment.getReservedMinor() + payment.getRefundedMinor() <= room;
+        return !approvalAbove.isEmpty() && !surelyFits && (room < 0 || withoutApproval.getAsLong() > room);
+    }
+
+    /**
+     * Why the payment cannot take the amount; null if it can. A refusal is final only if the amount would not fit even without the money
+     * that awaits an approval, or that a webhook, file or operator reported as gone and the provider has not confirmed.
+     */
+    private static @Nullable RefusalCode balanceOrDisputeRefusal(
+            PaymentsRecord row, long amountMinor, LongSupplier provisionalMinor) {
+        if (Disputes.isDisputed(row)) {
+            return RefusalCode.PAYMENT_DISPUTED;
+        }
+        if (amountMinor <= StoredPayment.of(row).refundableMinor()) {
+            return null;
+        }
+        long taken = row.getReservedMinor() + row.getRefundedMinor() + row.getOutsideMinor();
+        return taken - provisionalMinor.getAsLong() + amountMinor <= row.getCapturedMinor()
+                ? RefusalCode.BALANCE_UNDECIDED
+                : RefusalCode.EXCEEDS_REFUNDABLE;
+    }
+
+    private static long provisionallyDeductedMinor(DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
+        return PaymentTables.sumAwaitingApprovalMinor(sql, payment)
+                + books.balance().reported();
+    }
+
+    /**
+     * Whether a request that would be refused for the balance or a dispute may repeat one that a database failover has lost. The lost
+     * refund may have been paid, and now lower the balance as somebody else's refund, or its payment may be disputed since. Refusing would
+     * tell the caller that it is unpaid, so it is accepted. The check before each send still stops a refund that does not fit.
+     */
+    private static boolean mayRepeatRequestLostInFailover(
+            LockedPayment payment, long amountMinor, @Nullable String operator, @Nullable BatchContext batch) {
+        PaymentsRecord row = payment.row;
+        return row.getReservedMinor() + row.getRefundedMinor() + amountMinor <= row.getCapturedMinor()
+                && ((batch != null && batch.terms().mayHaveRunBeforeFailover())
+                        || (operator == null && LostCommits.mayHaveLostRequest(payment.sql, payment.lockedAt)));
+    }
+
+    /**
+     * Validates and stores one request. For an operator's request or a batch line, a result that says "roll back" has written nothing, so
+     * the transaction may continue.
+     */
+    private TransactionResult<AcceptAnswer> store(
+            DSLContext sql,
+            @Nullable LockedPayment locked,
+            ValidRefundRequest request,
+            @Nullable String operator,
+            @Nullable BatchContext batch) {
+        ProviderContract contract = locked == null ? null : contracts.apply(locked.row.getProvider());
+        Refused invalid = RequestValidation.firstError(request, locked == null ? null : locked.row, contract);
+        if (invalid != null) {
+            return refuseWithoutStoring(sql, request, invalid);
+        }
+        LockedPayment payment = Objects.requireNonNull(locked);
+        if (batch != null && !payment.providerRef().equals(batch.line().providerRef())) {
+            String message =
+                    "payment_id: its registration was corrected after the batch's check; upload the line again";
+            return refuseWithoutStoring(sql, request, new Refused(RefusalCode.PAYMENT_CONFLICT, message));
+        }
+        RefusalCode refusal = balanceOrDisputeRefusal(
+                payment.row,
+                request.amount().minor(),
+                () -> provisionallyDeductedMinor(sql, payment.row, payment.books()));
+        boolean mayBeLost = refusal != null
+                && mayRepeatRequestLostInFailover(payment, request.amount().minor(), operator, batch);
+        if (mayBeLost) {
+            refusal = null;
+            payment.markForRecount();
+        }
+        if (refusal != null && batch != null) {
+            return refuseWithoutStoring(sql, request, batchLineRefusal(refusal, payment.row, 0));
+        }
+        if (refusal != null && !refusal.isStoredAsFailedRefund()) {
+            return refuseWithoutStoring(sql, request, replayableRefusal(refusal));
+        }
+        Refused tooLarge = refusal != null || (batch != null && batch.terms().isCancelled())
+                ? null
+                : batch == null
+                        ? limits.refuseIfAloneOverLimit(request)
+                        : batch.dailyTally().tryAdd(request);
+        if (tooLarge != null) {
+            return refuseWithoutStoring(sql, request, tooLarge);
+        }
+        RefundJobsRecord row = newRow(request, payment, Objects.requireNonNull(contract));
+        if (operator != null && batch == null) {
+            OperatorActions.record(
+                    sql,
+                    new OperatorActions.Action(
+                            operator,
+                            OperatorActions.Kind.REQUEST_REFUND,
+                            OperatorActions.ActionTarget.refund(row),
+                            refusal == null ? null : "refused: " + refusal.word(),
+                            row.getReason()));
+        }
+        if (refusal != null) {
+            row.setFailureCode(refusal.word());
+            row.setRequestedBy(operator);
+            Transitions.insert(payment, row, TransitionCause.REFUSED);
+            return TransactionResult.commit(replayableRefusal(refusal));
+        }
+        boolean needsApproval = operator != null
+                || needsApproval(
+                        payment.row,
+                        request.amount().minor(),
+                        () -> PaymentTables.sumNeedingNoApprovalMinor(sql, payment.row));
+        boolean awaitsApproval =
+                needsApproval && (batch == null || !batch.terms().isApproved());
+        if (batch != null) {
+            setBatchColumns(row, batch, needsApproval);
+        }
+        if (awaitsApproval) {
+            Holds.requireApproval(row, operator);
+        } else if (batch == null) {
+            queueOrStartWorkflow(sql, row, payment.row);
+        }
+        Transitions.insert(payment, row, TransitionCause.ACCEPTED);
+        if (awaitsApproval) {
+            Holds.requestSendApproval(payment, row);
+        }
+
+        // An operator's request is added to the daily total only when it is approved, so that one operator alone cannot
+        // use up a caller's daily limit.
+        Refused overLimit =
+                operator == null && batch == null ? limits.tryAddToDailyTotal(sql, request, row.getCreatedAt()) : null;
+        return overLimit == null
+                ? TransactionResult.commit(
+                        new Accepted(Jobs.status(row, row.getCreatedAt()), row.getProviderKey(), row.getCreatedAt()))
+                : TransactionResult.rollBack(overLimit);
+    }
+
+    private static void setBatchColumns(RefundJobsRecord row, BatchContext batch, boolean needsApproval) {
+        row.setBatchId(batch.terms().id());
+        row.setUploadedAt(batch.terms().uploadedAt());
+        row.setRequestedBy(batch.terms().operator());
+        row.setLane(Lane.BULK.word());
+        row.setApprovalRequired(needsApproval);
+        if (batch.terms().isApproved()) {
+            row.setApprovedDigest(
+                    Holds.approvalDigest(row, batch.line().providerRef().providerPaymentId()));
+            row.setNewestChecked(batch.line().newestRefundIdAtCheck());
+        }
+    }
+
+    /** If the key is stored already, returns that refund's answer or the key conflict instead of the refusal. */
+    private static TransactionResult<AcceptAnswer> refuseWithoutStoring(
+            DSLContext sql, ValidRefundRequest request, Refused refusal) {
+        return TransactionResult.rollBack(Objects.requireNonNullElse(replayIfStored(sql, request), refusal));
+    }
+
+    private void queueOrStartWorkflow(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
+        row.setLane((row.getBulk() ? Lane.BULK : Lane.SINGLE).word());
+        if (admissions == null) {
+            return;
+        }
+        Permits permits = admissions.tryAdmitNewRefund(row, payment.getRefundedMinor() + payment.getOutsideMinor() > 0);
+        if (permits != null) {
+            Transactions.afterCommit(sql, () -> startWorkflow.accept(Jobs.request(row)));
+            // A repeated request rolls back, and must return the share of the rate limit that it has reserved.
+            Transactions.afterRollback(sql, () -> admissions.returnPermits(permits));
+        }
+    }
+
+    static RefundJobsRecord newRow(ValidRefundRequest request, LockedPayment payment, ProviderContract contract) {
+        Instant now = payment.lockedAt;
+        ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+        request.extras().metadata().forEach(metadata::put);
+        RefundJobsRecord row = new RefundJobsRecord();
+        row.setCaller(request.key().caller().value());
+        row.setOperationKey(request.key().operationKey().value());
+        row.setRequestHash(request.hash());
+        row.setPaymentId(request.paymentId());
+        row.setAmountMinor(request.amount().minor());
+        row.setCurrency(request.amount().currency());
+        row.setReason(request.extras().reason());
+        row.setMetadata(metadata.isEmpty() ? null : metadata.toString());
+        row.setBulk(request.extras().bulk());
+        row.setNamedByProviderPaymentId(
+                request.payment() != null && !request.payment().paymentId().equals(request.paymentId()));
+        row.setProvider(payment.row.getProvider());
+        row.setProviderAccount(payment.row.getProviderAccount());
+        // Stored, so that a later change of the contract cannot change the key of an existing refund.
+        row.setProviderKey(contract.key().keyOf(request.key()).value());
+        row.setAttempt(0L);
+        row.setNextAction(NextAction.SEND.word());
+        row.setNextRunAt(now);
+        row.setCreatedAt(now);
+        row.setUpdatedAt(now);
+        return row;
+    }
+
+    private static @Nullable AcceptAnswer replayIfStored(DSLContext sql, ValidRefundRequest request) {
+        RefundJobsRecord stored = Jobs.find(sql, request.key());
+        return stored == null ? null : answerForStoredKey(sql, stored, request);
+    }
+
+    private static AcceptAnswer answerForStoredKey(
+            DSLContext sql, RefundJobsRecord stored, ValidRefundRequest request) {
+        if (!stored.getRequestHash().equals(request.hash())) {
+            return new Conflict(stored.getRequestHash(), request.hash());
+        }
+        return stored.getRefused()
+                ? replayableRefusal(RefusalCode.of(stored.getFailureCode()))
+                : new AlreadyAccepted(Jobs.status(stored, DatabaseClock.read(sql)));
+    }
+
+    /** Names no amounts, because a repeated request must get the same message whatever the balance is by then. */
+    private static Refused replayableRefusal(RefusalCode code) {
+        String message = switch (code) {
+            case PAYMENT_DISPUTED ->
+                "payment_id: the payment was disputed when this refund was asked for, and a disputed payment accepts none;"
+                        + " a later refund needs a new key";
+            case BALANCE_UNDECIDED ->
+                "amount_minor: more than is left of the payment for now, because another refund awaits its approval or is"
+                        + " reported and not confirmed; nothing was stored: ask again later with the same key";
+            default ->
+                "amount_minor: more than what was left of the payment when this refund was asked for; a smaller refund"
+                        + " needs a new key";
+        };
+        return new Refused(code, message);
+    }
+}

@@ -1,0 +1,37 @@
+package dev.refundfence.engine.intake;
+
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.refund.RefusalCode;
+import java.util.function.Supplier;
+
+/** The result of registering or correcting a payment. */
+public sealed interface RegisterAnswer {
+
+    record Registered(StoredPayment payment) implements RegisterAnswer {}
+
+    /** The payment was already registered, and has been updated with whatever was new in the request. */
+    record AlreadyRegistered(StoredPayment payment) implements RegisterAnswer {}
+
+    /** Nothing was stored or changed. {@code message} names the field and the fix, for the caller. */
+    record Refused(RefusalCode code, String message) implements RegisterAnswer {}
+
+    /** Aborts a registration and rolls its transaction back. {@link #catchingRefusal} turns it into a {@link Refused}. */
+    final class RefusedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final RefusalCode code;
+
+        public RefusedException(RefusalCode code, String message) {
+            super(message);
+            this.code = code;
+        }
+    }
+
+    static RegisterAnswer catchingRefusal(Supplier<RegisterAnswer> registration) {
+        try {
+            return registration.get();
+        } catch (RefusedException refused) {
+            return new Refused(refused.code, String.valueOf(refused.getMessage()));
+        }
+    }
+}

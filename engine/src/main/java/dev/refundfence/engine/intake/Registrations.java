@@ -1,0 +1,504 @@
+package dev.refundfence.engine.intake;
+
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.KnownPayments;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.Payments;
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.calls.PaymentReader;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.dispatch.PaymentReadQuota;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.fence.rules.SendRules;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.intake.RegisterAnswer.RefusedException;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentReadException;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderGateway.FoundPayment;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidPaymentRequest;
+import dev.refundfence.sql.CommitUnknownException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Validates and registers callers' payments, for HTTP and Temporal alike. The provider is asked only for a missing amount, for the
+ * canonical form of its payment id, and to verify refunds that the caller declares as already made by another system ("earlier refunds").
+ * No lock or database connection is held meanwhile.
+ *
+ * <p>Every method is idempotent, also after a {@link CommitUnknownException}. A repeat succeeds even if the configured account has changed.
+ * Thread-safe.
+ */
+public final class Registrations {
+
+    // The limit is per provider, so that a provider that hangs does not block registrations at the others.
+    private static final int MAX_CONCURRENT_CALLS = 4;
+    private static final Duration MAX_RATE_LIMIT_WAIT = Duration.ofSeconds(2);
+    // One read of a payment takes this many HTTP requests at Stripe, which needs the most.
+    private static final int REQUESTS_PER_PAYMENT_READ = 4;
+
+    private final Payments payments;
+    private final PaymentIntake intake;
+    private final Providers providers;
+    private final ProviderControls controls;
+    private final PaymentReader reader;
+    private final PaymentReadQuota readQuota;
+    private final OperatorActions auditLog;
+    private final Map<String, Semaphore> callSlotsByProvider = new ConcurrentHashMap<>();
+
+    public Registrations(Transactions transactions, Providers providers) {
+        this.payments = new Payments(transactions);
+        this.intake = new PaymentIntake(transactions);
+        this.providers = providers;
+        this.controls = new ProviderControls(transactions);
+        this.reader = new PaymentReader(providers, controls, new EvidenceInbox(transactions));
+        this.readQuota = new PaymentReadQuota(transactions);
+        this.auditLog = new OperatorActions(transactions);
+    }
+
+    /** Registers the payment under the request's id. If it is already registered, raises its amount and adds earlier refunds. */
+    public RegisterAnswer register(ValidPaymentRequest request) {
+        return RegisterAnswer.catchingRefusal(() -> register(request, false));
+    }
+
+    /**
+     * Like {@link #register}, but if the caller already has this payment under another payment id, returns that registration, provided that
+     * one of the two ids is simply the provider's own id of the payment. Example: support staff, who know no order number, register
+     * Stripe's pi_1 under the id pi_1. When the caller later calls that payment order-7, it gets the stored one. Two ids of the caller's
+     * own, such as order-7 and order-8, conflict.
+     */
+    public RegisterAnswer findOrRegister(ValidPaymentRequest request) {
+        return RegisterAnswer.catchingRefusal(() -> register(request, true));
+    }
+
+    private RegisterAnswer register(ValidPaymentRequest request, boolean matchByProviderId) {
+        StoredPayment stored =
+                findStored(payments, request, request.providerRef().providerPaymentId(), matchByProviderId);
+        // Answer a repeated request from the database. The exception is the public register() without an amount, which
+        // asks the provider again, because more may have been captured by now.
+        if (stored != null
+                && (matchByProviderId || request.captured() != null)
+                && addsNothingToStored(request, stored.payment())) {
+            return new RegisterAnswer.AlreadyRegistered(stored);
+        }
+        Payment payment = resolvePaymentToStore(payments, request, stored, matchByProviderId);
+        if (request.earlierRefunds().isEmpty() && payment.captured().equals(request.captured())) {
+            return intake.register(payment);
+        }
+        // Check for a conflict first, so that no other refusal reveals details of another caller's payment.
+        PaymentIntake.requireNoConflict(payments, payment);
+        requireAmountCaptured(request, payment);
+        return request.earlierRefunds().isEmpty()
+                ? intake.register(payment)
+                : registerWithEarlierRefunds(payment, request.earlierRefunds());
+    }
+
+    /** The payment with the ids under which it is or will be stored. {@code stored}: its row, or null if none was found yet. */
+    private Payment resolvePaymentToStore(
+            KnownPayments known,
+            ValidPaymentRequest request,
+            @Nullable StoredPayment stored,
+            boolean matchByProviderId) {
+        Payment resolved = resolvePayment(request);
+        String providersId = resolved.providerRef().providerPaymentId();
+        if (stored == null && !providersId.equals(request.providerRef().providerPaymentId())) {
+            stored = findStored(known, request, providersId, matchByProviderId);
+        }
+        String newId = matchByProviderId && !hasCallerChosenId(request) ? providersId : request.paymentId();
+        return new Payment(
+                request.caller(),
+                stored == null ? newId : stored.payment().paymentId(),
+                resolved.providerRef(),
+                resolved.captured());
+    }
+
+    /** A dry run of {@link #findOrRegister} against the {@code known} payments. The request must have no {@code earlierRefunds}. */
+    public RegisterAnswer preview(ValidPaymentRequest request, KnownPayments known) {
+        return RegisterAnswer.catchingRefusal(() -> {
+            StoredPayment stored =
+                    findStored(known, request, request.providerRef().providerPaymentId(), true);
+            if (stored != null && addsNothingToStored(request, stored.payment())) {
+                return new RegisterAnswer.AlreadyRegistered(stored);
+            }
+            Payment payment = resolvePaymentToStore(known, request, stored, true);
+            PaymentIntake.requireNoConflict(known, payment);
+            requireAmountCaptured(request, payment);
+            return new RegisterAnswer.Registered(new StoredPayment(payment, 0, 0, 0, 0, false));
+        });
+    }
+
+    /** How much of an unregistered payment would be refundable, given what its provider shows as refunded. Stores nothing. */
+    public RegisterAnswer previewBalance(Payment payment) {
+        return RegisterAnswer.catchingRefusal(() -> {
+            boolean canBeRead =
+                    providers.get(payment.providerRef().provider()).contract().canReadRefundsOfPayment();
+            long captured = payment.captured().minor();
+            long left = canBeRead ? Math.clamp(refundableAtProvider(payment), 0, captured) : captured;
+            return new RegisterAnswer.Registered(new StoredPayment(payment, 0, 0, captured - left, 0, false));
+        });
+    }
+
+    private long refundableAtProvider(Payment payment) {
+        String providerName = payment.providerRef().provider();
+        ProviderGateway.PaymentResult result = withinReadQuota(
+                        providerName, 1, () -> reader.fetch(payment.query(0, null, 0L), List.of()))
+                .result();
+        PaymentRead.Described shown = switch (result.read()) {
+            case PaymentRead.NoAnswer missing -> throw refusalForFailedRead(providerName, missing.notSent());
+            case PaymentRead.Described answer -> answer;
+        };
+        long captured = Math.min(shown.captured().minor(), payment.captured().minor());
+        if (!shown.captured().currency().equals(payment.captured().currency())) {
+            throw new RefusedException(
+                    RefusalCode.CURRENCY_MISMATCH, "currency: the provider has captured " + shown.captured());
+        }
+        if (shown.total() != null) {
+            return captured - shown.total().minor();
+        }
+        if (shown.coverage() != PaymentRead.RefundCoverage.EXPLAINED) {
+            throw new RefusedException(
+                    RefusalCode.AMOUNT_INVALID,
+                    "amount: " + providerName + " does not show how much is left; give the amount");
+        }
+        return captured
+                - result.refunds().stream()
+                        .flatMap(event -> Stream.ofNullable(event.refund()))
+                        .filter(refund -> refund.status() != ReportedRefund.Status.FAILED)
+                        .mapToLong(refund -> refund.amount() == null
+                                ? captured
+                                : refund.amount().minor())
+                        .sum();
+    }
+
+    private @Nullable StoredPayment findStored(
+            KnownPayments known, ValidPaymentRequest request, String providersId, boolean matchByProviderId) {
+        StoredPayment stored = known.find(request.caller(), request.paymentId()).orElse(null);
+        ProviderGateway gateway = providers.find(request.providerRef().provider());
+        if (stored != null || !matchByProviderId || gateway == null) {
+            return stored;
+        }
+        return known.find(new Payment.ProviderRef(request.providerRef().provider(), gateway.account(), providersId))
+                .filter(owner -> owner.payment().caller().equals(request.caller()))
+                .filter(owner -> !hasCallerChosenId(request)
+                        || owner.payment().paymentId().equals(providersId))
+                .orElse(null);
+    }
+
+    private static boolean hasCallerChosenId(ValidPaymentRequest request) {
+        return !request.paymentId().equals(request.providerRef().providerPaymentId());
+    }
+
+    // If the request names no merchant account, it matches the stored one, even if another account is configured now.
+    private boolean addsNothingToStored(ValidPaymentRequest request, Payment stored) {
+        ValidPaymentRequest.ProviderRef ref = request.providerRef();
+        String account =
+                Objects.requireNonNullElse(ref.account(), stored.providerRef().account());
+        return new Payment.ProviderRef(ref.provider(), account, ref.providerPaymentId()).equals(stored.providerRef())
+                && (request.captured() == null || isAtLeast(stored.captured(), request.captured()))
+                && intake.areEarlierRefundsStored(stored, request.earlierRefunds());
+    }
+
+    private static boolean isAtLeast(Money captured, Money part) {
+        return captured.currency().equals(part.currency()) && captured.minor() >= part.minor();
+    }
+
+    private static void requireAmountCaptured(ValidPaymentRequest request, Payment shown) {
+        Money given = request.captured();
+        if (given != null && !isAtLeast(shown.captured(), given)) {
+            boolean currencyDiffers = !given.currency().equals(shown.captured().currency());
+            throw new RefusedException(
+                    currencyDiffers ? RefusalCode.CURRENCY_MISMATCH : RefusalCode.AMOUNT_INVALID,
+                    (currencyDiffers ? "currency" : "captured_minor") + ": the provider has captured "
+                            + shown.captured() + ", not " + given);
+        }
+    }
+
+    private RegisterAnswer registerWithEarlierRefunds(Payment payment, List<EarlierRefund> refunds) {
+        ProviderContract contract =
+                providers.get(payment.providerRef().provider()).contract();
+        if (!contract.canReadRefundsOfPayment()) {
+            return intake.register(payment, new DeclaredHistory(refunds, contract));
+        }
+        List<String> ids = refunds.stream()
+                .flatMap(refund -> Stream.ofNullable(refund.providerRefundId()))
+                .toList();
+        PaymentReader.Fetched fetched = fetchOrRefuse(payment, ids);
+        var shown = (PaymentRead.Described) fetched.result().read();
+        RegisterAnswer answer = intake.register(
+                payment,
+                new DeclaredHistory(refunds, contract, shown, fetched.result().refunds()));
+        if (answer instanceof RegisterAnswer.Refused) {
+            return answer;
+        }
+        // Also store the refunds and disputes that the provider shows and the caller has not declared.
+        reader.store(fetched);
+        return withCurrentBalance(answer, payment);
+    }
+
+    /** Whether {@link #lookUpAndRegister} can ask this provider. Adyen, for example, has no request that shows a payment. */
+    public boolean canLookUp(String provider) {
+        ProviderGateway gateway = providers.find(provider);
+        return gateway != null && gateway.contract().capabilities().readsPayment();
+    }
+
+    /**
+     * As {@link #findOrRegister}, for an operator who is about to decide on a refund. Example: the operator enters the Stripe charge ch_1,
+     * which the caller never registered. Stripe shows its payment pi_1 with 100.00 captured and 30.00 refunded, so pi_1 is registered with
+     * 70.00 refundable.
+     *
+     * <p>The provider is always read, and its refunds, disputes and further captures are stored. Nothing is stored unless it answers. A
+     * registered payment keeps its caller and its id, and is refused if the operator may not see that caller ({@link VisibleCallers}). Each
+     * call that the provider answers is recorded in the audit log.
+     *
+     * @param request without an amount or earlier refunds
+     */
+    public RegisterAnswer lookUpAndRegister(ValidPaymentRequest request, String operator) {
+        return RegisterAnswer.catchingRefusal(() -> {
+            ValidPaymentRequest.ProviderRef ref = request.providerRef();
+            // For a registered payment whose provider allows only one capture, keep the registered amount. A higher
+            // amount at the provider then means a wrong registration (such as dollars for cents), which must block
+            // refunds until the caller corrects it.
+            Payment shown = findPaymentVisibleToOperator(new Payment.ProviderRef(
+                            ref.provider(), requireGateway(ref).account(), ref.providerPaymentId()))
+                    .filter(registered -> !mayHaveFurtherCapture(registered))
+                    .orElseGet(() -> resolvePayment(request));
+            Payment known = findPaymentVisibleToOperator(shown.providerRef()).orElse(null);
+            String newId = hasCallerChosenId(request)
+                    ? request.paymentId()
+                    : shown.providerRef().providerPaymentId();
+            Payment payment = known == null
+                    ? new Payment(request.caller(), newId, shown.providerRef(), shown.captured())
+                    : withHigherCapture(known, shown.captured());
+            PaymentIntake.requireNoConflict(payments, payment);
+            PaymentReader.Fetched fetched = fetchOrRefuse(payment, List.of());
+            auditLog.record(new OperatorActions.Action(
+                    operator,
+                    known == null ? OperatorActions.Kind.REGISTER_PAYMENT : OperatorActions.Kind.READ_PAYMENT,
+                    new OperatorActions.ActionTarget(
+                            payment.caller().value(), null, payment.paymentId(), payment.captured()),
+                    payment.caller() + ", " + ref.provider() + " " + ref.providerPaymentId(),
+                    null));
+            RegisterAnswer answer = intake.register(payment);
+            if (answer instanceof RegisterAnswer.Refused) {
+                return answer;
+            }
+            reader.storeWithDiscrepancies(fetched);
+            return withCurrentBalance(answer, payment);
+        });
+    }
+
+    private Optional<Payment> findPaymentVisibleToOperator(Payment.ProviderRef ref) {
+        return payments.find(ref)
+                .map(StoredPayment::payment)
+                .filter(payment -> VisibleCallers.isVisible(payment.caller().value()));
+    }
+
+    /** A copy with the {@code captured} amount if that is higher. A lower amount or another currency is left for the caller to correct. */
+    private static Payment withHigherCapture(Payment known, Money captured) {
+        return isAtLeast(captured, known.captured())
+                ? new Payment(known.caller(), known.paymentId(), known.providerRef(), captured)
+                : known;
+    }
+
+    /** The provider's answer, which is not stored yet. Throws a {@link RefusedException} if it does not show the payment. */
+    private PaymentReader.Fetched fetchOrRefuse(Payment payment, List<String> furtherRefundIds) {
+        String providerName = payment.providerRef().provider();
+        ProviderContract contract = providers.get(providerName).contract();
+        PaymentReader.Fetched fetched = withinReadQuota(
+                providerName,
+                contract.looksUpByDifference() ? contract.requestsPerSend() : REQUESTS_PER_PAYMENT_READ,
+                () -> reader.fetch(payment.query(0, null, null), furtherRefundIds));
+        if (fetched.result().read() instanceof PaymentRead.NoAnswer missing) {
+            throw refusalForFailedRead(providerName, missing.notSent());
+        }
+        return fetched;
+    }
+
+    private RegisterAnswer withCurrentBalance(RegisterAnswer answer, Payment payment) {
+        StoredPayment stored =
+                payments.find(payment.caller(), payment.paymentId()).orElseThrow();
+        return answer instanceof RegisterAnswer.AlreadyRegistered
+                ? new RegisterAnswer.AlreadyRegistered(stored)
+                : new RegisterAnswer.Registered(stored);
+    }
+
+    /** Replaces a registration that was wrong: see {@link PaymentIntake#correct}. The request's {@code earlierRefunds} are ignored. */
+    public RegisterAnswer correct(ValidPaymentRequest request) {
+        return RegisterAnswer.catchingRefusal(() -> {
+            Payment corrected = resolvePayment(request);
+            PaymentIntake.requireProviderIdNotTaken(payments, corrected);
+            requireAmountCaptured(request, corrected);
+            return intake.correct(corrected);
+        });
+    }
+
+    /**
+     * Whether {@link #refreshCapture} could find that more of this payment was captured. Providers that show only a refunded total, and no
+     * single refunds, capture a payment once.
+     */
+    boolean mayHaveFurtherCapture(Payment stored) {
+        ProviderGateway gateway = providers.find(stored.providerRef().provider());
+        return gateway != null
+                && gateway.account().equals(stored.providerRef().account())
+                && gateway.contract().capabilities().readsPayment()
+                && !gateway.contract().looksUpByDifference();
+    }
+
+    /** Raises the payment's amount to what its provider has captured by now. */
+    RegisterAnswer refreshCapture(Payment stored) {
+        Payment.ProviderRef ref = stored.providerRef();
+        return register(new ValidPaymentRequest(
+                stored.caller(),
+                stored.paymentId(),
+                new ValidPaymentRequest.ProviderRef(ref.provider(), ref.account(), ref.providerPaymentId()),
+                null));
+    }
+
+    /** Validates the payment. Asks the provider for its id and amount if the request has no amount, or an alias such as a charge id. */
+    private Payment resolvePayment(ValidPaymentRequest request) {
+        String providerName = request.providerRef().provider();
+        ProviderGateway gateway = requireGateway(request.providerRef());
+        String id = request.providerRef().providerPaymentId();
+        Money captured = request.captured();
+        try {
+            if (captured == null || gateway.isOtherFormOfId(id)) {
+                FoundPayment found = fetchCapturedPayment(providerName, gateway, id);
+                id = found.providerPaymentId();
+                captured = found.captured();
+            }
+            gateway.requirePaymentId(id);
+        } catch (IllegalArgumentException malformed) {
+            throw new RefusedException(RefusalCode.BODY_INVALID, String.valueOf(malformed.getMessage()));
+        }
+        requireSupportedAmount(providerName, gateway, captured);
+        return new Payment(
+                request.caller(),
+                request.paymentId(),
+                new Payment.ProviderRef(providerName, gateway.account(), id),
+                captured);
+    }
+
+    private ProviderGateway requireGateway(ValidPaymentRequest.ProviderRef ref) {
+        ProviderGateway gateway = providers.find(ref.provider());
+        if (gateway == null) {
+            throw new RefusedException(
+                    RefusalCode.PROVIDER_UNKNOWN, "provider: " + ref.provider() + " is not configured");
+        }
+        if (ref.account() != null && !ref.account().equals(gateway.account())) {
+            // Refunds of a payment of another account would wait for ever, because no worker could send them.
+            throw new RefusedException(
+                    RefusalCode.PROVIDER_UNKNOWN,
+                    "provider_account: the only account at " + ref.provider() + " that is configured here is "
+                            + gateway.account() + "; name that one, or leave the field out");
+        }
+        return gateway;
+    }
+
+    private static void requireSupportedAmount(String providerName, ProviderGateway gateway, Money captured) {
+        String currency = captured.currency();
+        if (!Money.isCurrencyInUse(currency)) {
+            throw new RefusedException(
+                    RefusalCode.CURRENCY_INVALID,
+                    "currency must be one that is in use today, such as EUR; " + currency + " is not");
+        }
+        if (!gateway.supportsCurrency(currency)) {
+            throw new RefusedException(
+                    RefusalCode.BODY_INVALID,
+                    "currency: " + providerName + " is not supported in " + currency
+                            + "; see its page in docs/providers");
+        }
+        String amountError = gateway.contract().capabilities().amountError(captured);
+        if (amountError != null) {
+            throw new RefusedException(RefusalCode.BODY_INVALID, "captured_minor: " + amountError);
+        }
+    }
+
+    private FoundPayment fetchCapturedPayment(String providerName, ProviderGateway gateway, String id) {
+        FoundPayment found = gateway.contract().capabilities().readsPayment()
+                ? withinReadQuota(
+                                providerName,
+                                1,
+                                () -> Optional.ofNullable(findPaymentAtProvider(providerName, gateway, id)))
+                        .orElse(null)
+                : null;
+        if (found == null) {
+            throw new RefusedException(
+                    RefusalCode.BODY_INVALID,
+                    "captured_minor and currency must be given, because " + providerName + " cannot be asked for them");
+        }
+        if (found.captured().minor() == 0) {
+            throw new RefusedException(
+                    RefusalCode.PAYMENT_UNKNOWN,
+                    "provider_payment_id: nothing of this payment is captured yet; repeat this request after its capture");
+        }
+        return found;
+    }
+
+    private @Nullable FoundPayment findPaymentAtProvider(String providerName, ProviderGateway gateway, String id) {
+        try {
+            return gateway.findPayment(id);
+        } catch (PaymentReadException missing) {
+            if (missing.notSent().lockOut() != null) {
+                controls.recordLockOut(providerName, missing.notSent().lockOut());
+            }
+            throw refusalForFailedRead(providerName, missing.notSent());
+        }
+    }
+
+    /** Runs {@code call} within registrations' share of the provider's rate limit. Throws a refusal if the wait would be too long. */
+    private <T> T withinReadQuota(String providerName, int requests, Supplier<T> call) {
+        Semaphore slots =
+                callSlotsByProvider.computeIfAbsent(providerName, any -> new Semaphore(MAX_CONCURRENT_CALLS, true));
+        double requestsPerSecond = Objects.requireNonNull(providers.requestsPerSecond(controls.get(providerName)));
+        try {
+            if (controls.lockOutLeft(providerName).isPositive()
+                    || !slots.tryAcquire(MAX_RATE_LIMIT_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw refusalWhileBusy(providerName);
+            }
+            try {
+                Thread.sleep(readQuota
+                        .reserve(providerName, requestsPerSecond, requests, MAX_RATE_LIMIT_WAIT)
+                        .orElseThrow(() -> refusalWhileBusy(providerName)));
+                return call.get();
+            } finally {
+                slots.release();
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw refusalWhileBusy(providerName);
+        }
+    }
+
+    private static RefusedException refusalWhileBusy(String providerName) {
+        return refusalForFailedRead(providerName, new NotSent("its rate limit allows no request now"));
+    }
+
+    private static RefusedException refusalForFailedRead(String providerName, NotSent why) {
+        return SendRules.consequence(why.reason()).effect().isTemporary()
+                ? new RefusedException(
+                        RefusalCode.PROVIDER_UNAVAILABLE,
+                        providerName + " must be asked about the payment, and has not answered (" + why.why()
+                                + "); nothing was stored: repeat the same request in a moment")
+                : new RefusedException(
+                        RefusalCode.PAYMENT_UNKNOWN,
+                        "provider_payment_id: " + providerName + " shows no refundable payment of this id (" + why.why()
+                                + "); check the id, and that it is of the configured account");
+    }
+}

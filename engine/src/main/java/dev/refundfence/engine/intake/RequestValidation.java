@@ -1,0 +1,60 @@
+package dev.refundfence.engine.intake;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.refund.AcceptAnswer.Refused;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidRefundRequest;
+import org.jspecify.annotations.Nullable;
+
+/** Validates a refund request against its payment's registration and its provider's contract. Balance and disputes are checked later. */
+final class RequestValidation {
+
+    private RequestValidation() {}
+
+    /** The first validation error, in the order that the API documents; null if the request is valid. */
+    static @Nullable Refused firstError(
+            ValidRefundRequest request, @Nullable PaymentsRecord payment, @Nullable ProviderContract contract) {
+        if (payment == null) {
+            return new Refused(
+                    RefusalCode.PAYMENT_UNKNOWN,
+                    "payment_id: caller " + request.key().caller() + " has no payment " + request.paymentId()
+                            + "; register it first, with any earlier refunds, or send it along as payment");
+        }
+        if (!payment.getCurrency().equals(request.amount().currency())) {
+            return new Refused(
+                    RefusalCode.CURRENCY_MISMATCH,
+                    "currency: the payment was taken in " + payment.getCurrency() + ", not in "
+                            + request.amount().currency());
+        }
+        if (contract == null) {
+            return new Refused(
+                    RefusalCode.PROVIDER_UNKNOWN,
+                    "payment_id: the payment was taken with " + payment.getProvider()
+                            + ", which is not configured here (refunds.providers." + payment.getProvider()
+                            + "); ask again with the same key when it is");
+        }
+        String amount = amountError(request.amount(), payment.getCapturedMinor(), contract);
+        return amount == null ? null : new Refused(RefusalCode.AMOUNT_INVALID, amount);
+    }
+
+    /** The message that tells the caller what is wrong with the amount; null if it is valid. */
+    private static @Nullable String amountError(Money amount, long capturedMinor, ProviderContract contract) {
+        if (amount.minor() <= 0) {
+            return "amount_minor must be more than zero, not " + amount.minor();
+        }
+        if (amount.minor() > Money.MAX_MINOR) {
+            return "amount_minor must be at most " + Money.MAX_MINOR;
+        }
+        String inexpressible = contract.capabilities().amountError(amount);
+        if (inexpressible != null) {
+            return "amount_minor: " + inexpressible;
+        }
+        if (amount.minor() != capturedMinor && !contract.capabilities().partialRefunds()) {
+            return "amount_minor: the payment's provider is not known to support partial refunds; the full amount is "
+                    + capturedMinor;
+        }
+        return null;
+    }
+}

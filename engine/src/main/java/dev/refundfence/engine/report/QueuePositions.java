@@ -1,0 +1,96 @@
+package dev.refundfence.engine.report;
+
+import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.schema.tables.records.ProviderControlsRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.Lane;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.refund.RefundState;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.function.Function;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Estimates a waiting refund's place in its queue and when it will be sent to the provider. For display only.
+ *
+ * <p>For example, a refund is number 3,000 in its queue, a send takes two requests, and the provider allows 50 requests a second. The
+ * refund is expected in two minutes. Other queues, look-ups and a slow provider make the send later than that. Thread-safe.
+ *
+ * @param contracts returns a provider's contract by its name, or null if it is not configured
+ */
+public record QueuePositions(Transactions transactions, Function<String, @Nullable ProviderContract> contracts) {
+
+    /** Counting stops at this position. A refund that is further back is reported with this position too. */
+    public static final int MAX_POSITION = 10_000;
+
+    /**
+     * A refund's place among its caller's single or bulk refunds at the same provider account, or among those of its batch.
+     *
+     * @param position 1 for the next to be sent; at most {@link #MAX_POSITION}
+     * @param expectedSendAt by the database's clock; null if sends are paused, the provider is not configured, or at {@link #MAX_POSITION}
+     */
+    public record QueuePosition(long position, @Nullable Instant expectedSendAt) {
+
+        /** Returns {@link #MAX_POSITION}, for the template of the operators' web page. */
+        public int maxPosition() {
+            return MAX_POSITION;
+        }
+    }
+
+    /** The refund's place in its queue; null unless it is due and waits to be sent. */
+    public @Nullable QueuePosition find(RefundDetails.Refund refund) {
+        if (RefundState.of(refund.state()) != RefundState.READY) {
+            return null;
+        }
+        return transactions.read(sql -> {
+            RefundJobsRecord row =
+                    sql.fetchOne(REFUND_JOBS, Jobs.hasKey(refund.key()), REFUND_JOBS.DUE_AT.le(DatabaseClock.NOW));
+            if (row == null || !LowerCaseEnum.parse(Lane.class, row.getLane()).isSendLane()) {
+                return null;
+            }
+            long position = countAhead(sql, row) + 1;
+            return new QueuePosition(
+                    position, position == MAX_POSITION ? null : expectedSendAt(sql, row.getProvider(), position));
+        });
+    }
+
+    private static long countAhead(DSLContext sql, RefundJobsRecord row) {
+        return sql.fetchCount(DSL.selectOne()
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
+                .where(
+                        REFUND_JOBS.PROVIDER.eq(row.getProvider()),
+                        REFUND_JOBS.PROVIDER_ACCOUNT.eq(row.getProviderAccount()),
+                        REFUND_JOBS.LANE.eq(row.getLane()),
+                        REFUND_JOBS.CALLER.eq(row.getCaller()),
+                        REFUND_JOBS.QUEUE_BATCH_ID.eq(row.getQueueBatchId()),
+                        REFUND_JOBS
+                                .DUE_AT
+                                .lt(row.getDueAt())
+                                .or(REFUND_JOBS.DUE_AT.eq(row.getDueAt()).and(REFUND_JOBS.ID.lt(row.getId()))))
+                .limit(MAX_POSITION - 1)
+                .asTable("front"));
+    }
+
+    private @Nullable Instant expectedSendAt(DSLContext sql, String provider, long position) {
+        ProviderContract contract = contracts.apply(provider);
+        ProviderControlsRecord controls = sql.fetchOne(PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(provider));
+        if (contract == null || (controls != null && controls.getSendsPaused())) {
+            return null;
+        }
+        BigDecimal setByOperator = controls == null ? null : controls.getRequestsPerSecond();
+        double perSecond =
+                setByOperator == null ? contract.httpLimits().requestsPerSecond() : setByOperator.doubleValue();
+        long seconds = Math.round(position * contract.requestsPerSend() / perSecond);
+        return DatabaseClock.read(sql).plusSeconds(seconds).truncatedTo(ChronoUnit.SECONDS);
+    }
+}

@@ -1,0 +1,148 @@
+package dev.refundfence.engine.report;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.review.Reviews;
+import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.provider.StopReason;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Everything stored about one refund, for display. Times are the database's, in UTC; amounts are in minor units.
+ *
+ * @param claims each time that a worker took the refund in order to call the provider, oldest first
+ * @param evidence the provider's replies, webhooks and other reports, in the order of storing
+ * @param transitions every change of its state, oldest first
+ * @param resolutions what operators proposed or applied, oldest first
+ * @param hold why it waits without a time limit, such as for an approval, as a {@link HoldReason#word}; null if it does not
+ * @param stopReason why its calls do not reach the provider, as a {@link StopReason#word}; null if nothing stops them
+ * @param cancelRequested whether its caller cancelled it after a database failover, so that it is neither sent nor paid by bank transfer
+ * @param requestedBy the operator who asked for it; null if its caller did
+ */
+public record RefundDetails(
+        Refund refund,
+        List<Claim> claims,
+        List<Observation> evidence,
+        List<Transition> transitions,
+        List<ResolutionRow> resolutions,
+        @Nullable String hold,
+        @Nullable String stopReason,
+        boolean cancelRequested,
+        @Nullable String requestedBy) {
+
+    /**
+     * The row of {@code refund_jobs}. {@code movedMinor} is the amount that was really paid, which may differ from the requested one; null
+     * if none is recorded. {@code movedCurrency} is null unless it differs from the requested currency. {@code batchId} is null for a
+     * single refund.
+     */
+    public record Refund(
+            String operationKey,
+            String caller,
+            String paymentId,
+            String provider,
+            long amountMinor,
+            @Nullable Long movedMinor,
+            @Nullable String movedCurrency,
+            String currency,
+            String state,
+            String nextAction,
+            long attempt,
+            @Nullable String pendingReason,
+            @Nullable String reviewReason,
+            @Nullable String failureCode,
+            String providerKey,
+            @Nullable String providerRefundId,
+            @Nullable String bankReference,
+            @Nullable Instant firstSentAt,
+            @Nullable Instant nextRunAt,
+            Instant createdAt,
+            Instant updatedAt,
+            @Nullable Instant closedAt,
+            @Nullable Long batchId) {
+
+        public RefundKey key() {
+            return new RefundKey(new Caller(caller), new OperationKey(operationKey));
+        }
+    }
+
+    /**
+     * A worker's exclusive right to make one call for the refund, and how that ended: a row of {@code refund_attempts}. At a provider
+     * without idempotency keys, {@code refundedMinor} is the total that the provider then showed as refunded from the payment, and
+     * {@code paymentRead} is that reply. Otherwise both are null.
+     */
+    public record Claim(
+            long attempt,
+            String kind,
+            Instant claimedAt,
+            @Nullable Instant calledAt,
+            @Nullable String outcome,
+            @Nullable Instant endedAt,
+            @Nullable String endedAs,
+            String worker,
+            @Nullable Long refundedMinor,
+            @Nullable String paymentRead) {}
+
+    /**
+     * A provider's report, such as a reply or a webhook: a row of {@code provider_observations}. {@code payload} is cut after
+     * {@link Reviews#MAX_PAYLOAD_LENGTH} characters, or is {@code [erased]}. {@code detail} is the provider's code or our own summary, and
+     * {@code reason} the provider's own sentence, which may be hostile or personal; null if there is none.
+     */
+    public record Observation(
+            long id,
+            String kind,
+            @Nullable Long attempt,
+            String outcome,
+            @Nullable String detail,
+            @Nullable String reason,
+            @Nullable String providerRefundId,
+            @Nullable String statusWord,
+            @Nullable Long amountMinor,
+            @Nullable String currency,
+            boolean isProof,
+            boolean unread,
+            Instant receivedAt,
+            String payload) {}
+
+    /** A row of {@code refund_transitions}. {@code reviewReason}: null unless the refund went to manual review. */
+    public record Transition(
+            @Nullable String fromState,
+            String toState,
+            long attempt,
+            String cause,
+            String actor,
+            @Nullable String reason,
+            @Nullable String reviewReason,
+            Instant at) {}
+
+    /**
+     * An operator's proposal or decision: a row of {@code review_resolutions}.
+     *
+     * @param status waiting, requested (a refund that needs an approval before its send), applied, rejected or outdated
+     * @param effect what it does to the money, such as {@code book 15.00 EUR}
+     * @param effectKind the verb of {@code effect}; null, like {@code effectMinor} and {@code effectCurrency}, for an operator's refund
+     *     request
+     */
+    public record ResolutionRow(
+            long id,
+            @Nullable Long attempt,
+            String resolution,
+            String status,
+            String effect,
+            @Nullable String effectKind,
+            @Nullable Long effectMinor,
+            @Nullable String effectCurrency,
+            String evidence,
+            String reason,
+            @Nullable String providerRefundId,
+            @Nullable Long movedMinor,
+            @Nullable Long outflow,
+            @Nullable String disputeId,
+            String proposedBy,
+            Instant proposedAt,
+            @Nullable String approvedBy,
+            @Nullable Instant approvedAt,
+            @Nullable Instant appliedAt) {}
+}

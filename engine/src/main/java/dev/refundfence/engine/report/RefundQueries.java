@@ -1,0 +1,178 @@
+package dev.refundfence.engine.report;
+
+import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
+import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
+import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
+import static dev.refundfence.engine.schema.Tables.UNREAD_EVIDENCE;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.fence.RefundHistory;
+import dev.refundfence.engine.fence.Waits;
+import dev.refundfence.engine.fence.evidence.ObservationLog;
+import dev.refundfence.engine.review.OtherMoney;
+import dev.refundfence.engine.review.Reviews;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record;
+import org.jooq.SelectSelectStep;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/** Reads refunds for display to operators and callers. Nothing that moves money relies on these queries. Thread-safe. */
+public record RefundQueries(Transactions transactions) {
+    // The most rows in each list of a refund's details. Only a bug produces more; inspect the database then.
+    private static final int MAX_DETAIL_ROWS = 1_000;
+
+    /** The newest bank reference that the provider reported for a refund. */
+    private static final Field<String> BANK_REFERENCE = DSL.field(DSL.select(PROVIDER_OBSERVATIONS.BANK_REFERENCE)
+            .from(PROVIDER_OBSERVATIONS)
+            .where(PROVIDER_OBSERVATIONS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
+            .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(REFUND_JOBS.PROVIDER_ACCOUNT))
+            .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(REFUND_JOBS.PROVIDER_REFUND_ID))
+            .orderBy(DSL.field(PROVIDER_OBSERVATIONS.BANK_REFERENCE.isNull()), PROVIDER_OBSERVATIONS.ID.desc())
+            .limit(DSL.inline(1)));
+
+    /** A refund with its caller's reason and metadata, which may hold personal data. */
+    public record RefundWithExtras(RefundDetails.Refund refund, ValidRefundRequest.Extras extras) {}
+
+    /** Null if this caller has no refund with that key. */
+    public @Nullable RefundWithExtras find(RefundKey key) {
+        return transactions.read(sql -> selectRefund(sql)
+                .from(REFUND_JOBS)
+                .where(Jobs.hasKey(key), VisibleCallers.condition(REFUND_JOBS.CALLER))
+                .fetchOne(RefundQueries::toRefundWithExtras));
+    }
+
+    static SelectSelectStep<Record> selectRefund(DSLContext sql) {
+        return sql.select(REFUND_JOBS.fields()).select(BANK_REFERENCE.as("bank_reference"));
+    }
+
+    static RefundWithExtras toRefundWithExtras(Record row) {
+        RefundDetails.Refund refund = row.into(RefundDetails.Refund.class);
+        Map<String, String> metadata = Jobs.metadata(refund.operationKey(), row.get(REFUND_JOBS.METADATA));
+        return new RefundWithExtras(
+                refund,
+                new ValidRefundRequest.Extras(row.get(REFUND_JOBS.REASON), metadata, row.get(REFUND_JOBS.BULK)));
+    }
+
+    /** Null if there is no such refund. */
+    public @Nullable RefundDetails details(RefundKey key) {
+        return transactions.read(sql -> {
+            RefundJobsRecord refund = Jobs.find(sql, key);
+            return refund == null ? null : details(sql, refund);
+        });
+    }
+
+    /** Whether a database failover may have lost the record that this refund was sent to its provider. The refund must exist. */
+    public boolean mayHaveLostSend(RefundKey key) {
+        return transactions.read(sql -> {
+            RefundJobsRecord job = Objects.requireNonNull(Jobs.find(sql, key));
+            return RefundHistory.read(sql, job).facts().trust().mayHaveLostSend();
+        });
+    }
+
+    /** The payment's refunds that are paid or may still be paid. First those of {@code preferredMinor}, then closed, then largest. */
+    public List<RefundDetails.Refund> refundsPaidOrStillPayable(
+            Caller caller, String paymentId, long preferredMinor, int limit) {
+        return transactions.read(sql -> {
+            PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);
+            if (payment == null) {
+                return List.of();
+            }
+            List<Long> ids = OtherMoney.paidOrUnfinishedRefunds(PaymentTables.readBooks(sql, payment)).stream()
+                    .map(PaymentBooks.Refund::id)
+                    .toList();
+            return selectRefund(sql)
+                    .from(REFUND_JOBS.forceIndex("PRIMARY"))
+                    .where(REFUND_JOBS.ID.in(ids))
+                    .orderBy(
+                            DSL.field(REFUND_JOBS.AMOUNT_MINOR.ne(preferredMinor)),
+                            DSL.field(REFUND_JOBS.CLOSED_AT.isNull()),
+                            REFUND_JOBS.AMOUNT_MINOR.desc(),
+                            REFUND_JOBS.ID.desc())
+                    .limit(limit)
+                    .fetchInto(RefundDetails.Refund.class);
+        });
+    }
+
+    private static RefundDetails details(DSLContext sql, RefundJobsRecord row) {
+        long jobId = row.getId();
+        var claims = claims(sql, jobId);
+        var evidence = evidence(sql, jobId);
+        var transitions = transitions(sql, jobId);
+        var resolutions = resolutions(sql, REVIEW_RESOLUTIONS.JOB_ID.eq(jobId));
+        // Read the refund's row after the lists above. Otherwise the operators' page could show an old state beside the
+        // newest transitions, and would consider itself up to date.
+        return new RefundDetails(
+                selectRefund(sql)
+                        .from(REFUND_JOBS)
+                        .where(REFUND_JOBS.ID.eq(jobId))
+                        .fetchSingleInto(RefundDetails.Refund.class),
+                claims,
+                evidence,
+                transitions,
+                resolutions,
+                Optional.ofNullable(Waits.holdReason(row)).map(HoldReason::word).orElse(null),
+                Waits.stopReason(row.getWaitsFor()) == null ? null : row.getWaitsFor(),
+                row.getCancelRequested(),
+                row.getRequestedBy());
+    }
+
+    private static List<RefundDetails.Claim> claims(DSLContext sql, long jobId) {
+        return sql.selectFrom(REFUND_ATTEMPTS)
+                .where(REFUND_ATTEMPTS.JOB_ID.eq(jobId))
+                .orderBy(REFUND_ATTEMPTS.ATTEMPT)
+                .limit(MAX_DETAIL_ROWS)
+                .fetchInto(RefundDetails.Claim.class);
+    }
+
+    private static List<RefundDetails.Observation> evidence(DSLContext sql, long jobId) {
+        Condition unread = DSL.exists(DSL.selectOne()
+                .from(UNREAD_EVIDENCE)
+                .where(UNREAD_EVIDENCE.JOB_ID.eq(jobId), UNREAD_EVIDENCE.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)));
+        return sql.select(Reviews.OBSERVATION_COLUMNS)
+                .select(DSL.field(unread).as("unread"))
+                .from(PROVIDER_OBSERVATIONS)
+                .where(ObservationLog.isAbout(jobId))
+                .orderBy(PROVIDER_OBSERVATIONS.ID)
+                .limit(MAX_DETAIL_ROWS)
+                .fetchInto(RefundDetails.Observation.class);
+    }
+
+    private static List<RefundDetails.Transition> transitions(DSLContext sql, long jobId) {
+        return sql.selectFrom(REFUND_TRANSITIONS)
+                .where(REFUND_TRANSITIONS.JOB_ID.eq(jobId))
+                .orderBy(REFUND_TRANSITIONS.ID)
+                .limit(MAX_DETAIL_ROWS)
+                .fetchInto(RefundDetails.Transition.class);
+    }
+
+    static List<RefundDetails.ResolutionRow> resolutions(DSLContext sql, Condition which) {
+        return sql.select(REVIEW_RESOLUTIONS.fields())
+                .select(REVIEW_RESOLUTIONS.OUTFLOW_ID.as("outflow"))
+                .from(REVIEW_RESOLUTIONS)
+                .where(which)
+                // Read the newest first, so that the limit cannot drop the proposal that awaits approval.
+                .orderBy(REVIEW_RESOLUTIONS.ID.desc())
+                .limit(MAX_DETAIL_ROWS)
+                .fetchInto(RefundDetails.ResolutionRow.class)
+                .reversed();
+    }
+}

@@ -1,0 +1,219 @@
+package dev.refundfence.engine.report;
+
+import static dev.refundfence.engine.db.Filters.equalIfGiven;
+import static dev.refundfence.engine.db.Filters.within;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
+
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.report.Candidates.Window;
+import dev.refundfence.engine.report.RefundQueries.RefundWithExtras;
+import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.refund.RefundState;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record;
+import org.jooq.Result;
+import org.jooq.Table;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/** Finds and lists refunds, for operators and for callers. Each statement reads a bounded number of rows. Thread-safe. */
+public record RefundSearch(Transactions transactions) {
+    private static final int EXPORT_PAGE_SIZE = 2_000;
+
+    // Selects the refunds that another system made, and that a caller has only told us of. Testing attempt = 0 first
+    // spares most rows the subquery. With EXISTS in place of the count, the server may read all transitions.
+    private static final Condition IS_MADE_ELSEWHERE = REFUND_JOBS
+            .ATTEMPT
+            .eq(0L)
+            .and(DSL.field(DSL.selectCount()
+                            .from(REFUND_TRANSITIONS)
+                            .where(
+                                    REFUND_TRANSITIONS.JOB_ID.eq(REFUND_JOBS.ID),
+                                    REFUND_TRANSITIONS.CAUSE.eq(TransitionCause.DECLARED.word())))
+                    .gt(0));
+
+    /**
+     * A page of matches, newest first.
+     *
+     * @param next the cursor of the next page; null if all refunds were searched. A short or empty page can have one,
+     *     because each page searches only a bounded number of refunds
+     */
+    public record Page(
+            List<RefundWithExtras> items, @Nullable PageCursor next) {}
+
+    /**
+     * The total of the matches in one currency and state.
+     *
+     * @param declared whether another system made these refunds
+     * @param minor the sum of the paid amounts, with the requested amount for an unpaid refund
+     */
+    public record Sum(String currency, RefundState state, boolean declared, long count, BigInteger minor) {
+        private Sum plus(Sum other) {
+            return new Sum(currency, state, declared, count + other.count, minor.add(other.minor));
+        }
+    }
+
+    /** At most {@code limit} matches. {@code after} is null for the first page. */
+    public Page page(RefundFilter filter, @Nullable PageCursor after, int limit) {
+        return transactions.read(sql -> SearchPlan.of(sql, filter).page(sql, after, limit));
+    }
+
+    /**
+     * The sums of all matches, by currency and state. Takes seconds for a million refunds, which may change meanwhile.
+     *
+     * @param onlyIfQuick whether to return null if more refunds must be searched than one statement examines
+     */
+    public @Nullable List<Sum> sums(RefundFilter filter, boolean onlyIfQuick) {
+        SearchPlan plan = transactions.read(sql -> SearchPlan.of(sql, filter));
+        Map<String, Sum> sums = new TreeMap<>();
+        PageCursor next = null;
+        do {
+            PageCursor after = next;
+            Window window = transactions.read(sql -> plan.candidates().window(sql, after));
+            next = window.last();
+            if (onlyIfQuick && next != null) {
+                return null;
+            }
+            transactions
+                    .read(sql -> plan.sums(sql, window))
+                    .forEach(sum -> sums.merge(sum.currency() + sum.state() + sum.declared(), sum, Sum::plus));
+        } while (next != null);
+        return List.copyOf(sums.values());
+    }
+
+    /** Passes each match to {@code reader}, newest first. No connection is held while it runs, and refunds may change meanwhile. */
+    public void forEach(RefundFilter filter, Consumer<RefundWithExtras> reader) {
+        SearchPlan plan = transactions.read(sql -> SearchPlan.of(sql, filter));
+        PageCursor next = null;
+        do {
+            PageCursor after = next;
+            Page page = transactions.read(sql -> plan.page(sql, after, EXPORT_PAGE_SIZE));
+            page.items().forEach(reader);
+            next = page.next();
+        } while (next != null);
+    }
+
+    /** The payments whose id at the caller or at the provider is exactly {@code id}. */
+    public List<StoredPayment> paymentsWithId(String id) {
+        return transactions.read(sql -> visiblePayments(sql, Set.of(id)));
+    }
+
+    /** The payments that {@link RefundFilter#text} finds: by an id in any case, or by the number at its end. */
+    public List<StoredPayment> paymentsMatchingText(String text) {
+        return transactions.read(sql -> visiblePayments(sql, SearchText.possibleIds(sql, text)));
+    }
+
+    private static List<StoredPayment> visiblePayments(DSLContext sql, Set<String> ids) {
+        return SearchText.payments(sql, ids).stream()
+                .filter(payment -> VisibleCallers.isVisible(payment.getCaller()))
+                .map(StoredPayment::of)
+                .toList();
+    }
+
+    /** The callers that have registered a payment. */
+    public List<String> callers() {
+        return transactions.read(SearchText::callers).stream()
+                .filter(VisibleCallers::isVisible)
+                .toList();
+    }
+
+    /**
+     * How one filter is searched. Each candidate is tested against {@code wanted}, the whole filter, so the choice of
+     * candidates affects only the speed.
+     */
+    private record SearchPlan(Candidates candidates, Condition wanted) {
+        static SearchPlan of(DSLContext sql, RefundFilter filter) {
+            SearchText text = filter.text() == null ? null : SearchText.of(sql, filter.text());
+            List<String> states =
+                    filter.states().stream().map(RefundState::word).toList();
+            String bankReference = filter.ids().bankReference();
+            Condition wanted = DSL.and(
+                    text == null ? DSL.noCondition() : text.matches(),
+                    states.isEmpty() ? DSL.noCondition() : REFUND_JOBS.STATE.in(states),
+                    equalIfGiven(REFUND_JOBS.PROVIDER, filter.provider()),
+                    equalIfGiven(REFUND_JOBS.CALLER, filter.caller()),
+                    VisibleCallers.condition(REFUND_JOBS.CALLER),
+                    equalIfGiven(REFUND_JOBS.CURRENCY, filter.currency()),
+                    equalIfGiven(REFUND_JOBS.PAYMENT_ID, filter.ids().paymentId()),
+                    equalIfGiven(REFUND_JOBS.PROVIDER_REFUND_ID, filter.ids().providerRefundId()),
+                    bankReference == null
+                            ? DSL.noCondition()
+                            : REFUND_JOBS.ID.in(
+                                    sql.fetchValues(SearchText.selectRefundIdsByBankReference(bankReference))),
+                    filter.ids().batchId() == null
+                            ? DSL.noCondition()
+                            : REFUND_JOBS.BATCH_ID.eq(filter.ids().batchId()),
+                    filter.paidOnly()
+                            ? REFUND_JOBS.MOVED_MINOR.isNotNull().andNot(IS_MADE_ELSEWHERE)
+                            : DSL.noCondition(),
+                    within(
+                            filter.paidOnly() ? REFUND_JOBS.CLOSED_AT : REFUND_JOBS.CREATED_AT,
+                            filter.from(),
+                            filter.until()));
+            return new SearchPlan(Candidates.of(filter, text, wanted), wanted);
+        }
+
+        Page page(DSLContext sql, @Nullable PageCursor after, int limit) {
+            Window window = candidates.window(sql, after);
+            // One extra row shows whether another page follows.
+            Table<?> matches = DSL.select(Candidates.AT, Candidates.ID)
+                    .from(joinRefunds(window.table()))
+                    .where(wanted)
+                    .orderBy(Candidates.AT.desc(), Candidates.ID.desc())
+                    .limit(limit + 1)
+                    .asTable("candidates");
+            Result<Record> found = RefundQueries.selectRefund(sql)
+                    .select(Candidates.AT)
+                    .from(joinRefunds(matches))
+                    .orderBy(Candidates.AT.desc(), Candidates.ID.desc())
+                    .fetch();
+            return new Page(
+                    found.stream()
+                            .limit(limit)
+                            .map(RefundQueries::toRefundWithExtras)
+                            .toList(),
+                    found.size() > limit
+                            ? new PageCursor(
+                                    found.getValue(limit - 1, Candidates.AT), found.getValue(limit - 1, REFUND_JOBS.ID))
+                            : window.last());
+        }
+
+        List<Sum> sums(DSLContext sql, Window window) {
+            Field<String> currency = DSL.coalesce(REFUND_JOBS.MOVED_CURRENCY, REFUND_JOBS.CURRENCY)
+                    .as("moved_in");
+            Field<Boolean> declared = DSL.field(IS_MADE_ELSEWHERE).as("declared");
+            return sql.select(
+                            currency,
+                            REFUND_JOBS.STATE,
+                            declared,
+                            DSL.count(),
+                            DSL.sum(DSL.coalesce(REFUND_JOBS.MOVED_MINOR, REFUND_JOBS.AMOUNT_MINOR)))
+                    .from(joinRefunds(window.table()))
+                    .where(wanted)
+                    .groupBy(currency, REFUND_JOBS.STATE, declared)
+                    .orderBy(currency)
+                    .fetch(row -> new Sum(
+                            row.value1(),
+                            RefundState.of(row.value2()),
+                            row.value3(),
+                            row.value4(),
+                            row.value5().toBigIntegerExact()));
+        }
+
+        private static Table<?> joinRefunds(Table<?> candidates) {
+            return candidates.straightJoin(REFUND_JOBS.forceIndex("PRIMARY")).on(REFUND_JOBS.ID.eq(Candidates.ID));
+        }
+    }
+}

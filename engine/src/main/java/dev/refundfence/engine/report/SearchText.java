@@ -1,0 +1,212 @@
+package dev.refundfence.engine.report;
+
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.report.Candidates.Range;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Currency;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Record1;
+import org.jooq.Select;
+import org.jooq.TableField;
+import org.jooq.impl.DSL;
+
+/**
+ * Turns the text of the operators' search box into SQL, trying it as an id, a bank reference and an amount. {@code matches} selects the
+ * matching rows of {@code refund_jobs}, which all lie in the index {@code ranges}.
+ */
+record SearchText(List<Range> ranges, Condition matches) {
+
+    // An amount in upper case without blanks, such as €15, EUR1.500,00 or 1,500YEN.
+    private static final Pattern AMOUNT = Pattern.compile("(?:(?<before>[A-Z]{3})|[A-Z]{0,2}\\p{Sc})?"
+            + "(?<number>\\d[\\d.,']{0,23})(?:YEN|(?:EURO|DOLLAR|POUND|FRANC)S?|(?<after>[A-Z]{3})|\\p{Sc})?");
+    // An order number as a customer writes it: 20377, #20377, order 20377.
+    private static final Pattern ORDER_NUMBER = Pattern.compile("(?:\\p{L}+[.:]?\\h+){0,2}#?(\\d{1,20})");
+    private static final Pattern ID_ENDING_IN_DIGITS = Pattern.compile("(.*\\D)?(\\d+)");
+    private static final int PREFIX_SAMPLE_SIZE = 200;
+    private static final int MAX_PREFIXES = 10;
+    private static final Pattern WHOLE_NUMBER = Pattern.compile("\\d+|\\d{1,3}([.,']\\d{2,3})*[.,']\\d{3}");
+
+    private static final Map<Integer, List<String>> CURRENCIES_BY_DECIMALS = Currency.getAvailableCurrencies().stream()
+            .collect(Collectors.groupingBy(
+                    currency -> Math.max(0, currency.getDefaultFractionDigits()),
+                    Collectors.mapping(Currency::getCurrencyCode, Collectors.toList())));
+
+    static SearchText of(DSLContext sql, String text) {
+        Set<String> ids = possibleIds(sql, text);
+        Condition named = REFUND_JOBS.ID.in(refundIdsMatching(sql, text, ids));
+        List<Range> ranges = new ArrayList<>(List.of(new Range("PRIMARY", named)));
+        List<Condition> matches = new ArrayList<>(List.of(named));
+        for (PaymentsRecord payment : payments(sql, ids)) {
+            Condition ofPayment =
+                    REFUND_JOBS.CALLER.eq(payment.getCaller()).and(REFUND_JOBS.PAYMENT_ID.eq(payment.getPaymentId()));
+            ranges.add(new Range("ix_refund_jobs_payment", ofPayment));
+            matches.add(ofPayment);
+        }
+        for (Amount amount : possibleAmounts(text)) {
+            Condition ofAmount = REFUND_JOBS.AMOUNT_MINOR.eq(amount.minor());
+            ranges.add(new Range("ix_refund_jobs_amount", ofAmount));
+            matches.add(ofAmount.and(REFUND_JOBS.CURRENCY.in(amount.currencies())));
+        }
+        return new SearchText(ranges, DSL.or(matches));
+    }
+
+    /**
+     * The ids that the text may mean: the text itself, stored keys and payment ids that differ from it only in case,
+     * and for a number such as 20377 also ids like {@code order-020377}. No index finds the end of an id, so the number
+     * is appended to the commonest prefixes among the newest refunds.
+     */
+    static Set<String> possibleIds(DSLContext sql, String text) {
+        Set<String> ids = caseVariantsIn(sql, PAYMENTS.PROVIDER_PAYMENT_ID, text);
+        for (String caller : callers(sql)) {
+            ids.addAll(
+                    CaseInsensitiveLookup.findIgnoringCase(sql, PAYMENTS.PAYMENT_ID, PAYMENTS.CALLER.eq(caller), text));
+            ids.addAll(CaseInsensitiveLookup.findIgnoringCase(
+                    sql, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.CALLER.eq(caller), text));
+        }
+        Matcher typed = ORDER_NUMBER.matcher(text);
+        if (!typed.matches() || Money.isCurrency(text.replaceFirst("\\h.*", "").toUpperCase(Locale.ROOT))) {
+            return ids;
+        }
+        String number = typed.group(1);
+        ids.add(number);
+        Map<String, List<String>> digitsByPrefix = sql
+                .select(REFUND_JOBS.PAYMENT_ID, REFUND_JOBS.OPERATION_KEY)
+                .from(REFUND_JOBS)
+                .orderBy(REFUND_JOBS.ID.desc())
+                .limit(PREFIX_SAMPLE_SIZE)
+                .fetch()
+                .stream()
+                .flatMap(row -> Stream.of(row.value1(), row.value2()))
+                .map(ID_ENDING_IN_DIGITS::matcher)
+                .filter(Matcher::matches)
+                .collect(Collectors.groupingBy(
+                        id -> Objects.toString(id.group(1), ""),
+                        Collectors.mapping(id -> id.group(2), Collectors.toList())));
+        digitsByPrefix.entrySet().stream()
+                .sorted(Comparator.comparingInt(form -> -form.getValue().size()))
+                .limit(MAX_PREFIXES)
+                .forEach(form -> {
+                    int zeros = Math.max(0, form.getValue().getFirst().length() - number.length());
+                    ids.add(form.getKey() + number);
+                    ids.add(form.getKey() + "0".repeat(zeros) + number);
+                });
+        return ids;
+    }
+
+    /** The payments whose id at the caller or at the provider is one of these. */
+    static List<PaymentsRecord> payments(DSLContext sql, Set<String> ids) {
+        return sql.selectFrom(PAYMENTS)
+                .where(PAYMENTS.CALLER.in(callers(sql)), PAYMENTS.PAYMENT_ID.in(ids))
+                .union(DSL.selectFrom(PAYMENTS).where(PAYMENTS.PROVIDER_PAYMENT_ID.in(ids)))
+                .fetch();
+    }
+
+    // The names of all callers. The unique indexes of payments and refunds begin with the caller, so a search by id can
+    // use them only if it lists every caller.
+    static List<String> callers(DSLContext sql) {
+        // One query for each caller, because SELECT DISTINCT would read the whole primary key in MariaDB.
+        UnaryOperator<String> next = last -> sql.select(DSL.min(PAYMENTS.CALLER))
+                .from(PAYMENTS)
+                .where(PAYMENTS.CALLER.gt(last))
+                .fetchSingle()
+                .value1();
+        return Stream.iterate(next.apply(""), Objects::nonNull, next).toList();
+    }
+
+    private static List<Long> refundIdsMatching(DSLContext sql, String text, Set<String> keys) {
+        // Banks print a reference with blanks between groups of digits, so it is also tried without them.
+        Set<String> references = caseVariantsIn(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, text);
+        references.addAll(caseVariantsIn(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, withoutBlanks(text)));
+        Select<Record1<Long>> named = selectRefundIds(
+                        REFUND_JOBS.CALLER.in(callers(sql)).and(REFUND_JOBS.OPERATION_KEY.in(keys)))
+                .union(selectRefundIds(
+                        REFUND_JOBS.PROVIDER_REFUND_ID.in(caseVariantsIn(sql, REFUND_JOBS.PROVIDER_REFUND_ID, text))))
+                .union(selectRefundIds(
+                        REFUND_JOBS.PROVIDER_KEY.in(caseVariantsIn(sql, REFUND_JOBS.PROVIDER_KEY, text))))
+                .union(selectRefundIdsByBankReference(references.toArray(String[]::new)));
+        return sql.fetch(named).map(Record1::value1);
+    }
+
+    /** The text, and the column's values that differ from it only in case. The column must begin an index. */
+    private static Set<String> caseVariantsIn(DSLContext sql, TableField<?, String> column, String text) {
+        Set<String> spellings = new HashSet<>(Set.of(text));
+        spellings.addAll(CaseInsensitiveLookup.findIgnoringCase(sql, column, DSL.noCondition(), text));
+        return spellings;
+    }
+
+    /** Selects the ids of the refunds for which the provider has reported one of these bank references. */
+    static Select<Record1<Long>> selectRefundIdsByBankReference(String... references) {
+        return DSL.select(REFUND_JOBS.ID)
+                .from(PROVIDER_OBSERVATIONS)
+                .straightJoin(REFUND_JOBS)
+                .on(REFUND_JOBS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER))
+                .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT))
+                .and(REFUND_JOBS.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID))
+                .where(PROVIDER_OBSERVATIONS.BANK_REFERENCE.in(references));
+    }
+
+    private static Select<Record1<Long>> selectRefundIds(Condition which) {
+        return DSL.select(REFUND_JOBS.ID).from(REFUND_JOBS).where(which);
+    }
+
+    private record Amount(long minor, List<String> currencies) {}
+
+    /** The amounts that the text may mean, in minor units. For example, "15" is 1500 in EUR and 15 in JPY. */
+    private static List<Amount> possibleAmounts(String text) {
+        Matcher typed = AMOUNT.matcher(withoutBlanks(text).toUpperCase(Locale.ROOT));
+        if (!typed.matches()) {
+            return List.of();
+        }
+        String code = typed.group("before") == null ? typed.group("after") : typed.group("before");
+        List<Amount> amounts = new ArrayList<>();
+        for (BigDecimal number : possibleNumbers(typed.group("number"))) {
+            CURRENCIES_BY_DECIMALS.forEach((decimals, currencies) -> {
+                BigDecimal minor = number.movePointRight(decimals).stripTrailingZeros();
+                if (minor.scale() <= 0
+                        && minor.compareTo(BigDecimal.valueOf(Money.MAX_MINOR)) <= 0
+                        && (code == null || currencies.contains(code))) {
+                    amounts.add(new Amount(minor.longValueExact(), code == null ? currencies : List.of(code)));
+                }
+            });
+        }
+        return amounts;
+    }
+
+    /** The numbers that the digits may mean. Countries use point and comma differently, so "1,500" is 1500 or 1.5. */
+    private static List<BigDecimal> possibleNumbers(String digits) {
+        int last = Math.max(digits.lastIndexOf('.'), digits.lastIndexOf(','));
+        Stream<String> whole = WHOLE_NUMBER.matcher(digits).matches() ? Stream.of(digitsOnly(digits)) : Stream.empty();
+        Stream<String> withDecimals = last > 0
+                        && WHOLE_NUMBER.matcher(digits.substring(0, last)).matches()
+                ? Stream.of(digitsOnly(digits.substring(0, last)) + "." + digitsOnly(digits.substring(last + 1)))
+                : Stream.empty();
+        return Stream.concat(whole, withDecimals).map(BigDecimal::new).toList();
+    }
+
+    private static String digitsOnly(String digits) {
+        return digits.replaceAll("\\D", "");
+    }
+
+    private static String withoutBlanks(String text) {
+        return text.replaceAll("\\h", "");
+    }
+}

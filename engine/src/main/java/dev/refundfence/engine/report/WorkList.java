@@ -1,0 +1,139 @@
+package dev.refundfence.engine.report;
+
+import static dev.refundfence.engine.db.Filters.equalIfGiven;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.OperatorActions.Action;
+import dev.refundfence.engine.db.OperatorActions.ActionTarget;
+import dev.refundfence.engine.db.OperatorActions.Kind;
+import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.fence.WaitingRefunds;
+import dev.refundfence.engine.fence.Waits;
+import dev.refundfence.engine.review.Reviews;
+import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.provider.ReviewReason;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jooq.Field;
+import org.jooq.OrderField;
+import org.jooq.Records;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operators' inbox: refunds in manual review, questions about a payment's money, decisions that await approval, and refunds that
+ * bounced or wait for an approval, a dispute or funds. It has the {@link WaitingRefunds#MAX_PER_GROUP} oldest entries of each cause and
+ * provider; later ones appear as these are dealt with. Thread-safe.
+ */
+public record WorkList(Transactions transactions) {
+    /** The {@link OpenReview#cause} of a refund that the provider has refused or queued because the merchant's balance there is too low. */
+    public static final String LOW_BALANCE = ReviewReason.INSUFFICIENT_BALANCE.word();
+
+    private static final Set<String> LISTED_WAIT_REASONS = Set.of(
+            WaitingRefunds.RETURNED,
+            Reviews.HELD_APPROVAL,
+            Waits.waitsForValue(HoldReason.DISPUTED),
+            WaitingRefunds.TOP_UP);
+
+    private static final Field<Long> ID = DSL.field(DSL.name("id"), Long.class);
+    private static final Field<Long> AMOUNT = DSL.field(DSL.name("amount_minor"), Long.class);
+    private static final Field<String> CURRENCY = DSL.field(DSL.name("currency"), String.class);
+    private static final Field<Instant> SINCE = DSL.field(DSL.name("since"), REFUND_JOBS.WAITING_SINCE.getDataType());
+    private static final Field<String> PROVIDER = DSL.field(DSL.name("provider"), String.class);
+    private static final Field<String> REASON = DSL.field(DSL.name("reason"), String.class);
+    // The heading under which an entry is listed, computed in SQL. It must agree with OpenReview.cause().
+    private static final Field<String> CAUSE = DSL.when(
+                    DSL.field(DSL.name("awaiting_approval")).isNull().or(REASON.eq(DSL.inline(Reviews.HELD_APPROVAL))),
+                    REASON)
+            .otherwise(DSL.inline(OpenReview.PROPOSED));
+
+    /** The refunds of one cause in one currency. {@code minor}: their sum. */
+    public record Total(String cause, String currency, int count, BigDecimal minor) {}
+
+    /** The order of the inbox. Among equal entries, the longest waiting comes first. */
+    public enum SortOrder {
+        /** The longest waiting first. */
+        AGE,
+        /** By currency, and within a currency the largest amount first. We know no exchange rates. */
+        MONEY,
+        CAUSE
+    }
+
+    /** A page of the list. {@code cause}: null for all. */
+    public List<OpenReview> page(@Nullable String cause, SortOrder order, int offset, int limit) {
+        List<OrderField<?>> fields = switch (order) {
+            case AGE -> List.of(SINCE, ID);
+            case MONEY -> List.of(CURRENCY, AMOUNT.desc(), SINCE, ID);
+            case CAUSE -> List.of(CAUSE, SINCE, ID);
+        };
+        return transactions.read(sql -> sql.selectFrom(Reviews.oldestOpenReviews(sql, LISTED_WAIT_REASONS, null, null))
+                .where(equalIfGiven(CAUSE, cause))
+                .orderBy(fields)
+                .limit(limit)
+                .offset(offset)
+                .fetchInto(OpenReview.class));
+    }
+
+    /**
+     * A page of the entries that wait for a decision or an approval, the oldest first. Unlike {@link #page}, this reaches any number of
+     * entries, because it reads from {@code after} on. A null filter selects all.
+     */
+    public List<OpenReview> awaitingDecision(
+            @Nullable String reason, @Nullable String provider, @Nullable PageCursor after, int limit) {
+        return transactions.read(
+                sql -> sql.selectFrom(Reviews.oldestOpenReviews(sql, Set.of(Reviews.HELD_APPROVAL), provider, after))
+                        .where(equalIfGiven(REASON, reason), equalIfGiven(PROVIDER, provider))
+                        .and(PageCursor.newerThan(after, SINCE, ID))
+                        .orderBy(SINCE, ID)
+                        .limit(limit)
+                        .fetchInto(OpenReview.class));
+    }
+
+    /** Null if the refund does not wait for an operator. */
+    public @Nullable OpenReview find(RefundKey key) {
+        return transactions
+                .read(sql -> Optional.ofNullable(Jobs.find(sql, key))
+                        .map(refund -> Reviews.openReviewsOf(refund, LISTED_WAIT_REASONS))
+                        .flatMap(entries -> sql.selectFrom(entries).limit(1).fetchOptionalInto(OpenReview.class)))
+                .orElse(null);
+    }
+
+    public List<Total> totals() {
+        Field<String> cause = CAUSE.as("cause");
+        return transactions.read(sql -> sql.select(cause, CURRENCY, DSL.count(), DSL.sum(AMOUNT))
+                .from(Reviews.oldestOpenReviews(sql, LISTED_WAIT_REASONS, null, null))
+                .groupBy(cause, CURRENCY)
+                .orderBy(cause, CURRENCY)
+                .fetch(Records.mapping(Total::new)));
+    }
+
+    /** Takes bounced refunds off the list, and writes the audit log. Ignores ids of other refunds. Returns how many it took off. */
+    public int markReturnsHandled(List<Long> ids, String operator, String reason) {
+        return transactions.write(sql -> {
+            List<RefundJobsRecord> open = sql.selectFrom(REFUND_JOBS)
+                    .where(REFUND_JOBS.ID.in(ids), REFUND_JOBS.WAITS_FOR.eq(WaitingRefunds.RETURNED))
+                    .and(VisibleCallers.condition(REFUND_JOBS.CALLER))
+                    .orderBy(REFUND_JOBS.ID)
+                    .fetch();
+            int handled = 0;
+            for (RefundJobsRecord row : open) {
+                if (Jobs.markReturnHandled(sql, row.getId())) {
+                    OperatorActions.record(
+                            sql, new Action(operator, Kind.HANDLE_RETURN, ActionTarget.refund(row), null, reason));
+                    handled++;
+                }
+            }
+            return handled;
+        });
+    }
+}

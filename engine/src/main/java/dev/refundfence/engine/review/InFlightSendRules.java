@@ -1,0 +1,135 @@
+package dev.refundfence.engine.review;
+
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.fence.RefundHistory;
+import dev.refundfence.engine.fence.rules.RefundFacts;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.ResolutionAnswer.Refused;
+import dev.refundfence.engine.trust.rules.DatabaseTrust.LossCheck;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.refund.OperatorText;
+import dev.refundfence.refund.RefundState;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses operators' decisions that are unsafe while a send (our call that asks the provider to pay the refund) may still reach the
+ * provider. That includes a send whose record a database failover may have lost. A returned {@link Refused} is null if the decision is
+ * allowed.
+ */
+record InFlightSendRules(RefundHistory history, ProviderContract contract) {
+
+    private static final Refused DATABASE_MAY_HAVE_LOST_SEND = new Refused(
+            Obstacle.LOOK_UP_FIRST,
+            "the database may have lost a send: once it is resumed with --new-database, use look_up_again first");
+
+    /** For a decision that ends the refund as not paid by the provider, after which it is no longer looked up. */
+    @Nullable
+    Refused refusalToEndUnpaid() {
+        Refused refused = refusalWhileSendMayArrive();
+        return refused == null ? refusalUntilLookedUp() : refused;
+    }
+
+    /** For recording the refund as paid by a provider's refund that our send did not make. Our send might then pay a second time. */
+    @Nullable
+    Refused refusalToAdoptOutsideRefund() {
+        return facts().lastUnansweredSendAt().isPresent() || facts().trust().mayLackCommits()
+                ? refusalToEndUnpaid()
+                : null;
+    }
+
+    /** For declaring that the provider's refund did not pay. Some providers retry a failed refund when an unanswered send arrives late. */
+    @Nullable
+    Refused refusalToDismissOutflow() {
+        return contract.isFailureFinal() || facts().lastUnansweredSendAt().isEmpty()
+                ? null
+                : refusalWhileSendMayArrive();
+    }
+
+    @Nullable
+    Refused refusalToResend() {
+        Refused refused = refusalWhileSendMayArrive();
+        return refused == null && mayIdempotencyKeyHaveExpired()
+                ? new Refused(
+                        Obstacle.KEY_TOO_OLD,
+                        "the provider may have forgotten the key: a send now could be a second refund")
+                : refused;
+    }
+
+    /**
+     * Whether a send got no answer, nor did any look-up made after it could have arrived. For a provider that looks refunds up only by its
+     * own id, it is instead whether a failover may have lost our record of a send, which no look-up can then find.
+     */
+    boolean isSendOutcomeUnverified() {
+        return contract.lookup().findsWithoutId()
+                ? facts().lastUnansweredSendAt()
+                        .filter(sent -> !facts().hasAnsweredLookUpSince(endOfWaitForSend(sent)))
+                        .isPresent()
+                : facts().failoverDoubt() != null;
+    }
+
+    private @Nullable Refused refusalWhileSendMayArrive() {
+        if (facts().trust().check() == LossCheck.FAILED) {
+            return DATABASE_MAY_HAVE_LOST_SEND;
+        }
+        if (facts().trust().check() == LossCheck.RESTARTED) {
+            return new Refused(
+                    Obstacle.TOO_EARLY,
+                    "the database has just restarted, and is checked for lost sends; decide in a minute");
+        }
+        Duration untilArrived = DatabaseClock.timeLeft(
+                history.now(),
+                facts().lastSendBegunAt().map(this::endOfWaitForSend).orElse(null));
+        return untilArrived.isPositive() && !isEverySendDeclined() && !isInReviewAfterRetryableFailure()
+                ? new Refused(
+                        Obstacle.TOO_EARLY,
+                        "a send may still be carried out; decide in " + OperatorText.formatDuration(untilArrived),
+                        untilArrived)
+                : null;
+    }
+
+    // Refuses until the refund has been looked up since its last unanswered send could have arrived. This applies only
+    // in manual review, because only there can operators ask for a look-up.
+    private @Nullable Refused refusalUntilLookedUp() {
+        return isInReview()
+                        && contract.lookup().findsWithoutId()
+                        && !history.isAccountNoLongerConfigured()
+                        && facts().needsLookUpAfterUnansweredSend(this::endOfWaitForSend)
+                ? new Refused(
+                        Obstacle.LOOK_UP_FIRST,
+                        "a send may have been carried out after the last look-up: use look_up_again first")
+                : null;
+    }
+
+    private boolean mayIdempotencyKeyHaveExpired() {
+        // After a failure the idempotency key's age does not matter, because the next send uses a new key.
+        return (!history.hasRetryableFailure() && facts().isKeyTooOld(contract, history.now()))
+                || facts().trust().mayLostKeyHaveExpired(contract, history.now());
+    }
+
+    // After a retryable failure operators need not wait: RefundPolicy starts the review only when no recorded send can
+    // still be executed.
+    private boolean isInReviewAfterRetryableFailure() {
+        return isInReview() && facts().failoverDoubt() == null && history.hasRetryableFailure();
+    }
+
+    private boolean isEverySendDeclined() {
+        return facts().failoverDoubt() == null && !facts().maySendHaveMovedMoney(contract) && facts().hasDeclinedSend();
+    }
+
+    // The time after which a send that began at "sent" can no longer arrive. If a failover may have lost a send, this
+    // includes the time until a refund shows in the provider's look-ups, because only those can reveal that send.
+    private Instant endOfWaitForSend(Instant sent) {
+        return sent.plus(
+                facts().failoverDoubt() == null ? contract.timeLimits().maxInFlight() : contract.sendVisibleWithin());
+    }
+
+    private boolean isInReview() {
+        return RefundState.of(history.row().getState()) == RefundState.MANUAL_REVIEW;
+    }
+
+    private RefundFacts facts() {
+        return history.facts();
+    }
+}

@@ -1,0 +1,41 @@
+package dev.refundfence.engine.review;
+
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.refund.RefundState;
+import java.util.List;
+
+/**
+ * What has been or may still be given back from a payment, apart from one refund. That refund's approver is shown this money, which
+ * may already pay the customer for the same thing. Amounts are minor units of the payment's currency.
+ *
+ * @param outsideMinor what was given back elsewhere, such as in the provider's dashboard
+ * @param refundsMinor the sum of the requested amounts of the other refunds that are {@link #paidOrUnfinishedRefunds}
+ * @param newestRefundId the highest row id of those refunds, which changes with each new one; 0 if there is none
+ * @param hasSameAmount whether one of those refunds has the same amount as this refund
+ */
+public record OtherMoney(long outsideMinor, long refundsMinor, long newestRefundId, boolean hasSameAmount) {
+
+    public static final OtherMoney NONE = new OtherMoney(0, 0, 0, false);
+
+    static OtherMoney of(PaymentBooks books, PaymentBooks.Refund own, long outsideMinor) {
+        List<PaymentBooks.Refund> others = paidOrUnfinishedRefunds(books).stream()
+                .filter(other -> other.id() != own.id())
+                .toList();
+        return new OtherMoney(
+                outsideMinor,
+                others.stream().mapToLong(PaymentBooks.Refund::amountMinor).sum(),
+                others.stream().mapToLong(PaymentBooks.Refund::id).max().orElse(0),
+                others.stream().anyMatch(other -> other.amountMinor() == own.amountMinor()));
+    }
+
+    /** The succeeded and open refunds, and those that we ended as unpaid but that the provider seems to have paid after all. */
+    public static List<PaymentBooks.Refund> paidOrUnfinishedRefunds(PaymentBooks books) {
+        return books.refunds().stream()
+                .filter(refund -> refund.state() == RefundState.SUCCEEDED
+                        || !refund.state().isClosed()
+                        || books.unreversedOutflowsOf(refund).stream()
+                                .anyMatch(outflow -> outflow.kind() == Outflow.Kind.REFUND))
+                .toList();
+    }
+}

@@ -1,0 +1,133 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.OperatorActions.Action;
+import dev.refundfence.engine.db.OperatorActions.ActionTarget;
+import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.fence.RefundHistory;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
+import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.Resolution;
+import java.time.Instant;
+import java.util.Objects;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** An operator's decision, waiting or applied: a row of {@code review_resolutions}. It changes only under its payment's lock. */
+record ProposedResolution(ReviewResolutionsRecord row) {
+
+    static ProposedResolution add(DecisionFacts facts, Proposal proposal, String requestHash, MoneyEffect effect) {
+        ReviewResolutionsRecord row = facts.sql().newRecord(REVIEW_RESOLUTIONS);
+        RefundHistory job = facts.job();
+        Details details = proposal.details();
+        row.setCaller(facts.payment().getCaller());
+        row.setPaymentId(facts.payment().getPaymentId());
+        row.setJobId(job == null ? null : job.row().getId());
+        row.setAttempt(job == null ? null : job.row().getAttempt());
+        row.setRequestHash(requestHash);
+        row.setVersion(proposal.seenVersion());
+        row.setStatus(ProposalStatus.WAITING.word());
+        row.setResolution(proposal.resolution().word());
+        Money amount = Objects.requireNonNull(facts.amountAtStake(details));
+        row.setEffect(effect.text(amount));
+        row.setEffectKind(effect.word());
+        row.setEffectMinor(amount.minor());
+        row.setEffectCurrency(amount.currency());
+        row.setProviderRefundId(details.providerRefundId());
+        row.setMovedMinor(details.movedMinor());
+        row.setMovedCurrency(details.movedCurrency());
+        row.setOutflowId(details.outflow());
+        row.setCaseId(details.caseId());
+        row.setDisputeId(details.disputeId());
+        row.setEvidence(proposal.justification().evidence());
+        row.setReason(proposal.justification().reason());
+        row.setProposedBy(proposal.proposedBy());
+        row.setProposedAt(DatabaseClock.read(facts.sql()));
+        row.insert();
+        return new ProposedResolution(row);
+    }
+
+    static @Nullable ProposedResolution find(DSLContext sql, long id) {
+        ReviewResolutionsRecord row = sql.fetchOne(REVIEW_RESOLUTIONS, REVIEW_RESOLUTIONS.ID.eq(id));
+        return row == null ? null : new ProposedResolution(row);
+    }
+
+    Subject subject(DSLContext sql) {
+        return row.getJobId() == null
+                ? new Subject.OfPayment(new Caller(row.getCaller()), row.getPaymentId())
+                : new Subject.OfRefund(Jobs.key(sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(row.getJobId()))));
+    }
+
+    Resolution resolution() {
+        return LowerCaseEnum.parse(Resolution.class, row.getResolution());
+    }
+
+    /** Whether nobody has approved, rejected or replaced it. */
+    boolean isAwaitingApproval() {
+        return row.getStatus().equals(ProposalStatus.WAITING.word())
+                || row.getStatus().equals(ProposalStatus.REQUESTED.word());
+    }
+
+    /** The operator who proposed the decision or asked for the refund; null if a caller asked for it. */
+    @Nullable
+    String author(DecisionFacts facts) {
+        return resolution() == Resolution.SEND ? facts.refundRow().getRequestedBy() : row.getProposedBy();
+    }
+
+    void closeWithStatus(String status) {
+        row.setStatus(status);
+        row.update();
+    }
+
+    /** Why this approver may not approve the proposal; null if they may. {@code author} is null if a caller requested the refund. */
+    ResolutionAnswer.@Nullable Refused refusalOfApprover(
+            @Nullable String author, String approver, OperatorPermissions permissions) {
+        if (approver.equalsIgnoreCase(author)) {
+            return new ResolutionAnswer.Refused(
+                    ResolutionAnswer.Obstacle.OWN_RESOLUTION,
+                    "another person must approve what you proposed or asked for");
+        }
+        return author != null && isAwaitingApproval() && !permissions.hasRole(author, OperatorPermissions.Role.REVIEWER)
+                ? new ResolutionAnswer.Refused(
+                        ResolutionAnswer.Obstacle.AUTHOR_REMOVED,
+                        author + " is no longer a reviewer; if this is right, a reviewer must propose it anew")
+                : null;
+    }
+
+    Details details() {
+        return new Details(
+                row.getProviderRefundId(),
+                row.getMovedMinor(),
+                row.getMovedCurrency(),
+                row.getOutflowId(),
+                row.getCaseId(),
+                row.getDisputeId());
+    }
+
+    void writeAuditLog(DecisionFacts facts, OperatorActions.Kind kind, String operator, String reason) {
+        RefundHistory job = facts.job();
+        Money amount = facts.amountAtStake(details());
+        ActionTarget about = job == null
+                ? new ActionTarget(row.getCaller(), null, row.getPaymentId(), amount)
+                : ActionTarget.refund(Jobs.key(job.row()), amount);
+        OperatorActions.record(
+                facts.sql(), new Action(operator, kind, about, row.getResolution(), reason, row.getEvidence()));
+    }
+
+    /** {@code approver} is null if no approval was needed. */
+    void markApplied(@Nullable String approver, Instant now) {
+        row.setStatus(ProposalStatus.APPLIED.word());
+        row.setApprovedBy(approver);
+        row.setApprovedAt(approver == null ? null : now);
+        row.setAppliedAt(now);
+        row.update();
+    }
+}

@@ -1,0 +1,289 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.schema.Tables.CASES;
+import static dev.refundfence.engine.schema.Tables.SUSPECT_ANSWERS;
+
+import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.books.Cases;
+import dev.refundfence.engine.books.Disputes;
+import dev.refundfence.engine.books.LockedOutflow;
+import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.books.Outflows;
+import dev.refundfence.engine.books.PaymentReads;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.OutflowStatus;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.fence.EvidenceApplier;
+import dev.refundfence.engine.fence.Holds;
+import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.fence.RefundHistory;
+import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.fence.rules.RefundPolicy;
+import dev.refundfence.engine.review.ResolutionAnswer.Applied;
+import dev.refundfence.engine.schema.tables.records.CasesRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
+import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.RefundState;
+import java.util.List;
+import java.util.Objects;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the changes of an operator's decision that {@link ResolutionRules} has allowed in the same transaction. An outflow is our record
+ * of money that went back to the customer: a refund, a chargeback or a bank transfer.
+ *
+ * @param locked the refund that the resolution is about; null for a decision about the payment
+ */
+record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, ProposedResolution proposed) {
+
+    /** Lowers the refundable balance by a proposed transfer before its approval, because the operator may pay as soon as it is proposed. */
+    void reserveProposedTransfer() {
+        Resolution resolution = proposed.resolution();
+        if (resolution.recordsTransfer()) {
+            LockedOutflow transfer = lockOrAddTransfer();
+            if (!transfer.outflow().lowersBalance()) {
+                transfer.setStatus(new OutflowStatus(Outflow.State.REPORTED, null, false, null));
+            }
+            EvidenceApplier.saveOutflow(sql(), locked, transfer, resolution.word());
+        }
+    }
+
+    /** Marks the decision as applied and makes its changes. {@code approver} is null if no approval was needed. */
+    ResolutionAnswer apply(@Nullable String approver) {
+        proposed.markApplied(approver, DatabaseClock.read(sql()));
+        ReviewResolutionsRecord row = proposed.row();
+        switch (proposed.resolution()) {
+            case CONFIRM_OUTFLOW ->
+                saveOutflowInDecidedState(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.CONFIRMED);
+            case DISMISS_OUTFLOW ->
+                saveOutflowInDecidedState(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.REVERSED);
+            case RECORD_TRANSFER -> saveOutflowInDecidedState(lockOrAddTransfer(), Outflow.State.CONFIRMED);
+            case ACCEPT_DIFFERENCE -> acceptCase(row.getCaseId());
+            case CLOSE_DISPUTE -> closeDispute(row.getDisputeId(), row.getMovedMinor());
+            default ->
+                applyToRefund(
+                        Objects.requireNonNull(locked),
+                        row.getProposedBy() + (approver == null ? "" : ", approved by " + approver));
+        }
+        return new Applied(row.getId(), false);
+    }
+
+    private void acceptCase(long caseId) {
+        sql().update(CASES).set(CASES.ACCEPTED, true).where(CASES.ID.eq(caseId)).execute();
+        DecisionFacts facts = rules.facts();
+        CasesRecord accepted = Objects.requireNonNull(facts.findCase(caseId));
+        if (CaseReason.PAYMENT_UNREAD.word().equals(accepted.getReason())) {
+            PaymentReads.endRequestAndResumeSends(payment());
+        }
+        if (facts.isAboutUnderpaidRefund(accepted)) {
+            // The refund paid too little, and other outflows cover the rest. Keep asking the provider about those, in
+            // case one bounces.
+            Cases.startPollingOutflows(payment(), any -> true);
+        }
+    }
+
+    /** A lost amount is stored under the provider's dispute id, so that a late webhook about the loss does not lower the balance again. */
+    private void closeDispute(String disputeId, @Nullable Long lostMinor) {
+        LockedPayment payment = payment();
+        if (lostMinor != null) {
+            LockedOutflow loss = LockedOutflow.lockOrAdd(sql(), operatorOrigin(), Outflow.Kind.DISPUTE, disputeId);
+            loss.setPayment(payment.row);
+            loss.setAmount(new Money(lostMinor, payment.row.getCurrency()));
+            loss.setStatus(loss.outflow().status().withoutPendingProof());
+            saveOutflowInDecidedState(loss, Outflow.State.CONFIRMED);
+        }
+        Disputes.closeByOperatorDecision(payment, disputeId);
+        Outflows.markCallerReportedChargebacksDoubtful(payment);
+        Holds.setOrLift(payment);
+    }
+
+    private void saveOutflowInDecidedState(LockedOutflow outflow, Outflow.State state) {
+        outflow.setStatus(outflow.outflow().status().afterOperatorDecision(state));
+        EvidenceApplier.saveOutflow(
+                sql(), locked, outflow, proposed.resolution().word());
+        // A dashboard refund may duplicate this transfer. A provider without idempotency keys sends no webhook for
+        // dashboard refunds, so schedule fetching the payment from that provider.
+        if (outflow.outflow().kind() == Outflow.Kind.TRANSFER
+                && state == Outflow.State.CONFIRMED
+                && rules.contract().looksUpByDifference()) {
+            PaymentReads.requestAndStopSends(payment());
+        }
+    }
+
+    private void applyToRefund(LockedRefund refund, String actor) {
+        RefundJobsRecord row = refund.row;
+        TransitionCause cause =
+                LowerCaseEnum.parse(TransitionCause.class, proposed.resolution().word());
+        switch (proposed.resolution()) {
+            case CONFIRM_SUCCEEDED -> recordAsPaidByProvider(refund);
+            case CONFIRM_NOTHING_MOVED -> {
+                Outflow pending = rules.stuckPendingOutflow();
+                if (pending != null) {
+                    saveOutflowInDecidedState(LockedOutflow.lock(sql(), pending.id()), Outflow.State.REVERSED);
+                }
+                // Tell a caller that asked to cancel "cancelled". After "failed" it might request the money again.
+                if (row.getCancelRequested() && refund.state() == RefundState.MANUAL_REVIEW) {
+                    cause = TransitionCause.CANCELLED;
+                } else {
+                    recordAsNotPaidByProvider(refund, cause);
+                }
+            }
+            case PAID_ANOTHER_WAY -> {
+                saveOutflowInDecidedState(lockOrAddTransfer(), Outflow.State.CONFIRMED);
+                recordAsNotPaidByProvider(refund, cause);
+            }
+            case ALREADY_PAID -> {
+                LockedOutflow other = LockedOutflow.lock(sql(), proposed.row().getOutflowId());
+                other.setStatus(other.outflow().status().afterOperatorsAssignToRefund(other.now()));
+                other.save();
+                storeDuplicateVerdict(proposed.row().getOutflowId(), duplicateRefundId(other.outflow()), true);
+                recordAsNotPaidByProvider(refund, TransitionCause.PAID_ANOTHER_WAY);
+            }
+            default -> {
+                if (cause == TransitionCause.BOTH_OWED) {
+                    recordSuspectsAsNotDuplicates();
+                    if (!rules.isInReviewAsPossibleDuplicate()) {
+
+                        return;
+                    }
+                }
+                // The operators have decided to send although a failover may have lost the record of an earlier send.
+                // Drop that suspicion only if it was the review's reason and more look-ups can tell nothing; a second
+                // failover would require new ones.
+                if (cause == TransitionCause.SEND_AGAIN
+                        && ReviewReason.LOST_COMMITS.word().equals(row.getReviewReason())
+                        && RefundPolicy.areLookUpsForLostSendExhausted(refund.facts(), rules.contract())) {
+                    refund.history().lostCommits().markNoSendLost(row);
+                }
+                row.setNextAction(
+                        (cause == TransitionCause.LOOK_UP_AGAIN ? NextAction.RECONCILE : NextAction.SEND).word());
+                row.setNextRunAt(refund.now());
+                row.setPendingReason("reviewed: " + cause.word());
+            }
+        }
+        // The history gets only the decision's id: the operator's note may hold personal data, so it stays where it can
+        // be erased.
+        Transitions.apply(refund, cause, actor, "resolution " + proposed.row().getId());
+    }
+
+    private void recordAsPaidByProvider(LockedRefund refund) {
+        RefundJobsRecord row = refund.row;
+        String id = Objects.requireNonNull(proposed.details().providerRefundId());
+        Money moved = proposed.details().movedOrRequested(Jobs.amount(row));
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql(), operatorOrigin(), Outflow.Kind.REFUND, id);
+        outflow.recordAsPayoutOf(row, refund.state() == RefundState.SUCCEEDED ? row.getClosedAt() : refund.now());
+        // If the provider has confirmed an amount meanwhile, keep it. Operators are then asked about any difference.
+        if (outflow.outflow().status().proven() == null) {
+            outflow.setAmount(moved);
+        }
+        OutflowStatus booked = outflow.outflow().status().afterOperatorsAssignToRefund(outflow.now());
+        // Where refunds cannot be looked up (Adyen), this decision replaces the provider's status "pending". Otherwise
+        // a refund whose success webhook was lost would stay pending for ever.
+        outflow.setStatusAfterHint(rules.contract().lookup().ways().isEmpty() ? booked.withoutPendingProof() : booked);
+        outflow.save();
+        row.setProviderRefundId(id);
+        row.setMovedMinor(moved.minor());
+        row.setMovedCurrency(moved.currency().equals(row.getCurrency()) ? null : moved.currency());
+        row.setFailureCode(null);
+    }
+
+    private void recordAsNotPaidByProvider(LockedRefund refund, TransitionCause code) {
+        RefundJobsRecord row = refund.row;
+        row.setFailureCode(code.word());
+        // Undo the booking of a succeeded refund: operators have decided that the provider's refund on record did not
+        // pay it.
+        if (refund.state() == RefundState.SUCCEEDED && code == TransitionCause.CONFIRM_NOTHING_MOVED) {
+            Outflows.clearPayoutMarkOfRefund(sql(), row);
+            row.setProviderRefundId(null);
+            row.setMovedMinor(null);
+            row.setMovedCurrency(null);
+        }
+    }
+
+    /**
+     * For {@code already_paid}: the id of our other refund that this outflow pays, which is then recorded as a duplicate of the refund
+     * under decision; else null. Also null if the payment may have been refunded in excess: the excess may be paying a separate request.
+     */
+    private @Nullable Long duplicateRefundId(Outflow outflow) {
+        PaymentBooks books = rules.facts().books();
+        Long pays = outflow.paysRefundId();
+        boolean mayBeSurplus = books.cases().stream()
+                .anyMatch(
+                        open -> open.reason() == CaseReason.PAID_TWICE || open.reason() == CaseReason.EXCEEDS_CAPTURED);
+        return pays == null
+                        || mayBeSurplus
+                        || books.unreversedOutflowsOf(books.refund(pays)).size() > 1
+                ? null
+                : pays;
+    }
+
+    private void recordSuspectsAsNotDuplicates() {
+        PaymentBooks books = rules.facts().books();
+        PaymentBooks.Refund refund = rules.facts().refund();
+        books.suspects(refund)
+                .outflowsBlockingTransfer()
+                .forEach(outflow -> storeDuplicateVerdict(outflow.id(), null, false));
+        books.suspects(refund).possibleDuplicates().forEach(later -> storeDuplicateVerdict(null, later.id(), false));
+    }
+
+    private void storeDuplicateVerdict(@Nullable Long outflow, @Nullable Long otherRefund, boolean paid) {
+        ReviewResolutionsRecord row = proposed.row();
+        sql().insertInto(SUSPECT_ANSWERS)
+                .set(SUSPECT_ANSWERS.CALLER, row.getCaller())
+                .set(SUSPECT_ANSWERS.PAYMENT_ID, row.getPaymentId())
+                .set(SUSPECT_ANSWERS.JOB_ID, row.getJobId())
+                .set(SUSPECT_ANSWERS.OUTFLOW_ID, outflow)
+                .set(SUSPECT_ANSWERS.OTHER_JOB_ID, otherRefund)
+                .set(SUSPECT_ANSWERS.PAID, paid)
+                .set(SUSPECT_ANSWERS.AT, DatabaseClock.NOW)
+                .execute();
+        payment().markForRecount();
+    }
+
+    /** The transfer that is already recorded for the refund and not dismissed, or else a new one for this decision. */
+    private LockedOutflow lockOrAddTransfer() {
+        DecisionFacts facts = rules.facts();
+        RefundHistory job = facts.job();
+        List<Outflow> made = job == null ? List.of() : facts.outflowsPayingRefund(Outflow.Kind.TRANSFER);
+        if (!made.isEmpty()) {
+            return LockedOutflow.lock(sql(), made.getFirst().id());
+        }
+        LockedOutflow transfer = LockedOutflow.lockOrAdd(
+                sql(),
+                operatorOrigin(),
+                Outflow.Kind.TRANSFER,
+                Outflow.transferReference(proposed.row().getId()));
+        transfer.setPayment(facts.payment());
+        if (job != null) {
+            transfer.linkToRefund(job.row());
+        }
+        transfer.setAmount(
+                job == null
+                        ? new Money(
+                                proposed.row().getMovedMinor(), facts.payment().getCurrency())
+                        : Jobs.amount(job.row()));
+        return transfer;
+    }
+
+    private Origin operatorOrigin() {
+        return payment().origin(Outflow.Source.OPERATOR, Origin.Grade.HINT, true);
+    }
+
+    private LockedPayment payment() {
+        return rules.facts().lockPayment();
+    }
+
+    private DSLContext sql() {
+        return rules.facts().sql();
+    }
+}

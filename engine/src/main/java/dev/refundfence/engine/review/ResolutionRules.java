@@ -1,0 +1,451 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.Outflow.Kind;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.fence.RefundHistory;
+import dev.refundfence.engine.fence.evidence.Observation;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.ResolutionAnswer.Refused;
+import dev.refundfence.engine.schema.tables.records.CasesRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.RefundState;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says which resolutions (operators' decisions) apply to a refund or a payment, what stops them, and which need two operators. Both the
+ * list of choices and the check of a decision use these rules. An outflow is money that went back to the customer: a refund, a chargeback
+ * or a bank transfer. A case is a question for operators about a payment's money.
+ */
+record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorPermissions permissions) {
+
+    private static final Refused AWAITS_PROVIDER_CHECK = new Refused(
+            Obstacle.MAY_BE_PAID,
+            "a report contradicts our records: try again when the payment has been read, or decide its case");
+
+    static final Refused DISPUTED = new Refused(
+            Obstacle.PAYMENT_DISPUTED,
+            "the payment is disputed, so the customer's bank may give the money back; wait until the dispute is decided");
+
+    /**
+     * The review reasons with which the customer may not be owed the money at all. For example, a transfer of 80.00 for a payment that was
+     * never collected would be a gift. No transfer is accepted then, and ending the refund takes two operators.
+     */
+    private static final Set<String> POSSIBLY_NOT_OWED_REASONS = Set.of(
+            ReviewReason.REFUSAL_UNCLEAR.word(), ReviewReason.NOT_CAPTURED.word(), ReviewReason.CAPTURED_LESS.word());
+
+    List<ReviewState.Choice> choices() {
+        return Stream.of(Resolution.values())
+                .filter(this::isApplicable)
+                .map(resolution -> {
+                    Details likely = resolution == Resolution.CONFIRM_SUCCEEDED
+                            ? bookingRules().suggestedDetails()
+                            : Details.NONE;
+                    return new ReviewState.Choice(
+                            resolution,
+                            needsSecondOperator(resolution, likely),
+                            refusalByCurrentFacts(resolution, likely));
+                })
+                .toList();
+    }
+
+    /** Null if the resolution may be applied now. */
+    @Nullable
+    Refused refusal(Resolution resolution, Details details) {
+        if (!isApplicable(resolution)) {
+            return new Refused(
+                    Obstacle.NOT_APPLICABLE,
+                    resolution.word() + " does not apply as things stand; what applies: "
+                            + choices().stream()
+                                    .map(choice -> choice.resolution().word())
+                                    .toList());
+        }
+        Refused named = refusalOfDetails(resolution, details);
+        return named == null ? refusalByCurrentFacts(resolution, details) : named;
+    }
+
+    private boolean isApplicable(Resolution resolution) {
+        if (resolution.isAboutPayment() != (facts.job() == null)) {
+            return false;
+        }
+        return switch (resolution) {
+            case SEND -> false;
+            case LOOK_UP_AGAIN, SEND_AGAIN -> isInReview();
+            case CONFIRM_NOTHING_MOVED -> isInReview() || closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL;
+            case CONFIRM_SUCCEEDED ->
+                isInReview()
+                        || (facts.refund().state().isClosed()
+                                && !facts.outflowsPayingRefund(Kind.REFUND).isEmpty()
+                                && (facts.refund().booking() == null
+                                        || closedRefundMismatch() == CaseReason.BOOKING_DIFFERS
+                                        || closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL));
+            case PAID_ANOTHER_WAY ->
+                mayStillBeOwed()
+                        || (closedRefundMismatch() == CaseReason.BOOKING_DIFFERS
+                                && !facts.outflowsPayingRefund(Kind.TRANSFER).isEmpty());
+            case ALREADY_PAID ->
+                mayStillBeOwed() && !facts.suspects().outflowsThatMayHavePaid().isEmpty();
+            case BOTH_OWED -> mayStillBeOwed() && hasPossibleDuplicates();
+            case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
+                facts.books().outflows().stream().anyMatch(outflow -> wouldChangeOutflow(resolution, outflow));
+            case ACCEPT_DIFFERENCE -> facts.cases().stream().anyMatch(ResolutionRules::isOpenAcceptableCase);
+            case CLOSE_DISPUTE -> facts.payment().getDisputeOpen();
+            case RECORD_TRANSFER -> true;
+        };
+    }
+
+    private @Nullable Refused refusalOfDetails(Resolution resolution, Details details) {
+        Outflow outflow = facts.outflow(details.outflow());
+        return switch (resolution) {
+            case CONFIRM_SUCCEEDED -> bookingRules().refusal(details);
+            case ALREADY_PAID ->
+                facts.suspects().outflowsThatMayHavePaid().contains(outflow)
+                        ? null
+                        : new Refused(
+                                Obstacle.NOT_APPLICABLE,
+                                "outflow must be the id of a confirmed suspect of this refund");
+            case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
+                outflow != null && wouldChangeOutflow(resolution, outflow)
+                        ? null
+                        : new Refused(
+                                Obstacle.NOT_APPLICABLE,
+                                "outflow must be the id of an outflow of this payment that is not decided that way already");
+            case ACCEPT_DIFFERENCE ->
+                isOpenAcceptableCase(facts.findCase(details.caseId()))
+                        ? null
+                        : new Refused(
+                                Obstacle.NOT_APPLICABLE,
+                                "case_id must be the id of an open difference of this payment; a hint or a transfer is confirmed or"
+                                        + " dismissed instead");
+            case CLOSE_DISPUTE ->
+                facts.openDispute(details.disputeId()) != null
+                        ? null
+                        : new Refused(
+                                Obstacle.NOT_APPLICABLE,
+                                "dispute_id must be the id of an open dispute of this payment");
+            default -> null;
+        };
+    }
+
+    private @Nullable Refused refusalByCurrentFacts(Resolution resolution, Details details) {
+        return switch (resolution) {
+            case CONFIRM_SUCCEEDED ->
+                bookingRules().isResultOfOurSend(details) ? null : sendRules().refusalToAdoptOutsideRefund();
+            case CONFIRM_NOTHING_MOVED, ALREADY_PAID ->
+                firstRefusal(
+                        () -> resolution == Resolution.CONFIRM_NOTHING_MOVED && stuckPendingOutflow() != null
+                                ? refusalIfPaidOrEvidenceUnread(List.of())
+                                : refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund())),
+                        () -> resolution == Resolution.ALREADY_PAID
+                                ? refusalIfMayHaveBounced(facts.outflow(details.outflow()))
+                                : refusalIfLaterRefundMayReplaceIt(),
+                        () -> sendRules().refusalToEndUnpaid());
+            case SEND_AGAIN ->
+                firstRefusal(
+                        this::refusalIfCancelled,
+                        () -> refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund())),
+                        () -> refusalIfPossibleDuplicates(
+                                facts.suspects().outflowsBlockingSend(),
+                                facts.suspects().possibleDuplicates().stream()
+                                        .filter(other -> other.byOperator()
+                                                || facts.refund().byOperator())
+                                        .toList()),
+                        () -> sendRules().refusalToResend());
+            case PAID_ANOTHER_WAY ->
+                firstRefusal(
+                        () -> refusalIfPaidOrEvidenceUnread(facts.outflowsPayingRefund(Kind.REFUND)),
+                        () -> facts.isTransferConfirmed()
+                                ? null
+                                : firstRefusal(
+                                        this::refusalIfCancelled,
+                                        this::refusalIfMayBePaidElsewhere,
+                                        this::refusalIfWebhookGap,
+                                        () -> sendRules().refusalToEndUnpaid(),
+                                        this::refusalIfPossiblyNotOwed));
+            case BOTH_OWED -> refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund()));
+            case DISMISS_OUTFLOW -> refusalToDismissOutflow(facts.outflow(details.outflow()));
+            case ACCEPT_DIFFERENCE -> refusalToAcceptCase(facts.findCase(details.caseId()));
+            case SEND, LOOK_UP_AGAIN, CONFIRM_OUTFLOW, CLOSE_DISPUTE, RECORD_TRANSFER -> null;
+        };
+    }
+
+    private @Nullable Refused refusalToDismissOutflow(@Nullable Outflow named) {
+        if (named == null || named.paysRefundId() == null) {
+            return null;
+        }
+        RefundJobsRecord paid = facts.sql().fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(named.paysRefundId()));
+        return new InFlightSendRules(RefundHistory.read(facts.sql(), paid), contract).refusalToDismissOutflow();
+    }
+
+    /**
+     * Operators may accept that a refund paid too little only if other confirmed outflows cover the rest. A payout that we have no record
+     * of does not suffice: if it bounced, nothing would tell operators that the customer is owed money again.
+     */
+    private @Nullable Refused refusalToAcceptCase(@Nullable CasesRecord named) {
+        if (named == null || !facts.isAboutUnderpaidRefund(named)) {
+            return null;
+        }
+        PaymentBooks books = facts.books();
+        PaymentBooks.Refund refund = books.refund(named.getJobId());
+        if (facts.disputed()) {
+            return DISPUTED;
+        }
+        if (!books.outflowsAwaitingConfirmation().isEmpty()) {
+            return refusalForUnconfirmed(books.outflowsAwaitingConfirmation().getLast());
+        }
+        if (books.readState() != PaymentBooks.ReadState.NOT_NEEDED) {
+            return AWAITS_PROVIDER_CHECK;
+        }
+        long missing = books.shortfall(refund, books.outflows());
+        return missing == 0
+                ? null
+                : new Refused(
+                        Obstacle.NOT_APPLICABLE,
+                        "our records have no confirmed money for "
+                                + new Money(missing, facts.payment().getCurrency())
+                                + " of this refund; if the customer has it, wait until the provider reports it, or use confirm_outflow"
+                                + " or record_transfer; if not, correct the refund with confirm_succeeded or confirm_nothing_moved");
+    }
+
+    @SafeVarargs
+    private static @Nullable Refused firstRefusal(Supplier<@Nullable Refused>... rules) {
+        for (Supplier<@Nullable Refused> rule : rules) {
+            Refused refused = rule.get();
+            if (refused != null) {
+                return refused;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable Refused refusalIfPaidOrEvidenceUnread(List<Outflow> payouts) {
+        if (!payouts.isEmpty()) {
+            return new Refused(
+                    Obstacle.OUTFLOW_COUNTS,
+                    payouts.getFirst().describe()
+                            + " counts for this refund: book it, or have two operators dismiss it");
+        }
+        return facts.history().unread().isEmpty()
+                ? null
+                : new Refused(Obstacle.REVIEW_CHANGED, "look again: new evidence has not been evaluated yet");
+    }
+
+    private @Nullable Refused refusalIfCancelled() {
+        return facts.refundRow().getCancelRequested()
+                ? new Refused(
+                        Obstacle.CANCEL_REQUESTED,
+                        "its caller has cancelled it: book it if the provider has paid it, and otherwise end it with confirm_nothing_moved")
+                : null;
+    }
+
+    private @Nullable Refused refusalIfWebhookGap() {
+        return facts.suspects().mayBeHiddenByWebhookGap(facts.history().facts().trust(), contract)
+                ? new Refused(
+                        Obstacle.WEBHOOK_GAP,
+                        "a failover may have lost webhooks about this payment: close that gap first, see ./refunds webhook-gap")
+                : null;
+    }
+
+    private @Nullable Refused refusalIfMayBePaidElsewhere() {
+        if (facts.disputed()) {
+            return DISPUTED;
+        }
+        if (facts.books().readState() != PaymentBooks.ReadState.NOT_NEEDED) {
+            return AWAITS_PROVIDER_CHECK;
+        }
+        List<Outflow> awaited = facts.books().outflowsAwaitingConfirmation().stream()
+                .filter(outflow -> !facts.outflowsPayingRefund(Kind.TRANSFER).contains(outflow))
+                .toList();
+        return awaited.isEmpty()
+                ? refusalIfPossibleDuplicates(
+                        facts.suspects().outflowsBlockingTransfer(),
+                        facts.suspects().possibleDuplicates())
+                : refusalForUnconfirmed(awaited.getLast());
+    }
+
+    private @Nullable Refused refusalIfPossiblyNotOwed() {
+        if (!isInReview()) {
+            return null;
+        }
+        // Check the provider's last refusal too: a later lost reply, failover or outage replaces the review's
+        // reason, which then no longer shows that refusal.
+        return Stream.concat(
+                        Stream.ofNullable(facts.refundRow().getReviewReason()),
+                        Stream.ofNullable(facts.history().reviewReasonOfLastRefusal())
+                                .map(ReviewReason::word))
+                .filter(POSSIBLY_NOT_OWED_REASONS::contains)
+                .findFirst()
+                .map(reason -> new Refused(
+                        Obstacle.MAY_BE_PAID,
+                        "the customer may have this money, or may never have paid it (" + reason
+                                + "): check the payment at the provider; if the refund is owed, two operators end it with"
+                                + " confirm_nothing_moved first"))
+                .orElse(null);
+    }
+
+    /**
+     * Refuses {@code confirm_nothing_moved} for a refund closed as paid another way, while another refund may pay for the same thing.
+     * Told that this refund is unpaid, the caller would request the money again.
+     */
+    private @Nullable Refused refusalIfLaterRefundMayReplaceIt() {
+        return facts.refund().paidAnotherWay()
+                ? refusalIfPossibleDuplicates(List.of(), facts.suspects().possibleDuplicates())
+                : null;
+    }
+
+    /** Refuses {@code already_paid} if the named outflow may have bounced or, while none is named, if every candidate outflow may have. */
+    private @Nullable Refused refusalIfMayHaveBounced(@Nullable Outflow named) {
+        List<Outflow> suspects = named == null ? facts.suspects().outflowsThatMayHavePaid() : List.of(named);
+        return suspects.stream().allMatch(Outflow::mayHaveComeBack)
+                ? new Refused(
+                        Obstacle.MAY_BE_PAID,
+                        suspects.getFirst().describe()
+                                + " may have come back; wait for its look-up, or use confirm_outflow or dismiss_outflow")
+                : null;
+    }
+
+    private static Refused refusalForUnconfirmed(Outflow reported) {
+        return new Refused(
+                Obstacle.MAY_BE_PAID,
+                reported.describe() + " was reported for this payment; wait until it is confirmed or refuted");
+    }
+
+    private static @Nullable Refused refusalIfPossibleDuplicates(
+            List<Outflow> outflows, List<PaymentBooks.Refund> later) {
+        return Stream.concat(
+                        outflows.stream().map(Outflow::describe),
+                        later.stream().map(refund -> "the refund " + refund.operationKey()))
+                .findFirst()
+                .map(
+                        suspect -> new Refused(
+                                Obstacle.MAY_BE_PAID,
+                                suspect
+                                        + " may pay the same debt: decide first whether it does (already_paid) or not (both_owed)"))
+                .orElse(null);
+    }
+
+    /** Whether a second operator must approve. One suffices only for a look-up, or to confirm a provider's report of a small amount. */
+    boolean needsSecondOperator(Resolution resolution, Details details) {
+        return switch (resolution) {
+            case LOOK_UP_AGAIN -> false;
+            case CONFIRM_NOTHING_MOVED ->
+                !isInReview()
+                        || !permissions.mayDecideAlone(facts.requestedAmount())
+                        || refusalIfPossiblyNotOwed() != null
+                        || mayHavePaidWithoutRefundId()
+                        || stuckPendingOutflow() != null
+                        || bookingRules().newestUnclearLookUp() != null
+                        || sendRules().isSendOutcomeUnverified();
+            case CONFIRM_SUCCEEDED -> bookingRules().needsSecondOperator(details, permissions);
+            default -> true;
+        };
+    }
+
+    /**
+     * The refund's only outflow, if the provider has left it pending for too long and offers no look-up; else null. For example, Adyen
+     * refuses a refund, and its webhook saying so is lost. Two operators then end the refund and dismiss that outflow in one decision.
+     */
+    @Nullable
+    Outflow stuckPendingOutflow() {
+        List<Outflow> own = facts.books().unreversedOutflowsOf(facts.refund());
+        boolean isStuckWithoutLookUp = contract.lookup().ways().isEmpty()
+                && ReviewReason.PENDING_TOO_LONG.word().equals(facts.refundRow().getReviewReason());
+        return isStuckWithoutLookUp && own.size() == 1 && own.getFirst().isPending() ? own.getFirst() : null;
+    }
+
+    // Whether the provider called our refund pending, or showed other details than we sent, but gave no refund id.
+    private boolean mayHavePaidWithoutRefundId() {
+        return facts.history().observations().stream()
+                .filter(observation -> observation.providerRefundId() == null)
+                .map(Observation::outcome)
+                .anyMatch(outcome ->
+                        outcome instanceof ProviderOutcome.Pending || outcome instanceof ProviderOutcome.Mismatch);
+    }
+
+    MoneyEffect effect(Resolution resolution, Details details) {
+        return switch (resolution) {
+            case LOOK_UP_AGAIN -> MoneyEffect.NONE;
+            case SEND, SEND_AGAIN -> MoneyEffect.SEND;
+            case BOTH_OWED -> isInReviewAsPossibleDuplicate() ? MoneyEffect.SEND : MoneyEffect.OWE;
+            case CONFIRM_SUCCEEDED -> MoneyEffect.BOOK;
+            case CONFIRM_NOTHING_MOVED -> MoneyEffect.RELEASE;
+            case PAID_ANOTHER_WAY, ALREADY_PAID -> MoneyEffect.CLOSE;
+            case CONFIRM_OUTFLOW -> MoneyEffect.CONFIRM;
+            case DISMISS_OUTFLOW -> MoneyEffect.DISMISS;
+            case ACCEPT_DIFFERENCE -> MoneyEffect.ACCEPT;
+            case CLOSE_DISPUTE -> details.movedMinor() == null ? MoneyEffect.WIN : MoneyEffect.LOSE;
+            case RECORD_TRANSFER -> MoneyEffect.RECORD;
+        };
+    }
+
+    /** Whether the refund is in review because the customer may have been paid elsewhere. Only then does {@code both_owed} send it. */
+    boolean isInReviewAsPossibleDuplicate() {
+        return ReviewReason.REFUNDED_OUTSIDE.word().equals(facts.refundRow().getReviewReason());
+    }
+
+    private static boolean wouldChangeOutflow(Resolution resolution, Outflow outflow) {
+        // This outflow was a placeholder for money that the provider has since listed as a specific refund or dispute.
+        // Confirming it would subtract that money from the balance twice.
+        if (outflow.kind() == Kind.UNEXPLAINED
+                && !outflow.lowersBalance()
+                && !outflow.status().overruled()) {
+            return false;
+        }
+        return outflow.status().hasContradictingHint()
+                || (resolution == Resolution.CONFIRM_OUTFLOW ? !outflow.isConfirmed() : outflow.lowersBalance());
+    }
+
+    private static boolean isOpenAcceptableCase(@Nullable CasesRecord stored) {
+        return stored != null
+                && !stored.getAccepted()
+                && LowerCaseEnum.parse(CaseReason.class, stored.getReason()).canBeAccepted();
+    }
+
+    /** Whether the customer may still be owed this refund. One whose request we refused, or that was cancelled, was never owed. */
+    private boolean mayStillBeOwed() {
+        return switch (facts.refund().state()) {
+            case MANUAL_REVIEW -> true;
+            case FAILED, RETURNED ->
+                !facts.refund().refused()
+                        && (!facts.refund().paidAnotherWay()
+                                || closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL);
+            case READY, RUNNING, SUCCEEDED, CANCELLED -> false;
+        };
+    }
+
+    private boolean hasPossibleDuplicates() {
+        return !facts.suspects().outflowsThatMayHavePaid().isEmpty()
+                || !facts.suspects().dismissedOutflowsShownAsPaid().isEmpty()
+                || !facts.suspects().possibleDuplicates().isEmpty();
+    }
+
+    private @Nullable CaseReason closedRefundMismatch() {
+        return facts.books().closedRefundMismatch(facts.refund());
+    }
+
+    private boolean isInReview() {
+        return facts.refund().state() == RefundState.MANUAL_REVIEW;
+    }
+
+    private BookingRules bookingRules() {
+        return new BookingRules(facts);
+    }
+
+    private InFlightSendRules sendRules() {
+        return new InFlightSendRules(facts.history(), contract);
+    }
+}

@@ -1,0 +1,388 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.OperatorActions.Kind;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.fence.Holds;
+import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.fence.RefundHistory;
+import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.review.DecisionStep.ReadFirst;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ResolutionAnswer.Applied;
+import dev.refundfence.engine.review.ResolutionAnswer.AwaitingApproval;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.ResolutionAnswer.Refused;
+import dev.refundfence.engine.review.ResolutionAnswer.Rejected;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
+import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DuplicateKeyException;
+import dev.refundfence.sql.TransactionResult;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles operators' decisions about refunds and payments, for the web pages, the API and the command line. One operator proposes a
+ * decision, and most need a second to approve it. Both steps check the operator's role, that the facts are as the operator saw them, and
+ * {@link ResolutionRules}, under the payment's lock, because the approval may come days later. Every method is idempotent, also after a
+ * {@link CommitUnknownException}. Thread-safe.
+ */
+public final class Resolutions {
+
+    private static final Refused FACTS_CHANGED = new Refused(
+            Obstacle.REVIEW_CHANGED,
+            "look again: the refund, its evidence or the money of its payment has changed, or another decision was made");
+
+    private final Transactions transactions;
+    private final Function<String, @Nullable ProviderContract> contracts;
+    private final Function<PaymentQuery, PaymentRead> paymentReader;
+    private final OperatorPermissions permissions;
+    private final DailyLimits limits;
+
+    /**
+     * @param contracts what a provider guarantees, by its name; null for a provider that is not configured here
+     * @param paymentReader reads a payment at its provider and stores what that shows; called outside any transaction
+     */
+    public Resolutions(
+            Transactions transactions,
+            Function<String, @Nullable ProviderContract> contracts,
+            Function<PaymentQuery, PaymentRead> paymentReader,
+            OperatorPermissions permissions,
+            DailyLimits limits) {
+        this.limits = limits;
+        this.paymentReader = paymentReader;
+        this.transactions = transactions;
+        this.contracts = contracts;
+        this.permissions = permissions;
+    }
+
+    /** Whether the operator decides one refund, or many with one request. */
+    public enum DecisionMode {
+        SINGLE,
+        /** Every resolution but {@code look_up_again} then needs two operators, because many small refunds add up to a large sum. */
+        BULK
+    }
+
+    /** The facts and choices to show an operator. Takes no lock. Null if there is no such refund or payment. */
+    public @Nullable ReviewState reviewState(Subject subject) {
+        return transactions
+                .read(sql -> Optional.ofNullable(readWithoutLock(sql, subject)).map(facts -> {
+                    ResolutionRules rules = rulesIfProviderKnown(facts);
+                    return facts.reviewState(rules == null ? List.of() : rules.choices());
+                }))
+                .filter(state -> VisibleCallers.isVisible(subject.caller().value()))
+                .orElse(null);
+    }
+
+    /** Applies the proposal if one operator may decide it. Otherwise stores it for approval, replacing any waiting proposal. */
+    public ResolutionAnswer propose(Proposal proposal, DecisionMode mode) {
+        if (!permissions.hasRole(proposal.proposedBy(), OperatorPermissions.Role.REVIEWER)) {
+            return new Refused(Obstacle.ROLE_MISSING, "deciding needs the role reviewer");
+        }
+        ResolutionAnswer answer = runDecision(null, (sql, read) -> {
+            Subject subject = proposal.subject();
+            LockedSubject locked = VisibleCallers.isVisible(subject.caller().value()) ? lock(sql, subject, read) : null;
+            if (locked == null) {
+                return rollBackWith(new Refused(Obstacle.NOT_FOUND, "there is no such refund or payment"));
+            }
+            DecisionFacts facts = locked.facts();
+            String hash = Sha256.hex(proposal.toString());
+            ReviewResolutionsRecord same = sql.fetchOne(
+                    REVIEW_RESOLUTIONS, facts.resolutionsAboutSubject(), REVIEW_RESOLUTIONS.REQUEST_HASH.eq(hash));
+            if (same != null) {
+                return TransactionResult.rollBack(answerForRepeatedRequest(same));
+            }
+            DecisionStep refused = facts.version().equals(proposal.seenVersion())
+                    ? refusalOrReadFirst(facts, proposal.resolution(), proposal.details(), mode, locked.read(), false)
+                    : FACTS_CHANGED;
+            return refused == null
+                    ? TransactionResult.commit(storeOrApply(locked, proposal, hash, mode))
+                    : rollBackWith(refused);
+        });
+        // The operator may pay by bank transfer as soon as this returns. So first copy the number of recorded transfers
+        // to Temporal: if a database failover loses this transfer's record, the two numbers will differ.
+        if (proposal.resolution().recordsTransfer() && !(answer instanceof Refused)) {
+            transactions.witnesses().publishTransferCount();
+        }
+        return answer;
+    }
+
+    private ResolutionAnswer storeOrApply(LockedSubject locked, Proposal proposal, String hash, DecisionMode mode) {
+        DecisionFacts facts = locked.facts();
+        ResolutionRules rules = Objects.requireNonNull(rulesIfProviderKnown(facts));
+        Resolution resolution = proposal.resolution();
+        boolean needsTwo = rules.needsSecondOperator(resolution, proposal.details())
+                || (mode == DecisionMode.BULK && resolution != Resolution.LOOK_UP_AGAIN);
+        facts.sql()
+                .update(REVIEW_RESOLUTIONS)
+                .set(REVIEW_RESOLUTIONS.STATUS, ProposalStatus.OUTDATED.word())
+                .where(facts.resolutionsAboutSubject(), REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word()))
+                .execute();
+        ProposedResolution stored =
+                ProposedResolution.add(facts, proposal, hash, rules.effect(resolution, proposal.details()));
+        stored.writeAuditLog(
+                facts,
+                needsTwo ? Kind.PROPOSE_RESOLUTION : Kind.RESOLVE,
+                proposal.proposedBy(),
+                proposal.justification().reason());
+        var effects = new ResolutionEffects(rules, locked.refund(), stored);
+        if (!needsTwo) {
+            return effects.apply(null);
+        }
+        effects.reserveProposedTransfer();
+        stored.row().setVersion(facts.flushAndReadAgain().version());
+        stored.row().update();
+        return new AwaitingApproval(stored.row().getId());
+    }
+
+    /** Applies another's proposal, if its facts are unchanged. {@code effect}: the {@link ReviewState#effect} shown to the approver. */
+    public ResolutionAnswer approve(long id, String effect, String approver, DecisionMode mode) {
+        if (!permissions.hasRole(approver, OperatorPermissions.Role.APPROVER)) {
+            return new Refused(Obstacle.ROLE_MISSING, "approving needs the role approver");
+        }
+        return withLockedProposal(
+                id, (sql, gap) -> WebhookGaps.approve(sql, gap, effect, approver, permissions), (locked, stored) -> {
+                    ReviewResolutionsRecord row = stored.row();
+                    DecisionFacts facts = locked.facts();
+                    Refused notThisApprover = stored.refusalOfApprover(stored.author(facts), approver, permissions);
+                    if (notThisApprover != null) {
+                        return rollBackWith(notThisApprover);
+                    }
+                    if (!stored.isAwaitingApproval()) {
+                        // Commit even a repeated approval: the first COMMIT may have gone unconfirmed, and a commit
+                        // raises the counter by which we detect that a failover lost it. startsWith, because a send's
+                        // stored text is only "send 15.00 EUR", while the approver's also names the payment's other
+                        // refunds.
+                        return effect.startsWith(row.getEffect())
+                                ? TransactionResult.commit(answerForRepeatedRequest(row))
+                                : rollBackWith(FACTS_CHANGED);
+                    }
+
+                    if (!facts.isStillApprovable(row)) {
+                        return closeAsOutdated(locked, stored);
+                    }
+                    String now = facts.effectText(row);
+                    if (!now.equals(effect)) {
+                        return rollBackWith(new Refused(
+                                Obstacle.REVIEW_CHANGED,
+                                "look again: the effect of proposal " + id + " is '" + now
+                                        + "', not the one you approved"));
+                    }
+                    DecisionStep refused = stored.resolution() == Resolution.SEND
+                            ? SendProposal.approve(
+                                    Objects.requireNonNull(locked.refund()),
+                                    stored,
+                                    facts.otherMoney(),
+                                    approver,
+                                    limits)
+                            : applyUnlessRefused(locked, stored, approver, mode);
+                    if (refused != null) {
+                        return rollBackWith(refused);
+                    }
+                    stored.writeAuditLog(facts, Kind.APPROVE_RESOLUTION, approver, row.getReason());
+                    return TransactionResult.commit(new Applied(id, false));
+                });
+    }
+
+    /** Applies an approved proposal and returns null, or returns what stops it now. */
+    private @Nullable DecisionStep applyUnlessRefused(
+            LockedSubject locked, ProposedResolution stored, String approver, DecisionMode mode) {
+        DecisionFacts facts = locked.facts();
+        DecisionStep refused =
+                refusalOrReadFirst(facts, stored.resolution(), stored.details(), mode, locked.read(), true);
+        if (refused == null) {
+            new ResolutionEffects(Objects.requireNonNull(rulesIfProviderKnown(facts)), locked.refund(), stored)
+                    .apply(approver);
+        }
+        return refused;
+    }
+
+    /**
+     * Turns a waiting proposal down, or withdraws it. Rejecting a refund request cancels that refund. A bank transfer that the proposal has
+     * recorded keeps lowering the balance until two operators dismiss it, because it may have been made.
+     */
+    public ResolutionAnswer reject(long id, String reason, String operator) {
+        if (!permissions.mayReject(operator)) {
+            return new Refused(Obstacle.ROLE_MISSING, "rejecting needs the role reviewer or approver");
+        }
+        return withLockedProposal(
+                id, (sql, gap) -> WebhookGaps.reject(sql, gap, reason, operator), (locked, stored) -> {
+                    ReviewResolutionsRecord row = stored.row();
+                    if (row.getStatus().equals(ProposalStatus.APPLIED.word())) {
+                        return rollBackWith(
+                                new Refused(Obstacle.REVIEW_CHANGED, "look again: proposal " + id + " is applied"));
+                    }
+                    if (stored.resolution() == Resolution.SEND
+                            && !row.getStatus().equals(ProposalStatus.REJECTED.word())) {
+                        if (!locked.facts().isStillApprovable(row)) {
+                            return closeAsOutdated(locked, stored);
+                        }
+                        Refused refused =
+                                SendProposal.reject(Objects.requireNonNull(locked.refund()), reason, operator);
+                        if (refused != null) {
+                            return rollBackWith(refused);
+                        }
+                    }
+                    if (stored.isAwaitingApproval()) {
+                        stored.closeWithStatus(ProposalStatus.REJECTED.word());
+                        stored.writeAuditLog(locked.facts(), Kind.REJECT_RESOLUTION, operator, reason);
+                    }
+                    return TransactionResult.commit(new Rejected(id));
+                });
+    }
+
+    private static TransactionResult<DecisionStep> closeAsOutdated(LockedSubject locked, ProposedResolution stored) {
+        stored.closeWithStatus(ProposalStatus.OUTDATED.word());
+        if (stored.resolution() == Resolution.SEND) {
+            // An open refund's request becomes outdated only if its row was edited by hand. Ask for approval of the new
+            // values.
+            Holds.setOrLift(Objects.requireNonNull(locked.refund()));
+        }
+        return TransactionResult.commit(FACTS_CHANGED);
+    }
+
+    private ResolutionAnswer withLockedProposal(
+            long id,
+            BiFunction<DSLContext, ProposedResolution, ResolutionAnswer> webhookGapAction,
+            BiFunction<LockedSubject, ProposedResolution, TransactionResult<DecisionStep>> action) {
+        return runDecision(null, (sql, read) -> {
+            ProposedResolution found = ProposedResolution.find(sql, id);
+            if (found == null || !VisibleCallers.isVisible(found.row().getCaller())) {
+                return rollBackWith(new Refused(Obstacle.NOT_FOUND, "there is no resolution of this id"));
+            }
+            if (found.row().getProvider() != null) {
+                return TransactionResult.commit(webhookGapAction.apply(sql, found));
+            }
+            LockedSubject locked = Objects.requireNonNull(lock(sql, found.subject(sql), read));
+            // Read the proposal again, because its status may have changed while we waited for the lock.
+            return action.apply(locked, Objects.requireNonNull(ProposedResolution.find(sql, id)));
+        });
+    }
+
+    private static ResolutionAnswer answerForRepeatedRequest(ReviewResolutionsRecord row) {
+        return switch (LowerCaseEnum.parse(ProposalStatus.class, row.getStatus())) {
+            case APPLIED -> new Applied(row.getId(), true);
+            case WAITING -> new AwaitingApproval(row.getId());
+            default -> FACTS_CHANGED;
+        };
+    }
+
+    /** Why the decision is refused, or a request to fetch the payment from its provider first; null if it may be applied. */
+    private @Nullable DecisionStep refusalOrReadFirst(
+            DecisionFacts facts,
+            Resolution resolution,
+            Details details,
+            DecisionMode mode,
+            PaymentReadRules.@Nullable CompletedRead read,
+            boolean isApproval) {
+        ResolutionRules rules = rulesIfProviderKnown(facts);
+        if (rules == null) {
+            return new Refused(
+                    Obstacle.PROVIDER_UNKNOWN,
+                    "the provider is not configured here: set or enable refunds.providers."
+                            + facts.payment().getProvider());
+        }
+        if (mode == DecisionMode.BULK
+                && (!resolution.isAllowedInBulk()
+                        || (resolution == Resolution.CONFIRM_NOTHING_MOVED && rules.stuckPendingOutflow() != null))) {
+            return new Refused(
+                    Obstacle.NOT_IN_BULK,
+                    resolution.word() + " is not allowed in bulk here: decide this refund by itself");
+        }
+        Refused refused = rules.refusal(resolution, details);
+        var reads = new PaymentReadRules(facts, rules.contract());
+        if (refused != null) {
+            return refused;
+        }
+        PaymentQuery query = reads.requiredQuery(resolution, isApproval);
+        // A bulk decision fetches no payments: hundreds of calls at once could make the provider lock us out.
+        if (query != null && mode == DecisionMode.BULK) {
+            return new Refused(Obstacle.NOT_IN_BULK, "its payment must be read first: decide it by itself");
+        }
+        if (query != null && read == null) {
+            return new ReadFirst(query, DatabaseClock.read(facts.sql()));
+        }
+        return reads.refusal(resolution, query == null ? null : read);
+    }
+
+    private @Nullable ResolutionRules rulesIfProviderKnown(DecisionFacts facts) {
+        ProviderContract contract = contracts.apply(facts.payment().getProvider());
+        return contract == null ? null : new ResolutionRules(facts, contract, permissions);
+    }
+
+    /** One try at a decision. {@code read} is null at first; after a {@link ReadFirst}, it is the payment as the provider shows it. */
+    private interface DecisionTransaction {
+        TransactionResult<DecisionStep> make(DSLContext sql, PaymentReadRules.@Nullable CompletedRead read);
+    }
+
+    private ResolutionAnswer runDecision(PaymentReadRules.@Nullable CompletedRead read, DecisionTransaction decision) {
+        try {
+            DecisionStep step = transactions.run(sql -> decision.make(sql, read));
+            return switch (step) {
+                case ResolutionAnswer answer -> answer;
+                case ReadFirst(PaymentQuery query, Instant at) ->
+                    runDecision(new PaymentReadRules.CompletedRead(paymentReader.apply(query), at), decision);
+            };
+        } catch (DuplicateKeyException taken) {
+            // The operator gave a provider id that belongs to another refund. That is a refusal, not an error.
+            if (!taken.violatesKey("uk_refund_jobs_provider_refund_id")) {
+                throw taken;
+            }
+            return BookingRules.refundIdTakenRefusal();
+        }
+    }
+
+    private static TransactionResult<DecisionStep> rollBackWith(DecisionStep refused) {
+        return TransactionResult.rollBack(refused);
+    }
+
+    /** {@code refund} is null for a decision about the payment, and {@code read} until the payment has been read at its provider. */
+    private record LockedSubject(
+            @Nullable LockedRefund refund, DecisionFacts facts, PaymentReadRules.@Nullable CompletedRead read) {}
+
+    private static @Nullable LockedSubject lock(
+            DSLContext sql, Subject subject, PaymentReadRules.@Nullable CompletedRead read) {
+        if (subject instanceof Subject.OfPayment(Caller caller, String paymentId)) {
+            LockedPayment payment = LockedPayment.lock(sql, caller.value(), paymentId);
+            return payment == null ? null : new LockedSubject(null, DecisionFacts.of(payment, null), read);
+        }
+        LockedRefund refund = LockedRefund.lock(sql, ((Subject.OfRefund) subject).key());
+        return refund == null
+                ? null
+                : new LockedSubject(refund, DecisionFacts.of(refund.payment, refund.history()), read);
+    }
+
+    private static @Nullable DecisionFacts readWithoutLock(DSLContext sql, Subject subject) {
+        if (subject instanceof Subject.OfPayment(Caller caller, String paymentId)) {
+            PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);
+            return payment == null ? null : DecisionFacts.readWithoutLock(sql, payment, null);
+        }
+        RefundJobsRecord row = Jobs.find(sql, ((Subject.OfRefund) subject).key());
+        PaymentsRecord payment = row == null ? null : PaymentTables.find(sql, row.getCaller(), row.getPaymentId());
+        return row == null || payment == null
+                ? null
+                : DecisionFacts.readWithoutLock(sql, payment, RefundHistory.read(sql, row));
+    }
+}

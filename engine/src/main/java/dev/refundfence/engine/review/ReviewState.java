@@ -1,0 +1,66 @@
+package dev.refundfence.engine.review;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.Resolution;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an operator decides on: the facts about a refund or a payment, and the possible decisions. An outflow is money that went back to the
+ * customer: a refund, a chargeback or a bank transfer.
+ *
+ * @param version a digest of these facts, which a proposal must quote so that it is refused if they have changed
+ * @param choices the resolutions that apply, the safest first
+ * @param outflows the outflows that pay the refund or, for a payment, all of its outflows; the oldest first
+ * @param suspects other outflows that may have paid the customer for the same thing; {@code already_paid} names a confirmed one
+ * @param laterRefunds the operation keys of other refunds that may ask for the same thing
+ * @param otherMoney what else was or may be given back from the refund's payment; {@link OtherMoney#NONE} if this is about a payment
+ * @param cases the questions for operators about the refund's money or, for a payment, all of its questions
+ * @param proposal the id of the decision that a second operator can approve now; null if there is none
+ * @param effect the text that its approver must quote, such as {@code send 15.00 EUR}; null if {@code proposal} is
+ */
+public record ReviewState(
+        String version,
+        List<Choice> choices,
+        List<PaymentBooks.OutflowEntry> outflows,
+        List<PaymentBooks.OutflowEntry> suspects,
+        List<String> laterRefunds,
+        OtherMoney otherMoney,
+        boolean disputed,
+        List<OpenDispute> openDisputes,
+        List<StoredCase> cases,
+        @Nullable Long proposal,
+        @Nullable String effect) {
+
+    /**
+     * A decision that fits the present state of the refund or payment.
+     *
+     * @param needsApproval whether a second operator must approve it; {@code confirm_succeeded} may need one even if this is false,
+     *     depending on its details
+     * @param obstacle why it would be refused now; null if it may be offered
+     */
+    public record Choice(Resolution resolution, boolean needsApproval, ResolutionAnswer.@Nullable Refused obstacle) {}
+
+    /**
+     * A question for operators about the payment's money, in its currency. {@code operationKey} is null unless it is about a refund, and
+     * {@code outflow} unless it is about an outflow.
+     */
+    public record StoredCase(
+            long id,
+            CaseReason reason,
+            @Nullable String operationKey,
+            @Nullable Long outflow,
+            long amountMinor,
+            Instant since,
+            boolean accepted) {}
+
+    /** An open dispute. {@code amount} is null if the provider named none. {@code since}: when its newest report came. */
+    public record OpenDispute(String id, @Nullable Money amount, Instant since) {}
+
+    public List<Choice> offered() {
+        return choices.stream().filter(choice -> choice.obstacle() == null).toList();
+    }
+}

@@ -1,0 +1,312 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.db.Filters.equalIfGiven;
+import static dev.refundfence.engine.schema.Tables.CASES;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.fence.WaitingRefunds;
+import dev.refundfence.engine.fence.Waits;
+import dev.refundfence.engine.review.Orphans.Orphan;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.RefundState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record;
+import org.jooq.Record1;
+import org.jooq.Select;
+import org.jooq.SelectFieldOrAsterisk;
+import org.jooq.SelectSelectStep;
+import org.jooq.Table;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists what waits for operators: refunds in manual review, cases (questions about a payment's money), proposals (decisions that await a
+ * second operator) and orphans (provider reports that match nothing of ours). Takes no locks, so results may be outdated. Thread-safe.
+ */
+public final class Reviews {
+
+    public static final int MAX_PAYLOAD_LENGTH = 4_000;
+
+    public static final int MAX_PAGE_SIZE = 500;
+
+    public static final List<SelectFieldOrAsterisk> OBSERVATION_COLUMNS = List.of(
+            PROVIDER_OBSERVATIONS.asterisk().except(PROVIDER_OBSERVATIONS.PAYLOAD),
+            DSL.left(PROVIDER_OBSERVATIONS.PAYLOAD, MAX_PAYLOAD_LENGTH).as("payload"));
+
+    /** The {@link OpenReview#reason} of a refund that is not sent until an operator approves it. */
+    public static final String HELD_APPROVAL = Waits.waitsForValue(HoldReason.APPROVAL);
+
+    /** A subquery for the id of the {@code review_resolutions} row that an operator must approve before the selected refund is sent. */
+    private static final Field<Long> SEND_PROPOSAL_ID = DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
+            .from(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_job"))
+            .where(
+                    REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID),
+                    REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.REQUESTED.word())));
+
+    private final Transactions transactions;
+
+    public Reviews(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    /**
+     * A refund or a payment that needs an operator.
+     *
+     * @param id the refund's row; zero, like {@code attempt}, if it is about a payment
+     * @param operationKey null, like {@code state}, if it is about a payment
+     * @param amountMinor the refund's amount, or what the case is about, in minor units
+     * @param reason the word of a {@link ReviewReason} or of a {@link CaseReason}, {@link #PROPOSED}, or what else the refund waits for,
+     *     such as {@code held_approval}
+     * @param ageSeconds the time since {@code since}, by the database's clock
+     * @param awaitingApproval the id of the proposal that waits; null if there is none
+     */
+    public record OpenReview(
+            long id,
+            String caller,
+            @Nullable String operationKey,
+            String paymentId,
+            String provider,
+            long amountMinor,
+            String currency,
+            @Nullable String state,
+            String reason,
+            long attempt,
+            Instant since,
+            long ageSeconds,
+            @Nullable Long awaitingApproval) {
+
+        /** The {@link #reason} of a refund or payment that is listed only because a decision about it waits for a second operator. */
+        public static final String PROPOSED = "proposed";
+
+        /** The heading in the operators' list: {@link #PROPOSED} while a decision waits for a second operator, or else {@link #reason}. */
+        public String cause() {
+            return awaitingApproval == null || reason.equals(HELD_APPROVAL) ? reason : PROPOSED;
+        }
+
+        public Subject subject() {
+            return operationKey == null
+                    ? new Subject.OfPayment(new Caller(caller), paymentId)
+                    : new Subject.OfRefund(new RefundKey(new Caller(caller), new OperationKey(operationKey)));
+        }
+    }
+
+    /**
+     * A table of the refunds in review, the open cases and the other waiting proposals, with the columns of {@link OpenReview}. It has the
+     * {@link WaitingRefunds#MAX_PER_GROUP} oldest of each reason, plus the refunds with the newest proposals, which approvers must find.
+     *
+     * @param otherWaits the {@code waits_for} values of further refunds to list, such as {@code returned}
+     * @param provider lists only this provider's cases; null for all
+     * @param after the end of the previous page; null for the first page
+     */
+    public static Table<?> oldestOpenReviews(
+            DSLContext sql, Set<String> otherWaits, @Nullable String provider, @Nullable PageCursor after) {
+        Select<Record1<Long>> refunds = WaitingRefunds.longestWaitingIds(
+                        sql,
+                        group -> group.waitsFor().startsWith(WaitingRefunds.REVIEW_PREFIX)
+                                || otherWaits.contains(group.waitsFor()),
+                        PageCursor.newerThan(after, REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID)
+                                .and(VisibleCallers.condition(REFUND_JOBS.CALLER)),
+                        WaitingRefunds.MAX_PER_GROUP)
+                .union(DSL.select(REFUND_JOBS.ID)
+                        .from(WaitingRefunds.joinRefunds(newestWaitingProposals(REVIEW_RESOLUTIONS.JOB_ID)))
+                        .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word())));
+        Condition cases = PageCursor.newerThan(after, CASES.OPENED_AT, DSL.coalesce(CASES.JOB_ID, DSL.inline(0L)))
+                .and(equalIfGiven(PAYMENTS.PROVIDER, provider));
+        return openReviewsTable(
+                refunds, otherWaits, "ix_cases_open", cases, newestWaitingProposals(REVIEW_RESOLUTIONS.ID));
+    }
+
+    private static Select<Record1<Long>> newestWaitingProposals(Field<Long> column) {
+        return DSL.select(column)
+                .from(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_status"))
+                .where(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word()))
+                .orderBy(REVIEW_RESOLUTIONS.ID.desc())
+                .limit(WaitingRefunds.MAX_PER_GROUP);
+    }
+
+    /** As {@link #oldestOpenReviews}, for one refund. Rows for its proposal or its cases precede the row for the refund's own wait. */
+    public static Table<?> openReviewsOf(RefundJobsRecord refund, Set<String> otherWaits) {
+        return openReviewsTable(
+                WaitingRefunds.selectIds(REFUND_JOBS.ID.eq(refund.getId())),
+                otherWaits,
+                "uk_cases_once",
+                DSL.and(
+                        CASES.CALLER.eq(refund.getCaller()),
+                        CASES.PAYMENT_ID.eq(refund.getPaymentId()),
+                        CASES.JOB_ID.eq(refund.getId())),
+                DSL.select(REVIEW_RESOLUTIONS.ID)
+                        .from(REVIEW_RESOLUTIONS)
+                        .where(REVIEW_RESOLUTIONS.JOB_ID.eq(refund.getId())));
+    }
+
+    private static Table<?> openReviewsTable(
+            Select<Record1<Long>> refunds,
+            Set<String> otherWaits,
+            String casesIndex,
+            Condition whichCases,
+            Select<Record1<Long>> proposalIds) {
+        Condition inReview = REFUND_JOBS.STATE.isNotDistinctFrom(RefundState.MANUAL_REVIEW.word());
+        Condition visible = VisibleCallers.condition(PAYMENTS.CALLER);
+        Table<?> chosen = proposalIds.asTable("chosen");
+        Select<Record> all = selectOpenReview(
+                        DSL.inline(OpenReview.PROPOSED),
+                        DSL.coalesce(REFUND_JOBS.AMOUNT_MINOR, PAYMENTS.CAPTURED_MINOR),
+                        REVIEW_RESOLUTIONS.PROPOSED_AT,
+                        REVIEW_RESOLUTIONS.ID)
+                .from(chosen.straightJoin(REVIEW_RESOLUTIONS.forceIndex("PRIMARY"))
+                        .on(REVIEW_RESOLUTIONS.ID.eq(chosen.field(REVIEW_RESOLUTIONS.ID)))
+                        .straightJoin(PAYMENTS)
+                        .on(matchesPaymentKey(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
+                        .leftJoin(REFUND_JOBS)
+                        .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID)))
+                .where(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word()), inReview.not(), visible)
+                .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT))
+                .and(Orphans.notExists(
+                        CASES,
+                        matchesPaymentKey(CASES.CALLER, CASES.PAYMENT_ID),
+                        CASES.ACCEPTED.isFalse(),
+                        CASES.JOB_ID.isNotDistinctFrom(REVIEW_RESOLUTIONS.JOB_ID)));
+        for (CaseReason reason : CaseReason.values()) {
+            all = all.unionAll(selectOpenReview(CASES.REASON, CASES.AMOUNT_MINOR, CASES.OPENED_AT, waitingProposalId())
+                    .from(CASES.forceIndex(casesIndex)
+                            .straightJoin(PAYMENTS)
+                            .on(matchesPaymentKey(CASES.CALLER, CASES.PAYMENT_ID))
+                            .leftJoin(REFUND_JOBS)
+                            .on(REFUND_JOBS.ID.eq(CASES.JOB_ID)))
+                    .where(
+                            CASES.ACCEPTED.isFalse(),
+                            CASES.REASON.eq(reason.word()),
+                            inReview.not(),
+                            whichCases,
+                            visible)
+                    .orderBy(CASES.OPENED_AT, CASES.JOB_ID)
+                    .limit(WaitingRefunds.MAX_PER_GROUP));
+        }
+        Field<String> reason = DSL.when(inReview, REFUND_JOBS.REVIEW_REASON)
+                .when(
+                        REFUND_JOBS.WAITS_FOR.eq(WaitingRefunds.TOP_UP),
+                        DSL.inline(ReviewReason.INSUFFICIENT_BALANCE.word()))
+                .otherwise(REFUND_JOBS.WAITS_FOR);
+        Field<Long> proposal =
+                DSL.when(inReview, waitingProposalId()).when(REFUND_JOBS.WAITS_FOR.eq(HELD_APPROVAL), SEND_PROPOSAL_ID);
+        return all.unionAll(selectOpenReview(reason, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.WAITING_SINCE, proposal)
+                        .from(WaitingRefunds.joinRefunds(refunds)
+                                .straightJoin(PAYMENTS)
+                                .on(matchesPaymentKey(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)))
+                        .where(inReview.or(REFUND_JOBS.WAITS_FOR.in(otherWaits)), visible))
+                .asTable("reviews");
+    }
+
+    /**
+     * A proposal as its approver sees it; only its {@code status} changes. {@code operationKey} is null if it is about a payment.
+     * {@code effect} is text such as {@code send 15.00 EUR}. {@code effectKind}, {@code effectMinor} and {@code effectCurrency} are its
+     * parts, and are null for {@code Resolution.SEND}.
+     */
+    public record ProposalSummary(
+            long id,
+            String caller,
+            @Nullable String operationKey,
+            String paymentId,
+            String provider,
+            String resolution,
+            String effect,
+            @Nullable String effectKind,
+            @Nullable Long effectMinor,
+            @Nullable String effectCurrency,
+            @Nullable String providerRefundId,
+            String evidence,
+            String reason,
+            String proposedBy,
+            Instant proposedAt,
+            String status) {}
+
+    /** The proposals with these ids, waiting or not, the oldest first. */
+    public List<ProposalSummary> proposals(List<Long> ids) {
+        return transactions.read(sql -> sql.select(
+                        REVIEW_RESOLUTIONS.asterisk().except(REVIEW_RESOLUTIONS.PROVIDER),
+                        PAYMENTS.PROVIDER,
+                        REFUND_JOBS.OPERATION_KEY)
+                .from(REVIEW_RESOLUTIONS)
+                .join(PAYMENTS)
+                .on(matchesPaymentKey(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
+                .leftJoin(REFUND_JOBS)
+                .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
+                .where(REVIEW_RESOLUTIONS.ID.in(ids), VisibleCallers.condition(PAYMENTS.CALLER))
+                .orderBy(REVIEW_RESOLUTIONS.ID)
+                .fetchInto(ProposalSummary.class));
+    }
+
+    /** A page of open orphans, oldest first; empty only at the end. {@code after} is the {@code next} of the previous page, or 0. */
+    public Orphans.Page orphans(long after, int limit) {
+        return transactions.read(sql -> {
+            Orphans.Page page = Orphans.page(sql, after, limit);
+            while (page.items().isEmpty() && page.next() != null) {
+                page = Orphans.page(sql, page.next(), limit);
+            }
+            return page;
+        });
+    }
+
+    /** The oldest {@code limit} open orphans among the newest {@link Orphans#SCAN_LIMIT} provider reports that have no refund of ours. */
+    public List<Orphan> recentOrphans(int limit) {
+        return transactions.read(
+                sql -> Orphans.page(sql, Orphans.idBeforeRecentScan(sql), limit).items());
+    }
+
+    /** Takes these orphans off the list, but keeps the stored reports. Skips ids that are not open. Returns how many it dismissed. */
+    public int dismissOrphans(List<Long> ids, String operator, String reason) {
+        return transactions.write(sql -> Orphans.dismiss(sql, ids, operator, reason));
+    }
+
+    private static Condition matchesPaymentKey(Field<String> caller, Field<String> paymentId) {
+        return PAYMENTS.CALLER.eq(caller).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
+    }
+
+    private static SelectSelectStep<Record> selectOpenReview(
+            Field<String> reason, Field<Long> amount, Field<Instant> since, Field<Long> proposal) {
+        return DSL.select(List.of(
+                DSL.coalesce(REFUND_JOBS.ID, DSL.inline(0L)).as("id"),
+                PAYMENTS.CALLER,
+                REFUND_JOBS.OPERATION_KEY,
+                PAYMENTS.PAYMENT_ID,
+                PAYMENTS.PROVIDER,
+                amount.as("amount_minor"),
+                PAYMENTS.CURRENCY,
+                REFUND_JOBS.STATE,
+                reason.as("reason"),
+                DSL.coalesce(REFUND_JOBS.ATTEMPT, DSL.inline(0L)).as("attempt"),
+                since.as("since"),
+                DSL.field("TIMESTAMPDIFF(SECOND, {0}, {1})", Long.class, since, DatabaseClock.NOW)
+                        .as("age_seconds"),
+                proposal.as("awaiting_approval")));
+    }
+
+    /** A subquery for the id of the waiting proposal about the selected refund or payment. */
+    private static Field<Long> waitingProposalId() {
+        return DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
+                .from(REVIEW_RESOLUTIONS)
+                .where(matchesPaymentKey(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
+                .and(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word()))
+                .and(REVIEW_RESOLUTIONS.JOB_ID.isNotDistinctFrom(REFUND_JOBS.ID))
+                .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT)));
+    }
+}

@@ -1,0 +1,73 @@
+package dev.refundfence.engine.review;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.fence.CancelRule;
+import dev.refundfence.engine.fence.Holds;
+import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.ResolutionAnswer.Refused;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.TransitionCause;
+import org.jspecify.annotations.Nullable;
+
+/** Approves or rejects a refund that is not sent to its provider until an operator approves it ({@code Resolution.SEND}). */
+final class SendProposal {
+
+    private SendProposal() {}
+
+    /**
+     * The text that the approver must quote, such as {@code send 15.00 EUR}. It also names the payment's other refunds, which may pay for
+     * the same thing: after a dashboard refund of 5.00, it is {@code send 15.00 EUR beside 5.00 EUR given back elsewhere}.
+     */
+    static String effectText(RefundJobsRecord refund, OtherMoney other) {
+        String effect = "send " + Jobs.amount(refund);
+        if (other.outsideMinor() > 0) {
+            effect += " beside " + new Money(other.outsideMinor(), refund.getCurrency()) + " given back elsewhere";
+        }
+        if (other.refundsMinor() > 0) {
+            effect += (other.outsideMinor() > 0 ? " and " : " beside ")
+                    + new Money(other.refundsMinor(), refund.getCurrency())
+                    + " in other refunds up to id " + other.newestRefundId()
+                    + (other.hasSameAmount() ? " including the same amount" : "");
+        }
+        return effect;
+    }
+
+    /** Records the approval and lets the refund be sent. Returns null, or else a refusal, after which the transaction must roll back. */
+    static @Nullable Refused approve(
+            LockedRefund refund, ProposedResolution proposed, OtherMoney shown, String approver, DailyLimits limits) {
+        RefundJobsRecord row = refund.row;
+        proposed.row().setNewestIdShownToApprover(shown.newestRefundId());
+        proposed.markApplied(approver, refund.now());
+        Holds.setOrLift(refund);
+        // A caller's request was added to its daily total when we accepted it. An operator's is added only now.
+        if (row.getRequestedBy() == null) {
+            return null;
+        }
+        // Recompute the payment's questions for operators: they depend on which other refunds the approver was shown.
+        refund.payment.markForRecount();
+        return limits.tryAddToDailyTotal(refund.sql, Jobs.request(row), refund.now()) == null
+                ? null
+                : new Refused(
+                        Obstacle.DAILY_LIMIT_EXCEEDED,
+                        "this would take " + row.getCaller() + " over its daily limit (refunds.callers."
+                                + row.getCaller()
+                                + ".limits); approve it after 00:00 UTC, or when the limit is raised");
+    }
+
+    /** Cancels the refund, which frees its amount. Returns why it could not, or null. */
+    static @Nullable Refused reject(LockedRefund refund, String reason, String operator) {
+        if (!CancelRule.canCancel(refund)) {
+            return new Refused(
+                    Obstacle.TOO_EARLY,
+                    "the refund must be looked up before it can be rejected; try again when it is held");
+        }
+        refund.row.setFailureCode(ProposalStatus.REJECTED.word());
+        Transitions.apply(refund, TransitionCause.CANCELLED, operator, reason);
+        return null;
+    }
+}

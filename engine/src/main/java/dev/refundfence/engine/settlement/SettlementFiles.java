@@ -1,0 +1,241 @@
+package dev.refundfence.engine.settlement;
+
+import static dev.refundfence.engine.schema.Tables.SETTLEMENT_FILES;
+
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.PlainSql;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.inbox.DisputeInbox;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.schema.tables.records.SettlementFilesRecord;
+import dev.refundfence.engine.settlement.SettlementFile.Content;
+import dev.refundfence.provider.SettlementLine;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores settlement files. A file is too large for one transaction, so its lines are stored in chunks, and comparisons use them only after
+ * {@link #markStored}. Every method is idempotent. Thread-safe.
+ */
+public final class SettlementFiles {
+
+    /** The most lines that one statement writes or reads. */
+    public static final int CHUNK_SIZE = 1_000;
+
+    // A file without progress for this long counts as interrupted. One chunk of lines takes a few seconds at most.
+    private static final Duration INTERRUPTED_AFTER = Duration.ofMinutes(1);
+
+    private final Transactions transactions;
+    private final EvidenceInbox inbox;
+    private final DisputeInbox disputes;
+
+    public SettlementFiles(Transactions transactions) {
+        this.transactions = transactions;
+        this.inbox = new EvidenceInbox(transactions);
+        this.disputes = new DisputeInbox(transactions);
+    }
+
+    /** Records the start of an upload, and returns the file with the progress of any earlier upload. */
+    public SettlementFile beginUpload(Content content, String operator) {
+        Condition same = hasContent(content.provider(), content.account(), content.sha256());
+        return transactions.write(sql -> {
+            // Two statements, because for ON DUPLICATE KEY UPDATE MariaDB demands the right to update every inserted
+            // column, and the application's database user may update only a file's progress.
+            int known = sql.update(SETTLEMENT_FILES)
+                    .set(SETTLEMENT_FILES.PROGRESS_AT, DatabaseClock.NOW)
+                    .where(same)
+                    .execute();
+            if (known == 0) {
+                insert(sql, content, operator);
+            }
+            return selectNewest(sql, same, 1).getFirst();
+        });
+    }
+
+    /** Does nothing if another request has just inserted the same file. */
+    private static void insert(DSLContext sql, Content content, String operator) {
+        int inserted = sql.insertInto(SETTLEMENT_FILES)
+                .set(sql.newRecord(SETTLEMENT_FILES, content))
+                .set(SETTLEMENT_FILES.PROVIDER_ACCOUNT, content.account())
+                .set(SETTLEMENT_FILES.UPLOADED_BY, operator)
+                .set(SETTLEMENT_FILES.UPLOADED_AT, DatabaseClock.NOW)
+                .set(SETTLEMENT_FILES.PROGRESS_AT, DatabaseClock.NOW)
+                .onDuplicateKeyIgnore()
+                .execute();
+        if (inserted > 0) {
+            OperatorActions.record(
+                    sql,
+                    new OperatorActions.Action(
+                            operator,
+                            OperatorActions.Kind.IMPORT_SETTLEMENT,
+                            null,
+                            content.provider() + ", " + content.name(),
+                            content.ignoredWarning() == null ? null : "taken although " + content.ignoredWarning()));
+        }
+    }
+
+    /** Null if there is no such file. */
+    public @Nullable SettlementFile find(long id) {
+        return findNewest(SETTLEMENT_FILES.ID.eq(id));
+    }
+
+    /** Null if these bytes were never uploaded for this account. */
+    public @Nullable SettlementFile find(String provider, String account, String sha256) {
+        return findNewest(hasContent(provider, account, sha256));
+    }
+
+    public List<SettlementFile> newest(int limit) {
+        return transactions.read(sql -> selectNewest(sql, DSL.noCondition(), limit));
+    }
+
+    /** A stored file whose unfinished comparison has made no progress for a minute, as after a crash; null if there is none. */
+    public @Nullable SettlementFile findInterruptedComparison() {
+        return findNewest(DSL.and(
+                SETTLEMENT_FILES.STORED_AT.isNotNull(),
+                SETTLEMENT_FILES.COMPARED_AT.isNull(),
+                SETTLEMENT_FILES.PROGRESS_AT.lt(DatabaseClock.nowPlus(INTERRUPTED_AFTER.negated()))));
+    }
+
+    /** Whether our records of this account have one of the lines' refunds or payments. At most {@link #CHUNK_SIZE} lines. */
+    public boolean matchesAnyRecord(String provider, String account, List<SettlementLine> lines) {
+        return transactions.read(sql -> {
+            RecordMatcher matcher = new RecordMatcher(sql, provider, account);
+            return !matcher.findRefunds(lines).isEmpty() || matcher.hasRegisteredPayment(lines);
+        });
+    }
+
+    /** Stores 1 to {@link #CHUNK_SIZE} lines. {@code precedingLines}: how many refund lines of the file precede them. */
+    public void addLines(long fileId, long precedingLines, List<SettlementLine> lines) {
+        List<@Nullable Object> values = new ArrayList<>();
+        for (SettlementLine line : lines) {
+            Collections.addAll(
+                    values,
+                    fileId,
+                    line.line(),
+                    line.providerRefundId(),
+                    line.providerKey(),
+                    String.join(" ", line.providerPaymentIds()),
+                    line.bookingId(),
+                    line.status().word(),
+                    line.amount().minor(),
+                    line.amount().currency(),
+                    line.mayBeConverted(),
+                    line.bookedAt());
+        }
+        String text = "INSERT IGNORE INTO settlement_lines (file_id, line, provider_refund_id, provider_key,"
+                + " provider_payment_ids, entry, status, amount_minor, currency, may_be_converted, at) VALUES "
+                + String.join(", ", Collections.nCopies(lines.size(), "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"));
+        transactions.write(sql -> {
+            PlainSql.execute(sql, text, values.toArray());
+            return recordProgress(sql, fileId, precedingLines + lines.size(), SETTLEMENT_FILES.STORED_AT.isNull());
+        });
+    }
+
+    /** Marks the file as fully stored, so that comparisons use its lines. Throws {@link IllegalStateException} if any is missing. */
+    public void markStored(long fileId) {
+        transactions.write(sql -> {
+            SettlementFilesRecord row = sql.selectFrom(SETTLEMENT_FILES)
+                    .where(SETTLEMENT_FILES.ID.eq(fileId))
+                    .forUpdate()
+                    .fetchSingle();
+            if (row.getStoredAt() != null) {
+                return 0;
+            }
+            if (!row.getLinesDone().equals(row.getRefundLines())) {
+                throw new IllegalStateException("lines are missing from settlement file " + fileId);
+            }
+            return sql.update(SETTLEMENT_FILES)
+                    .set(SETTLEMENT_FILES.STORED_AT, DatabaseClock.NOW)
+                    .set(SETTLEMENT_FILES.LINES_DONE, 0L)
+                    .where(SETTLEMENT_FILES.ID.eq(fileId))
+                    .execute();
+        });
+    }
+
+    /**
+     * Records those lines of a stored file that differ from our records as evidence, which we then check with the provider. A line that
+     * agrees with what the provider has confirmed causes no write and no call.
+     */
+    public void compareAndStoreEvidence(SettlementFile file) {
+        Content account = file.content();
+        new FileComparison(transactions, file).forEachChunk((batch, linesDone) -> {
+            for (ComparedRefund refund : batch.refunds()) {
+                refund.linesToStoreAsEvidence()
+                        .forEach(line -> inbox.store(account.provider(), account.account(), line));
+            }
+            for (ComparedDispute dispute : batch.disputes()) {
+                for (SettlementLine line : dispute.linesToStoreAsEvidence()) {
+                    disputes.storeChargeback(account.provider(), account.account(), line.toReportedRefund());
+                }
+            }
+            transactions.write(sql -> recordProgress(sql, file.id(), linesDone, SETTLEMENT_FILES.COMPARED_AT.isNull()));
+        });
+        transactions.write(sql -> sql.update(SETTLEMENT_FILES)
+                .set(SETTLEMENT_FILES.COMPARED_AT, DatabaseClock.NOW)
+                .where(SETTLEMENT_FILES.ID.eq(file.id()))
+                .and(SETTLEMENT_FILES.COMPARED_AT.isNull())
+                .execute());
+    }
+
+    private static int recordProgress(DSLContext sql, long fileId, long linesDone, Condition stepIsOpen) {
+        return sql.update(SETTLEMENT_FILES)
+                .set(SETTLEMENT_FILES.LINES_DONE, DSL.greatest(SETTLEMENT_FILES.LINES_DONE, DSL.val(linesDone)))
+                .set(SETTLEMENT_FILES.PROGRESS_AT, DatabaseClock.NOW)
+                .where(SETTLEMENT_FILES.ID.eq(fileId))
+                .and(stepIsOpen)
+                .execute();
+    }
+
+    static Condition isStoredFileOf(Content account) {
+        return SETTLEMENT_FILES
+                .PROVIDER
+                .eq(account.provider())
+                .and(SETTLEMENT_FILES.PROVIDER_ACCOUNT.eq(account.account()))
+                .and(SETTLEMENT_FILES.STORED_AT.isNotNull());
+    }
+
+    private static Condition hasContent(String provider, String account, String sha256) {
+        return SETTLEMENT_FILES
+                .PROVIDER
+                .eq(provider)
+                .and(SETTLEMENT_FILES.PROVIDER_ACCOUNT.eq(account))
+                .and(SETTLEMENT_FILES.SHA256.eq(sha256));
+    }
+
+    private @Nullable SettlementFile findNewest(Condition condition) {
+        List<SettlementFile> found = transactions.read(sql -> selectNewest(sql, condition, 1));
+        return found.isEmpty() ? null : found.getFirst();
+    }
+
+    private static List<SettlementFile> selectNewest(DSLContext sql, Condition condition, int limit) {
+        Instant stoppedBefore = DatabaseClock.read(sql).minus(INTERRUPTED_AFTER);
+        return sql.select(SETTLEMENT_FILES.fields())
+                .select(SETTLEMENT_FILES.PROVIDER_ACCOUNT.as("account"))
+                .from(SETTLEMENT_FILES)
+                .where(condition)
+                .orderBy(SETTLEMENT_FILES.ID.desc())
+                .limit(limit)
+                .fetch(row -> new SettlementFile(
+                        row.get(SETTLEMENT_FILES.ID),
+                        row.into(Content.class),
+                        row.get(SETTLEMENT_FILES.UPLOADED_BY),
+                        row.get(SETTLEMENT_FILES.UPLOADED_AT),
+                        state(row.into(SETTLEMENT_FILES), stoppedBefore),
+                        row.get(SETTLEMENT_FILES.LINES_DONE)));
+    }
+
+    private static String state(SettlementFilesRecord row, Instant stoppedBefore) {
+        if (row.getStoredAt() == null) {
+            return row.getProgressAt().isBefore(stoppedBefore) ? SettlementFile.INTERRUPTED : SettlementFile.STORING;
+        }
+        return row.getComparedAt() == null ? SettlementFile.COMPARING : SettlementFile.DONE;
+    }
+}

@@ -1,0 +1,36 @@
+package dev.refundfence.engine.types;
+
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.SendContext;
+import dev.refundfence.provider.SendRequest;
+import dev.refundfence.provider.StopReason;
+
+/**
+ * The result of begin-call: the transaction that checks a worker's fencing token and records a provider call before it is made. Only
+ * {@link Begun} allows the call, and only once per token.
+ */
+public sealed interface BeginAnswer {
+
+    /** The call may be made now, with the data that was read from the refund's locked row. */
+    record Begun(SendRequest send, SendContext sending) implements BeginAnswer {}
+
+    /**
+     * The worker must fetch the payment from its provider, and repeat begin-call with that answer and this {@code readVersion}. The answer
+     * is ignored if the payment's version has changed meanwhile.
+     */
+    record ReadFirst(PaymentQuery query, long readVersion) implements BeginAnswer {}
+
+    /** {@code SendRules} stops the call. {@code note} is for people, and no decision reads it. */
+    record Refused(StopReason reason, String note) implements BeginAnswer {
+
+        public Refused(StopReason reason) {
+            this(reason, reason.word());
+        }
+    }
+
+    /** The refund has a newer fencing token, so this worker must not call the provider. */
+    record Superseded() implements BeginAnswer {}
+
+    /** The call under this fencing token has begun before, for example because Temporal has run the activity twice. */
+    record AlreadyBegun() implements BeginAnswer {}
+}

@@ -1,0 +1,27 @@
+package dev.refundfence.engine.types;
+
+import dev.refundfence.core.LowerCaseEnum;
+
+/**
+ * Why a refund waits without a time limit before its send. Its amount stays reserved, and it goes on by itself when the
+ * cause is gone.
+ */
+public enum HoldReason implements LowerCaseEnum {
+    DISPUTED("the payment is disputed; it is sent if the dispute is won, and fails if it is lost"),
+    APPROVAL("it is sent when an operator has approved it"),
+    /** Another refund of the payment is in flight, and the provider has no idempotency keys to tell two refunds apart. */
+    TURN("it is sent when the payment's other refund has ended, because this provider cannot tell two apart"),
+    /** A database failover may have lost reports of a chargeback, a refund or a failure that fetching the payment would not show. */
+    WEBHOOK_GAP("reports about its payment may have been lost; it goes on when two operators have accepted that gap");
+
+    private final String explanation;
+
+    HoldReason(String explanation) {
+        this.explanation = explanation;
+    }
+
+    /** The refund's {@code pending_reason}, which callers and operators read. */
+    public String text() {
+        return "held: " + explanation;
+    }
+}

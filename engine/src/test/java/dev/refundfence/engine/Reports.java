@@ -1,0 +1,38 @@
+package dev.refundfence.engine;
+
+import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import java.util.UUID;
+
+/** Stores webhooks that describe a provider's refund and do not have our key. */
+public final class Reports {
+    private Reports() {}
+
+    /** The origin of an account's webhooks, at a provider whose failures are final. */
+    public static Origin webhooks(String provider, String account, boolean areProof) {
+        return new Origin(
+                provider, account, Outflow.Source.EVENT, areProof ? Origin.Grade.PROOF : Origin.Grade.HINT, true);
+    }
+
+    public static void hint(StoreFixture store, ReportedRefund told) {
+        deliver(store, told, false);
+    }
+
+    public static void prove(StoreFixture store, ReportedRefund told) {
+        deliver(store, told, true);
+    }
+
+    private static void deliver(StoreFixture store, ReportedRefund told, boolean proof) {
+        var event = new ProviderEvent(
+                UUID.randomUUID().toString(),
+                new ProviderEvent.RefundRef(null, told.providerRefundId()),
+                send -> told.outcome(),
+                new Reply(told.status().word(), told.amount(), "{}"),
+                told);
+        new EvidenceInbox(store.transactions).store(webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);
+    }
+}

@@ -1,0 +1,49 @@
+package dev.refundfence.engine;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.engine.db.DatabaseLogin;
+import dev.refundfence.engine.db.Databases;
+import dev.refundfence.engine.schema.DefaultSchema;
+import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.services.SchemaAccess;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jooq.impl.DSL;
+
+/** A migrated schema and its pool, for one test class at a time. Emptying is much cheaper than migrating and connecting again. */
+record ReusedSchema(SchemaAccess access, HikariDataSource pool) {
+
+    // A test runs nearly all of the store's statements on one connection.
+    private static final String LARGE_CACHE = "&prepStmtCacheSize=256";
+
+    private static final Queue<ReusedSchema> SPARE = new ConcurrentLinkedQueue<>();
+
+    /** With empty tables. */
+    static ReusedSchema take() {
+        ReusedSchema spare = SPARE.poll();
+        if (spare != null) {
+            spare.empty();
+            return spare;
+        }
+        SchemaAccess access = StoreFixture.migrated(DatabaseServer.shared());
+        DatabaseLogin login = new DatabaseLogin(access.url() + LARGE_CACHE, access.user(), access.password());
+        return new ReusedSchema(access, Databases.pool(login, "tests", StoreFixture.CONNECTIONS));
+    }
+
+    void giveBack() {
+        // A failed test may have left a transaction open.
+        if (pool.getHikariPoolMXBean().getActiveConnections() == 0) {
+            SPARE.add(this);
+        } else {
+            pool.close();
+        }
+    }
+
+    private void empty() {
+        try (var owner = DSL.using(access.url(), access.migrationUser(), access.migrationPassword())) {
+            DefaultSchema.DEFAULT_SCHEMA
+                    .getTables()
+                    .forEach(table -> owner.deleteFrom(table).execute());
+        }
+    }
+}

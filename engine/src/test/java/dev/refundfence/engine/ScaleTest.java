@@ -1,0 +1,264 @@
+package dev.refundfence.engine;
+
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.books.outbox.Outbox;
+import dev.refundfence.engine.books.outbox.UndeliveredEvents;
+import dev.refundfence.engine.db.DatabaseChecks;
+import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.PermitBalances;
+import dev.refundfence.engine.fence.Holds;
+import dev.refundfence.engine.fence.LowBalances;
+import dev.refundfence.engine.inbox.OrphanMatcher;
+import dev.refundfence.engine.report.AuditLog;
+import dev.refundfence.engine.report.BacklogCounts;
+import dev.refundfence.engine.report.PaymentQueries;
+import dev.refundfence.engine.report.PersonalContent;
+import dev.refundfence.engine.report.RefundFilter;
+import dev.refundfence.engine.report.RefundFilter.Ids;
+import dev.refundfence.engine.report.RefundQueries;
+import dev.refundfence.engine.report.RefundSearch;
+import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.review.Reviews;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.services.DatabaseServer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * No page, gauge, periodic task or step of a refund reads more rows because more refunds wait or have ended. The first size already
+ * reaches every limit at which counting stops. {@code -Dscale.more=10000} makes the second size more than 100,000 open refunds.
+ */
+@Tag("service")
+@Tag("slow")
+class ScaleTest {
+
+    private static final int MORE_OF_EACH_KIND = Integer.getInteger("scale.more", 1_000);
+
+    // The measured steps of a refund leave a few rows behind, which later reads meet.
+    private static final int TOLERATED_ROWS = 100;
+
+    private static final int PAGE = 50;
+
+    static StoreFixture store;
+    static MysqlLine line;
+
+    /** Has one connection, whose counters tell how many rows were read. */
+    static StoreFixture counted;
+
+    static Map<String, Long> first;
+    static Map<String, Long> second;
+
+    @BeforeAll
+    @Timeout(400)
+    static void measureAtTwoSizes() {
+        store = StoreFixture.on(DatabaseServer.shared());
+        new DatabaseChecks(store.transactions, store.login()).run();
+        line = new MysqlLine(store.server.hostAndPort());
+        counted = store.over(line);
+        new ManyRows(store).add("a", 10_100, 1_100);
+        first = rowsRead();
+        new ManyRows(store).add("b", MORE_OF_EACH_KIND, MORE_OF_EACH_KIND);
+        second = rowsRead();
+    }
+
+    @AfterAll
+    static void close() {
+        counted.close();
+        line.close();
+        store.close();
+    }
+
+    private static Map<String, Long> rowsRead() {
+        // So that the dispatcher has as much room as the first time.
+        store.asOwner("UPDATE refund_jobs SET lane = 'single', wake_at = NULL WHERE lane = 'admitted'");
+        store.asOwner("DELETE FROM provider_rate_limits");
+        Map<String, Runnable> all = new LinkedHashMap<>();
+        all.putAll(deskPages(counted.transactions));
+        all.putAll(apiLists(counted.transactions));
+        all.putAll(periodicTasks(counted.transactions));
+        all.put("one refund", ScaleTest::oneRefund);
+        Map<String, Long> rows = new LinkedHashMap<>();
+        all.forEach((name, reader) -> {
+            long before = counted.rows.rowsRead();
+            reader.run();
+            rows.put(name, counted.rows.rowsRead() - before);
+        });
+        return rows;
+    }
+
+    private static Map<String, Runnable> deskPages(Transactions transactions) {
+        var work = new WorkList(transactions);
+        var counts = new BacklogCounts(transactions);
+        var search = new RefundSearch(transactions);
+        var key = new RefundKey(SHOP, new OperationKey("unknown-a-7"));
+        Map<String, Runnable> pages = new LinkedHashMap<>();
+        pages.put("work list", () -> work.page(null, WorkList.SortOrder.MONEY, 0, PAGE));
+        pages.put("work list's totals", work::totals);
+        pages.put("alerts", counts::alerts);
+        pages.put("providers' calls", counts::callsByHour);
+        pages.put("a refund's entry in the work list", () -> work.find(key));
+        pages.put("a refund", () -> new RefundQueries(transactions).details(key));
+        pages.put("a payment", () -> new PaymentQueries(transactions).details("shop", "unknown-a-7"));
+        pages.put(
+                "audit log",
+                () -> new AuditLog(transactions).page(new AuditLog.Filter(null, null, null, null, null), null, PAGE));
+        for (RefundFilter filter : List.of(
+                new RefundFilter("queued-a-7", Set.of(), null, null, null, false, null, null, Ids.ANY),
+                new RefundFilter("15.00", Set.of(), null, null, null, false, null, null, Ids.ANY),
+                new RefundFilter(null, Set.of(RefundState.READY), null, null, null, false, null, null, Ids.ANY),
+                new RefundFilter(null, Set.of(), null, null, "CHF", false, null, null, Ids.ANY),
+                new RefundFilter(null, Set.of(), null, null, "CHF", true, null, null, Ids.ANY))) {
+            pages.put("search " + filter, () -> search.page(filter, null, PAGE));
+        }
+        return pages;
+    }
+
+    private static Map<String, Runnable> apiLists(Transactions transactions) {
+        var reviews = new Reviews(transactions);
+        var work = new WorkList(transactions);
+        var events = new UndeliveredEvents(transactions);
+        Map<String, Runnable> lists = new LinkedHashMap<>();
+        lists.put("approvals", () -> work.awaitingDecision(Reviews.HELD_APPROVAL, null, null, PAGE));
+        lists.put("reviews", () -> work.awaitingDecision(null, null, null, PAGE));
+        lists.put("reviews of a rare reason", () -> work.awaitingDecision("request_altered", null, null, PAGE));
+        lists.put("recent orphans", () -> reviews.recentOrphans(PAGE));
+        lists.put("waiting events", () -> events.waiting(null, PAGE));
+        lists.put("dead events", () -> events.dead(null, PAGE));
+        Map.of(
+                        "all", ofShop(Set.of(), null, Ids.ANY),
+                        "state", ofShop(Set.of(RefundState.FAILED), null, Ids.ANY),
+                        "payment", RefundFilter.ofPayment(SHOP, "queued-a-7"),
+                        "provider", ofShop(Set.of(), "other", Ids.ANY),
+                        "provider's id", ofShop(Set.of(), null, new Ids(null, "pending-a-7", null, null)),
+                        "bank reference", ofShop(Set.of(), null, new Ids(null, null, "74", null)))
+                .forEach((name, filter) -> lists.put(
+                        "a caller's refunds: " + name, () -> new RefundSearch(transactions).page(filter, null, PAGE)));
+        return lists;
+    }
+
+    private static RefundFilter ofShop(Set<RefundState> states, String provider, Ids ids) {
+        return new RefundFilter(null, states, provider, SHOP.value(), null, false, null, null, ids);
+    }
+
+    private static Map<String, Runnable> periodicTasks(Transactions transactions) {
+        var outbox = new Outbox(transactions);
+        Map<String, Runnable> tasks = new LinkedHashMap<>();
+        tasks.put("gauges", new BacklogCounts(transactions)::read);
+        tasks.put("left-over holds", () -> new Holds(transactions).reevaluateAfterFailover(PAGE));
+        tasks.put("top-ups", () -> new LowBalances(transactions).releaseToppedUp(PAGE));
+        tasks.put("orphan matching", () -> new OrphanMatcher(transactions).matchNext(PAGE));
+        var inReview =
+                new RefundFilter(null, Set.of(RefundState.MANUAL_REVIEW), null, null, null, false, null, null, Ids.ANY);
+        tasks.put("runs of reviews", () -> new RefundSearch(transactions).page(inReview, null, PAGE));
+        tasks.put(
+                "dispatcher",
+                () -> StoreFixture.admissions(transactions, new PermitBalances())
+                        .admitDueWork());
+
+        tasks.put("event relay", () -> outbox.takeDue(SHOP, PAGE, Duration.ofHours(1)));
+        tasks.put("expiry", new PersonalContent(transactions, Duration.ofDays(540))::eraseNextExpired);
+        tasks.put("event pruning", () -> outbox.prune(Duration.ofDays(30)));
+        return tasks;
+    }
+
+    private static void oneRefund() {
+        Fence fence = counted.sending();
+        counted.answered(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        counted.evidenceArrived(fence.jobId(), ProviderEvent.CHANGED, false);
+        counted.writes.write(fence);
+        counted.claims.countOpenClaims();
+    }
+
+    @Test
+    void nothing_reads_more_rows_because_there_are_more_refunds() {
+        List<String> growing = new ArrayList<>();
+        first.forEach((name, rows) -> {
+            String text = String.format(Locale.ROOT, "%,9d rows, then %,9d: %s", rows, second.get(name), name);
+            System.out.println(text);
+            if (second.get(name) > rows + TOLERATED_ROWS) {
+                growing.add(text);
+            }
+        });
+        assertThat(growing).isEmpty();
+    }
+
+    @Test
+    void sends_are_counted_behind_a_backlog() {
+        assertThat(new BacklogCounts(store.transactions)
+                        .callsByHour().stream()
+                                .mapToInt(BacklogCounts.HourlyCalls::sent)
+                                .sum())
+                .isGreaterThan(9_900);
+    }
+
+    @Test
+    void rare_reason_is_not_hidden_by_thousands_of_older_entries() {
+        store.asOwner(
+                "UPDATE refund_jobs SET review_reason = 'request_altered', waits_for = 'review_request_altered' WHERE operation_key = 'unknown-b-999'");
+
+        assertThat(new BacklogCounts(store.transactions).read().reviews()).containsEntry("request_altered", 1L);
+        assertThat(new WorkList(store.transactions).page("request_altered", WorkList.SortOrder.AGE, 0, PAGE))
+                .hasSize(1);
+    }
+
+    @Test
+    void pages_of_the_api_go_on_beyond_what_is_counted() {
+        assertThat(List.of(listed("insufficient_balance"), listed(Reviews.HELD_APPROVAL)))
+                .containsOnly(1_100 + MORE_OF_EACH_KIND);
+    }
+
+    private static int listed(String reason) {
+        var work = new WorkList(store.transactions);
+        int listed = 0;
+        List<Reviews.OpenReview> page = work.awaitingDecision(reason, null, null, 500);
+        while (!page.isEmpty()) {
+            listed += page.size();
+            var after = new PageCursor(page.getLast().since(), page.getLast().id());
+            page = work.awaitingDecision(reason, null, after, 500);
+        }
+        return listed;
+    }
+
+    @Test
+    void first_page_of_orphans_reaches_one_behind_thousands_of_explained_ones() {
+        store.asOwner("DELETE FROM dismissed_orphans WHERE observation_id ="
+                + " (SELECT id FROM provider_observations WHERE dedup_key = 'succeeded-b-999')");
+
+        assertThat(new Reviews(store.transactions).orphans(0, PAGE).items()).hasSize(1);
+    }
+
+    @Test
+    void periodic_tasks_reach_the_far_end_of_a_backlog() {
+        store.asOwner(
+                "UPDATE refund_jobs SET provider_refund_id = (SELECT provider_refund_id FROM provider_observations"
+                        + " WHERE dedup_key = 'succeeded-a-0') WHERE operation_key = 'pending-a-0'");
+        var orphans = new OrphanMatcher(store.transactions);
+
+        assertThat(findsInOneRound(() -> orphans.matchNext(PAGE))).as("orphan").isTrue();
+    }
+
+    private static boolean findsInOneRound(IntSupplier pass) {
+        int passes = (10_100 + MORE_OF_EACH_KIND) / 500 + 2;
+        return IntStream.range(0, passes).anyMatch(any -> pass.getAsInt() == 1);
+    }
+}

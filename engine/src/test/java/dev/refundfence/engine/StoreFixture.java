@@ -1,0 +1,476 @@
+package dev.refundfence.engine;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.Payments;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.DatabaseLogin;
+import dev.refundfence.engine.db.Databases;
+import dev.refundfence.engine.db.Schema;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.Admissions;
+import dev.refundfence.engine.dispatch.PermitBalances;
+import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.engine.fence.FencedWrites;
+import dev.refundfence.engine.fence.ForcedDecisions;
+import dev.refundfence.engine.fence.rules.CallResult;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.engine.fence.rules.Decision.Explanation;
+import dev.refundfence.engine.inbox.DisputeInbox;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.intake.PaymentIntake;
+import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.review.OperatorPermissions;
+import dev.refundfence.engine.review.Proposal;
+import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.ReviewState;
+import dev.refundfence.engine.review.Reviews;
+import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.review.WebhookGaps;
+import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.Alphabet;
+import dev.refundfence.provider.ProviderContract.Capabilities;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
+import dev.refundfence.provider.ProviderContract.KeyPromise;
+import dev.refundfence.provider.ProviderContract.LookupPromise;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderContract.Resend;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.services.SchemaAccess;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jooq.DSLContext;
+
+/** A migrated schema, the store over it as the application's user, and shortcuts that bring refunds into a state. */
+public final class StoreFixture implements AutoCloseable {
+    public static final Caller SHOP = new Caller("shop");
+    public static final String LEDGER = "ledger";
+    public static final String ACCOUNT = "default";
+    public static final ProviderContract CONTRACT = new ProviderContract(
+            new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 32, Duration.ofHours(24), Resend.REPLAYS_EVERY_ANSWER),
+            new LookupPromise(
+                    List.of(LookupWay.MERCHANT_REFERENCE), Duration.ofSeconds(5), 2, Duration.ofSeconds(30), 3),
+            new TimeLimits(
+                    Duration.ofHours(1), List.of(Duration.ofSeconds(5)), Duration.ofDays(7), Duration.ofHours(24)),
+            new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(3), 50),
+            new Capabilities(false, true, Map.of("TWD", 0)));
+
+    /** So long that a slow machine refuses no call. */
+    public static final Duration BEGIN_WITHIN = Duration.ofDays(365);
+
+    private static final Set<OperatorPermissions.Role> BOTH_ROLES = Set.of(OperatorPermissions.Role.values());
+
+    /** Each may decide 50.00 EUR alone. */
+    public static final OperatorPermissions STAFF =
+            staff(Map.of("ann", BOTH_ROLES, "bob", BOTH_ROLES, "cleo", BOTH_ROLES), Map.of("EUR", 5_000L));
+
+    static final int CONNECTIONS = 24;
+
+    private static final AtomicInteger NUMBER = new AtomicInteger();
+
+    private Runnable close;
+    public final DatabaseServer server;
+    public final SchemaAccess access;
+    public final HikariDataSource pool;
+    public final Transactions transactions;
+    public final Rows rows;
+    public final Payments payments;
+    public final PaymentIntake paymentIntake;
+    public final DisputeInbox disputes;
+    public final RefundIntake acceptances;
+    public final Claims claims;
+    public final FencedCalls calls;
+    public final FencedWrites writes;
+    public final Cancellations cancels;
+    public final Resolutions resolutions;
+
+    private StoreFixture(DatabaseServer server, SchemaAccess access, HikariDataSource pool) {
+        this.server = server;
+        this.access = access;
+        this.pool = pool;
+        close = pool::close;
+        transactions = new Transactions(pool);
+        transactions.failOnDeadlock();
+        rows = new Rows(transactions);
+        payments = new Payments(transactions);
+        paymentIntake = new PaymentIntake(transactions);
+        disputes = new DisputeInbox(transactions);
+        acceptances = intake(transactions, StoreFixture::contract);
+        claims = claims(Duration.ofSeconds(30));
+        calls = new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, BEGIN_WITHIN);
+        writes = new FencedWrites(transactions, "worker-1", StoreFixture::contract);
+        cancels = new Cancellations(transactions);
+        resolutions = new Resolutions(
+                transactions, StoreFixture::contract, query -> PaymentRead.NOT_READ, STAFF, new DailyLimits(Map.of()));
+    }
+
+    /** Over empty tables. A test that changes tables, rights or sessions takes {@link #on} instead: schema and pool are used again after {@link #close}. */
+    public static StoreFixture shared() {
+        ReusedSchema schema = ReusedSchema.take();
+        StoreFixture store = new StoreFixture(DatabaseServer.shared(), schema.access(), schema.pool());
+        store.close = schema::giveBack;
+        return store;
+    }
+
+    public static StoreFixture on(DatabaseServer server) {
+        SchemaAccess access = migrated(server);
+        return new StoreFixture(server, access, Databases.pool(login(access), "tests", CONNECTIONS));
+    }
+
+    static SchemaAccess migrated(DatabaseServer server) {
+        SchemaAccess access = server.freshSchema();
+        Schema.migrate(
+                new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()),
+                access.user(),
+                List.of("%"));
+        return access;
+    }
+
+    /** The same tables through that proxy, with a single connection, so that the cut hits the operation under test. */
+    public StoreFixture over(MysqlLine line) {
+        return new StoreFixture(server, access, Databases.pool(line.through(login()), "line", 1));
+    }
+
+    /** Queues every refund. Without daily limits, and without approvals of callers' refunds. */
+    public static RefundIntake intake(Transactions transactions, Function<String, ProviderContract> contracts) {
+        return intake(transactions, contracts, new DailyLimits(Map.of()), Map.of());
+    }
+
+    /** Queues every refund. */
+    public static RefundIntake intake(
+            Transactions transactions,
+            Function<String, ProviderContract> contracts,
+            DailyLimits limits,
+            Map<String, Long> approvalAbove) {
+        return new RefundIntake(transactions, contracts, limits, approvalAbove, null, request -> {});
+    }
+
+    /** With fixed roles, by the name in any case. */
+    public static OperatorPermissions staff(
+            Map<String, Set<OperatorPermissions.Role>> roles, Map<String, Long> aloneUpTo) {
+        return new OperatorPermissions(
+                name -> roles.entrySet().stream()
+                        .filter(entry -> entry.getKey().equalsIgnoreCase(name))
+                        .flatMap(entry -> entry.getValue().stream())
+                        .collect(Collectors.toSet()),
+                aloneUpTo);
+    }
+
+    public static ProviderContract contract(String provider) {
+        return provider.equals(LEDGER) ? CONTRACT : null;
+    }
+
+    public static String account(String provider) {
+        return provider.equals(LEDGER) ? ACCOUNT : null;
+    }
+
+    public DatabaseLogin login() {
+        return login(access);
+    }
+
+    private static DatabaseLogin login(SchemaAccess access) {
+        return new DatabaseLogin(access.url(), access.user(), access.password());
+    }
+
+    /** With a registry of its own, and a lease that no slow machine outlasts. */
+    public FailoverMonitor watch() {
+        return new FailoverMonitor(
+                transactions,
+                new InMemoryBindingStore(),
+                new FailoverMonitor.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false));
+    }
+
+    /** Ann and Bob accept every open webhook gap. */
+    public void acceptGaps() {
+        var gaps = new WebhookGaps(transactions, STAFF);
+        gaps.listOpen()
+                .forEach(gap -> gaps.propose(
+                        gap.provider(), gap.version(), new Proposal.Justification("ticket", "sent again"), "ann"));
+        gaps.listOpen()
+                .forEach(gap -> resolutions.approve(
+                        gap.proposal().id(), gap.proposal().effect(), "bob", Resolutions.DecisionMode.SINGLE));
+    }
+
+    public Claims claims(Duration lease) {
+        return new Claims(transactions, new Claims.Holder("worker-1", any -> lease), StoreFixture::account);
+    }
+
+    /** For the ledger, with a time-out that no slow machine outlasts. */
+    public static Admissions admissions(Transactions transactions, PermitBalances balances) {
+        var ledger = new Admissions.Account(LEDGER, ACCOUNT, CONTRACT);
+        return new Admissions(transactions, List.of(ledger), balances, Duration.ofHours(1), () -> true);
+    }
+
+    /** A new payment of 100.00 EUR. */
+    public String payment() {
+        return payment(10_000, "EUR");
+    }
+
+    public String payment(long capturedMinor, String currency) {
+        String id = "pay-" + NUMBER.incrementAndGet();
+        paymentIntake.register(new Payment(
+                SHOP, id, new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-" + id), new Money(capturedMinor, currency)));
+        return id;
+    }
+
+    public static ValidRefundRequest request(String paymentId, long amountMinor) {
+        return request("refund-" + NUMBER.incrementAndGet(), paymentId, new Money(amountMinor, "EUR"));
+    }
+
+    public static ValidRefundRequest request(String key, String paymentId, Money amount) {
+        return new ValidRefundRequest(
+                new RefundKey(SHOP, new OperationKey(key)), paymentId, amount, ValidRefundRequest.Extras.NONE);
+    }
+
+    /** Accepts a refund of 15.00 EUR and returns its id. */
+    public long accepted() {
+        return accepted(payment());
+    }
+
+    public long accepted(String paymentId) {
+        ValidRefundRequest request = request(paymentId, 1_500);
+        long jobId =
+                ((AcceptAnswer.Accepted) acceptances.accept(request)).refund().jobId();
+        rows.remember(jobId, request.key());
+        return jobId;
+    }
+
+    /** Adds copies of a refund to its queue, due after it and in the order of their ids. They reserve nothing. */
+    public void queueCopiesOf(long jobId, int count) {
+        rows.execute(
+                "INSERT INTO refund_jobs (caller, operation_key, request_hash, payment_id, provider, provider_account,"
+                        + " provider_key, amount_minor, currency, state, next_action, lane, next_run_at, created_at, updated_at, waits_for, waiting_since)"
+                        + " WITH RECURSIVE number (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM number WHERE n < 199)"
+                        + " SELECT caller, CONCAT(operation_key, '-', a.n * 200 + b.n + 1), request_hash, payment_id, provider, provider_account,"
+                        + " UUID(), amount_minor, currency, state, next_action, lane, next_run_at, created_at, updated_at, waits_for, waiting_since"
+                        + " FROM refund_jobs, number a, number b WHERE id = " + jobId + " AND a.n * 200 + b.n < "
+                        + count
+                        + " ORDER BY a.n, b.n");
+    }
+
+    public ClaimAnswer claim(long jobId) {
+        return claim(jobId, UUID.randomUUID());
+    }
+
+    public ClaimAnswer claim(long jobId, UUID claimId) {
+        return claims.claim(rows.key(jobId), claimId, null);
+    }
+
+    /** Claims it, for a send unless it was claimed before. */
+    public Fence claimed(long jobId) {
+        ClaimAnswer answer = claim(jobId);
+        return Objects.requireNonNull(answer.fence(), answer::toString);
+    }
+
+    /** An accepted refund with its first claim. */
+    public Fence held() {
+        return claimed(accepted());
+    }
+
+    /** An accepted refund whose first send was begun. */
+    public Fence sending() {
+        Fence fence = held();
+        begin(fence, NextAction.SEND);
+        return fence;
+    }
+
+    /** Expires the lease and makes a new claim. */
+    public Fence takenOver(Fence lost) {
+        rows.leaseIsOver(lost.jobId());
+        return claimed(lost.jobId());
+    }
+
+    public BeginAnswer begin(Fence fence, NextAction kind) {
+        return calls.begin(fence, kind, PaymentRead.NOT_READ, 0, send -> "request of " + send.providerKey());
+    }
+
+    /** Stores the provider's reply to this claim's call. */
+    public FencedCalls.StoreOutcome answered(Fence fence, NextAction kind, ProviderOutcome outcome) {
+        return calls.store(callResult(fence, kind, outcome));
+    }
+
+    /** Stores a call result without a reply, which leaves no observation. */
+    public FencedCalls.StoreOutcome endedWithoutReply(Fence fence, ProviderOutcome outcome) {
+        return calls.store(new CallResult(rows.key(fence.jobId()), fence, NextAction.SEND, outcome, null));
+    }
+
+    /** Begins this claim's call, stores that reply, and writes. */
+    public WriteAnswer conclude(Fence fence, NextAction kind, ProviderOutcome outcome) {
+        begin(fence, kind);
+        answered(fence, kind, outcome);
+        return writes.write(fence);
+    }
+
+    /** Writes this decision about an open refund, whatever the evidence says. */
+    public WriteAnswer write(Fence fence, Decision decision) {
+        return ForcedDecisions.write(writes, fence, decision);
+    }
+
+    /** Takes a refund out of review, by a hint that says nothing about money. */
+    public long reopened(long jobId) {
+        evidenceArrived(jobId, new ProviderOutcome.Unknown("an unknown word"), false);
+        return jobId;
+    }
+
+    /** Stores the proof that a booked refund was returned. */
+    public long returned(long jobId) {
+        evidenceArrived(jobId, new ProviderOutcome.Failed("pr-" + jobId, "account_closed"), true);
+        return jobId;
+    }
+
+    /** A refund in review whose send was begun long ago and never answered. The look-up of its second claim found nothing. */
+    public ExpectedVersion inReview() {
+        return inReview(payment());
+    }
+
+    public ExpectedVersion inReview(String paymentId) {
+        Fence sender = claimed(accepted(paymentId));
+        begin(sender, NextAction.SEND);
+        rows.sendsWereBegun(sender.jobId(), "2 HOUR");
+        Fence asker = takenOver(sender);
+        begin(asker, NextAction.RECONCILE);
+        calls.store(new CallResult(
+                rows.key(asker.jobId()), asker, NextAction.RECONCILE, new ProviderOutcome.NotFound("key"), null));
+        return toReview(asker);
+    }
+
+    public ExpectedVersion toReview(Fence fence) {
+        write(fence, new Decision.ManualReview(ReviewReason.OUTCOME_UNKNOWN, Explanation.because("nobody knows")));
+        rows.sendsWereBegun(fence.jobId(), "2 HOUR");
+        return seen(fence, RefundState.MANUAL_REVIEW);
+    }
+
+    /** A refund that was sent and booked. */
+    public ExpectedVersion closedAsSucceeded() {
+        Fence fence = sending();
+        write(fence, new Decision.Complete("pr-" + fence.jobId()));
+        return seen(fence, RefundState.SUCCEEDED);
+    }
+
+    /** A holder whose send was declined. A begun send can fail only after a stored decline. */
+    public Fence refused() {
+        Fence fence = sending();
+        endedWithoutReply(fence, new Declined("card_gone"));
+        return fence;
+    }
+
+    /** A refund that was sent and refused. */
+    public ExpectedVersion closedAsFailed() {
+        Fence fence = refused();
+        write(fence, new Decision.Fail("card_gone"));
+        return seen(fence, RefundState.FAILED);
+    }
+
+    public static ExpectedVersion seen(Fence fence, RefundState state) {
+        return new ExpectedVersion(fence.jobId(), state, fence.attempt());
+    }
+
+    /** Stores a webhook that has the refund's key. Returns the observation's id. */
+    public long evidenceArrived(long jobId, ProviderOutcome outcome, boolean isProof) {
+        var event = new ProviderEvent(
+                UUID.randomUUID().toString(),
+                new ProviderEvent.RefundRef(rows.job(jobId).getProviderKey(), null),
+                send -> outcome,
+                new Reply(outcome.word(), null, "{}"));
+        var answer = new EvidenceInbox(transactions).store(Reports.webhooks(LEDGER, ACCOUNT, isProof), event);
+        return ((EvidenceInbox.InboxAnswer.Matched) answer).observationId();
+    }
+
+    /** What an operator would see of this refund now. */
+    public ReviewState standing(long jobId) {
+        return resolutions.reviewState(new Subject.OfRefund(rows.key(jobId)));
+    }
+
+    /** Ann's proposal, on the refund as it stands now. */
+    public Proposal proposal(long jobId, Resolution resolution, Proposal.Details details) {
+        return new Proposal(
+                new Subject.OfRefund(rows.key(jobId)),
+                standing(jobId).version(),
+                resolution,
+                details,
+                new Proposal.Justification("the dashboard", "seen there"),
+                "ann");
+    }
+
+    /** Submits the proposal, and has Bob approve it if it waits for that. */
+    public ResolutionAnswer decide(Proposal proposal) {
+        ResolutionAnswer answer = resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE);
+        return answer instanceof ResolutionAnswer.AwaitingApproval(long id) ? approve(id, "bob") : answer;
+    }
+
+    public ResolutionAnswer approve(long proposal, String approver) {
+        String effect = new Reviews(transactions)
+                .proposals(List.of(proposal))
+                .getFirst()
+                .effect();
+        return resolutions.approve(proposal, effect, approver, Resolutions.DecisionMode.SINGLE);
+    }
+
+    /** For what the application's user may not do. */
+    public void asOwner(String statement) {
+        DatabaseLogin migration = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
+        try (HikariDataSource owner = Databases.pool(migration, "time", 1)) {
+            new Rows(new Transactions(owner)).execute(statement);
+        }
+    }
+
+    public static Succeeded succeeded(Fence fence) {
+        return new Succeeded("pr-" + fence.jobId());
+    }
+
+    public CallResult callResult(Fence fence, NextAction kind, ProviderOutcome outcome) {
+        return new CallResult(
+                rows.key(fence.jobId()),
+                fence,
+                kind,
+                outcome,
+                new Reply("200", new Money(1_500, "EUR"), "{\"ok\":true}"));
+    }
+
+    @Override
+    public void close() {
+        close.run();
+        close = () -> {};
+    }
+
+    /** Computes the payment's balance and cases anew, as after a change of its rows. */
+    public static PaymentBooks recount(DSLContext sql, String caller, String paymentId) {
+        LockedPayment payment = LockedPayment.lockExisting(sql, caller, paymentId);
+        payment.markForRecount();
+        return payment.books();
+    }
+}

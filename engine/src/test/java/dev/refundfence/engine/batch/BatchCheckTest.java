@@ -1,0 +1,291 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.StoreFixture.ACCOUNT;
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.engine.batch.BatchFixture.ANN;
+import static dev.refundfence.engine.batch.BatchFixture.BOB;
+import static dev.refundfence.engine.batch.BatchFixture.CALLER;
+import static dev.refundfence.engine.batch.BatchFixture.carrying;
+import static dev.refundfence.engine.batch.BatchFixture.key;
+import static dev.refundfence.engine.batch.BatchFixture.line;
+import static dev.refundfence.engine.batch.BatchFixture.tickets;
+import static dev.refundfence.engine.batch.LineResult.Outcome.NEEDS_PERSON;
+import static dev.refundfence.engine.batch.LineResult.Outcome.PAID;
+import static dev.refundfence.engine.batch.LineResult.Outcome.REFUSED;
+import static dev.refundfence.engine.batch.LineResult.Outcome.SKIPPED;
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.batch.Batches.Actor;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.scenarios.DashboardProvider;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A batch pays what its approver saw, and no debt that somebody else has paid since. */
+@Tag("service")
+class BatchCheckTest {
+    @AutoClose
+    private final BatchFixture shop = new BatchFixture();
+
+    @Test
+    void the_check_judges_each_line_after_the_earlier_ones_and_registers_nothing() {
+        String refunded = shop.store.payment();
+        shop.store.accepted(refunded);
+
+        long id = shop.checked(
+                ANN,
+                List.of(
+                        carrying("part", "order-1", "debit-1", 3_000L),
+                        line("rest", "order-1", null),
+                        line("too-much", "order-1", 500L),
+                        carrying("other-name", "order-2", "debit-1", 100L),
+                        line("unknown", "order-3", 100L),
+                        line("again", refunded, 1_500L),
+                        line("again", refunded, 1_500L),
+                        line("differs", refunded, 100L),
+                        line("differs", refunded, 200L)));
+
+        assertThat(shop.lines(id))
+                .extracting(LineResult::verdict, LineResult::code)
+                .containsExactly(
+                        tuple(LineVerdict.READY, null),
+                        tuple(LineVerdict.READY, null),
+                        tuple(LineVerdict.REFUSED, "exceeds_refundable"),
+                        tuple(LineVerdict.REFUSED, "payment_conflict"),
+                        tuple(LineVerdict.REFUSED, "payment_unknown"),
+                        tuple(LineVerdict.LOOKS_REPEATED, null),
+                        tuple(LineVerdict.DUPLICATE, null),
+                        tuple(LineVerdict.REFUSED, "key_repeated"),
+                        tuple(LineVerdict.REFUSED, "key_repeated"));
+        assertThat(shop.reports.preview(id).totals())
+                .extracting(BatchReports.Total::lines, BatchReports.Total::amount)
+                .containsExactly(tuple(3, new Money(11_500, "EUR")));
+        assertThat(shop.store.payments.find(SHOP, "order-1")).isEmpty();
+    }
+
+    @Test
+    void lines_see_the_earlier_lines_of_their_payment_across_chunks() {
+        List<BatchLine.Request> lines = new ArrayList<>(tickets(500));
+        lines.add(line("rest", "order-1", null));
+        lines.add(carrying("other-name", "order-0", "debit-2", 100L));
+
+        long id = shop.checked(ANN, lines);
+
+        assertThat(shop.reports.lines(id, null, 500, 2))
+                .extracting(LineResult::amount, LineResult::code)
+                .containsExactly(tuple(new Money(8_500, "EUR"), null), tuple(null, "payment_conflict"));
+    }
+
+    @Test
+    void all_that_is_left_of_an_unregistered_payment_is_what_its_provider_shows() {
+        var dashboard = new DashboardProvider("debit-1");
+        dashboard.make(null, 2_500);
+        shop.providers = new Providers(Map.of(LEDGER, dashboard));
+
+        long id = shop.checked(ANN, List.of(carrying("rest", "order-1", "debit-1", null)));
+
+        assertThat(shop.lines(id)).extracting(LineResult::amount).containsExactly(new Money(7_500, "EUR"));
+    }
+
+    @Test
+    void only_another_approver_who_has_seen_the_preview_starts_an_operators_batch() {
+        long id = shop.checked(ANN, tickets(1));
+
+        assertThat(List.of(
+                        shop.start(id, Actor.operator("Ann")),
+                        shop.start(id, Actor.operator("stranger")),
+                        shop.start(id, CALLER),
+                        shop.start(id, Actor.caller(new Caller("kiosk"))),
+                        shop.batches.start(id, BOB, "another digest")))
+                .extracting(answer -> ((Batches.Answer.Refused) answer).reason().word())
+                .containsExactly("own_batch", "not_allowed", "approval_required", "not_found", "digest_differs");
+        shop.runAndSend();
+        assertThat(shop.sends()).isZero();
+    }
+
+    @Test
+    void nobody_approves_the_file_of_an_operator_who_is_no_longer_a_reviewer() {
+        long id = shop.checked(Actor.operator("removed"), tickets(1));
+
+        Batches.Answer answer = shop.start(id, BOB);
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isZero();
+        assertThat(((Batches.Answer.Refused) answer).reason().word()).isEqualTo("author_removed");
+    }
+
+    @Test
+    void a_line_looks_repeated_while_another_batch_is_about_to_pay_it_under_another_key() {
+        shop.batches.cancel(shop.checked(CALLER, List.of(carrying("a", "order-3", "debit-3", 1_500L))), ANN, null);
+        shop.checked(CALLER, tickets(2));
+
+        long second = shop.checked(
+                CALLER,
+                List.of(
+                        carrying("new-1", "order-1", "debit-1", 1_500L),
+                        carrying("k-2", "order-2", "debit-2", 1_500L),
+                        carrying("new-3", "order-3", "debit-3", 1_500L),
+                        carrying("new-4", "order-1", "debit-1", 500L)));
+
+        assertThat(shop.lines(second))
+                .extracting(LineResult::verdict)
+                .containsExactly(LineVerdict.LOOKS_REPEATED, LineVerdict.READY, LineVerdict.READY, LineVerdict.READY);
+    }
+
+    @Test
+    void a_refund_by_hand_while_the_file_waited_stops_its_line_even_without_a_webhook() {
+        var ledger = new DashboardProvider(ACCOUNT);
+        long id = shop.checked(CALLER, List.of(carrying("late", "order-1", ACCOUNT, 1_500L)));
+        shop.store.asOwner("UPDATE batches SET created_at = created_at - INTERVAL 2 DAY");
+        ledger.make(null, 1_500);
+        shop.sendTo(ledger);
+
+        shop.start(id, CALLER);
+        shop.runAndSend();
+
+        assertThat(ledger.refunds).hasSize(1);
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("refunded_outside");
+    }
+
+    @Test
+    void a_callers_lines_need_one_approval_if_they_would_need_one_singly() {
+        shop.approvalAbove = Map.of("EUR", 5_000L);
+        long id = shop.checked(
+                CALLER, List.of(carrying("a", "order-1", "debit-1", 3_000L), line("b", "order-1", 3_000L)));
+        assertThat(shop.start(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
+
+        shop.start(id, BOB);
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 2));
+    }
+
+    @Test
+    void a_line_that_has_come_to_need_an_approval_waits_for_its_own() {
+        shop.approvalAbove = Map.of("EUR", 5_000L);
+        String payment = shop.store.payment();
+        long id = shop.checked(CALLER, List.of(line("a", payment, 4_000L)));
+        shop.store.accepted(payment);
+
+        shop.start(id, CALLER);
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(NEEDS_PERSON, 1));
+        assertThat(shop.reports.openRefundsByCause(id, "held_approval", 10)).containsExactly(key("a"));
+    }
+
+    @Test
+    void a_callers_refund_between_the_check_and_the_acceptance_stops_an_operators_line() {
+        String shown = shop.store.payment();
+        String unshown = shop.store.payment();
+        shop.finish(shop.store.claim(shop.store.accepted(shown)));
+        long id = shop.checked(ANN, List.of(line("shown", shown, 2_000L), line("unshown", unshown, 2_000L)));
+        shop.finish(shop.store.claim(shop.store.accepted(unshown)));
+
+        shop.start(id, BOB);
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(NEEDS_PERSON, 1));
+        assertThat(shop.payouts("unshown")).isZero();
+    }
+
+    @Test
+    void money_that_leaves_elsewhere_between_the_upload_and_the_acceptance_stops_the_line() {
+        shop.store.paymentIntake.register(new Payment(
+                SHOP, "order-1", new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1"), new Money(10_000, "EUR")));
+        long id = shop.approved(tickets(1));
+        refundInDashboard("debit-1", 500);
+
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(NEEDS_PERSON, 1));
+    }
+
+    private void refundInDashboard(String providerPaymentId, long minor) {
+        var dashboard = new DashboardProvider(providerPaymentId);
+        new EvidenceInbox(shop.store.transactions)
+                .store(
+                        Reports.webhooks(LEDGER, ACCOUNT, true),
+                        dashboard.event(dashboard.make(null, minor), DashboardProvider.Form.FULL));
+    }
+
+    @Test
+    void two_exports_that_were_checked_side_by_side_pay_a_debt_once() {
+        long first = shop.checked(ANN, List.of(carrying("monday", "order-1", "debit-1", 1_500L)));
+        long second = shop.checked(ANN, List.of(carrying("tuesday", "order-1", "debit-1", 1_500L)));
+
+        for (long id : List.of(first, second)) {
+            shop.start(id, BOB);
+            shop.runAndSend();
+        }
+
+        assertThat(shop.outcomes(second)).containsOnly(entry(NEEDS_PERSON, 1));
+        assertThat(shop.sends()).isOne();
+    }
+
+    @Test
+    void lines_of_one_payment_do_not_stop_each_other_even_after_a_refused_request() {
+        String payment = shop.store.payment();
+        shop.store.acceptances.accept(StoreFixture.request(payment, 20_000));
+        long id = shop.approved(
+                List.of(line("a", payment, 1_500L), line("b", payment, 1_500L), line("c", payment, null)));
+
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 3));
+    }
+
+    @Test
+    void a_line_that_no_longer_fits_or_whose_payment_was_corrected_is_refused() {
+        String shrunk = shop.store.payment();
+        String moved = shop.store.payment();
+        long id = shop.approved(List.of(line("rest", shrunk, null), line("moved", moved, 100L)));
+        shop.store.accepted(shrunk);
+        shop.store.paymentIntake.correct(new Payment(
+                SHOP, moved, new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-other"), new Money(10_000, "EUR")));
+
+        shop.runAndSend();
+
+        assertThat(shop.lines(id))
+                .extracting(LineResult::code)
+                .containsExactly("exceeds_refundable", "payment_conflict");
+        assertThat(shop.payouts("rest") + shop.payouts("moved")).isZero();
+    }
+
+    @Test
+    void a_carried_payment_takes_over_what_was_reported_before_its_registration() {
+        refundInDashboard("debit-1", 1_500);
+        long id = shop.approved(tickets(2));
+
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(NEEDS_PERSON, 1), entry(PAID, 1));
+    }
+
+    @Test
+    void a_corrected_file_pays_only_what_is_new() {
+        BatchLine.Request good = carrying("good", "order-1", "debit-1", null);
+        long wrong = shop.approved(List.of(good, carrying("typo", "order-2", "debit-9", 15_000L)));
+        shop.runAndSend();
+        assertThat(shop.outcomes(wrong)).containsOnly(entry(PAID, 1), entry(REFUSED, 1));
+
+        long corrected = shop.approved(List.of(good, carrying("typo", "order-2", "debit-2", 1_500L)));
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(corrected)).containsOnly(entry(SKIPPED, 1), entry(PAID, 1));
+        assertThat(shop.sends()).isEqualTo(2);
+    }
+}

@@ -1,0 +1,246 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.StoreFixture.ACCOUNT;
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.batch.Batches.Actor;
+import dev.refundfence.engine.batch.LineResult.Outcome;
+import dev.refundfence.engine.calls.ProviderCall;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.dispatch.Admissions;
+import dev.refundfence.engine.dispatch.PermitBalances;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
+import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.engine.fence.FencedWrites;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.scenarios.DashboardProvider;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ValidPaymentRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The real batches, dispatcher's queue and sends, over a provider that ignores keys and pays every send. */
+public final class BatchFixture implements AutoCloseable {
+    public static final Actor ANN = Actor.operator("ann");
+    static final Actor BOB = Actor.operator("bob");
+    static final Actor CALLER = Actor.caller(SHOP);
+
+    // A provider that stores its refusals could not pay after a top-up.
+    static final ProviderContract CONTRACT = StoreFixture.CONTRACT.with(new ProviderContract.KeyPromise(
+            ProviderContract.Alphabet.LETTERS_AND_DIGITS,
+            32,
+            Duration.ofDays(1),
+            ProviderContract.Resend.REPLAYS_ACCEPTED));
+
+    public final StoreFixture store = StoreFixture.shared();
+    final ScriptedGateway provider = new ScriptedGateway();
+    public final Batches batches = new Batches(store.transactions, StoreFixture.STAFF);
+    final BatchReports reports = new BatchReports(store.transactions, new DailyLimits(Map.of()));
+    final ProviderControls controls = new ProviderControls(store.transactions);
+    final Admissions admissions = StoreFixture.admissions(store.transactions, new PermitBalances());
+    /** What the check asks. It takes any id of a payment. */
+    Providers providers = new Providers(Map.of(LEDGER, new DashboardProvider(ACCOUNT)));
+
+    Map<String, Long> dailyLimits = Map.of();
+    Map<String, Long> approvalAbove = Map.of();
+    Duration lease = Duration.ZERO;
+
+    private FencedWrites writes;
+    private ProviderCall call;
+
+    public BatchFixture() {
+        sendTo(provider, CONTRACT);
+        controls.change(
+                LEDGER, new Change(null, 1_000_000.0, null), new AuditInfo("ann", "no test waits for the rate limit"));
+    }
+
+    /** Later sends go to this provider, which lists a payment's refunds as the ledger does. */
+    void sendTo(DashboardProvider gateway) {
+        sendTo(gateway, gateway.contract());
+    }
+
+    /** Later sends go to this provider, under this contract. */
+    void sendTo(ProviderGateway gateway, ProviderContract contract) {
+        var calls =
+                new FencedCalls(store.transactions, any -> contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
+        writes = new FencedWrites(store.transactions, "worker-1", any -> contract);
+        call = new ProviderCall(
+                calls,
+                new Providers(Map.of(LEDGER, gateway)),
+                controls,
+                new EvidenceInbox(store.transactions),
+                () -> 0);
+    }
+
+    /** A new runner, as after a restart. */
+    BatchRunner runner() {
+        var limits = new DailyLimits(Map.of(SHOP.value(), dailyLimits));
+        return new BatchRunner(
+                store.transactions,
+                StoreFixture.intake(store.transactions, StoreFixture::contract, limits, approvalAbove),
+                new BatchProviders(new Registrations(store.transactions, providers), providers, controls),
+                lease);
+    }
+
+    /** A line for a registered payment. {@code minor}: null for all that is left. */
+    static BatchLine.Request line(String key, String paymentId, Long minor) {
+        return new BatchLine.Request(new OperationKey(key), paymentId, minor, "EUR", null, null, Map.of());
+    }
+
+    /** A line that carries its payment of 100.00 EUR. */
+    static BatchLine.Request carrying(String key, String paymentId, String providerPaymentId, Long minor) {
+        var payment = new ValidPaymentRequest(
+                SHOP,
+                paymentId,
+                new ValidPaymentRequest.ProviderRef(LEDGER, null, providerPaymentId),
+                new Money(10_000, "EUR"));
+        return new BatchLine.Request(new OperationKey(key), paymentId, minor, "EUR", payment, "festival", Map.of());
+    }
+
+    /** The lines k-1, k-2 and so on, each for 15.00 EUR of its own carried payment. */
+    static List<BatchLine.Request> tickets(int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(n -> carrying("k-" + n, "order-" + n, "debit-" + n, 1_500L))
+                .toList();
+    }
+
+    long upload(Actor by, List<BatchLine.Request> requests) {
+        Iterator<BatchLine> lines = IntStream.range(0, requests.size())
+                .<BatchLine>mapToObj(i -> new BatchLine.Parsed(
+                        i + 2L, List.of(requests.get(i).key().value()), requests.get(i)))
+                .iterator();
+        var file = new BatchUploads.FileInfo(SHOP, by.operator(), "festival.csv", List.of("operation_key"), ",");
+        return new BatchUploads(store.transactions)
+                .upload(file, lines, Sha256.hex(requests.toString()))
+                .batch()
+                .id();
+    }
+
+    public long checked(Actor by, List<BatchLine.Request> requests) {
+        long id = upload(by, requests);
+        checkUploads();
+        assertThat(batch(id).state()).isEqualTo(Batch.State.CHECKED);
+        return id;
+    }
+
+    public void checkUploads() {
+        repeat(() -> runner().checkUploadedBatches());
+    }
+
+    /** Uploaded by Ann, and approved by Bob. */
+    public long approved(List<BatchLine.Request> requests) {
+        long id = checked(ANN, requests);
+        assertThat(start(id, BOB)).isInstanceOf(Batches.Answer.Done.class);
+        return id;
+    }
+
+    Batches.Answer start(long id, Actor by) {
+        return batches.start(id, by, batch(id).digest());
+    }
+
+    Batch batch(long id) {
+        return batches.find(id).orElseThrow();
+    }
+
+    /** Lets the runner do all that it can, while nothing is sent. */
+    public void runWithoutSends() {
+        repeat(() -> runner().advanceStartedBatches());
+    }
+
+    /** Lets the runner and the dispatcher do all that they can. */
+    public void runAndSend() {
+        repeat(() -> runner().advanceStartedBatches() || sendRound() > 0);
+    }
+
+    /** One round of the dispatcher. Returns how many refunds it has admitted. */
+    int sendRound() {
+        List<Admissions.Work> admitted = admissions.admitDueWork();
+        for (Admissions.Work work : admitted) {
+            if (work instanceof Admissions.AdmittedRefund refund) {
+                finish(store.claims.claim(refund.request().key(), UUID.randomUUID(), admissions));
+            }
+        }
+        return admitted.size();
+    }
+
+    /** The call and the write of a claim, if it was granted. */
+    void finish(ClaimAnswer claim) {
+        if (claim.fence() != null) {
+            call.make(claim.fence(), claim.refund().nextAction());
+            writes.write(claim.fence());
+        }
+    }
+
+    private static void repeat(BooleanSupplier step) {
+        for (int round = 0; step.getAsBoolean(); round++) {
+            assertThat(round).as("steps without an end").isLessThan(1_000);
+        }
+    }
+
+    long job(String key) {
+        return store.rows.jobId(key(key));
+    }
+
+    static RefundKey key(String key) {
+        return new RefundKey(SHOP, new OperationKey(key));
+    }
+
+    /** How often the provider has paid under this operation key. */
+    public long payouts(String key) {
+        return provider.movements(StoreFixture.CONTRACT.key().keyOf(key(key)).value());
+    }
+
+    long sends() {
+        return provider.requests().stream()
+                .filter(request -> request.startsWith("send"))
+                .count();
+    }
+
+    public List<LineResult> lines(long id) {
+        List<LineResult> lines = new ArrayList<>();
+        reports.forEachLine(id, lines::add);
+        return lines;
+    }
+
+    /** The outcomes that any line has, after checking that the counts are those of the lines, and that the provider has paid just those. */
+    Map<Outcome, Integer> outcomes(long id) {
+        Map<Outcome, Integer> counted = new HashMap<>(reports.progress(id).lines());
+        counted.values().removeIf(lines -> lines == 0);
+        List<LineResult> lines = lines(id);
+        assertThat(counted)
+                .isEqualTo(lines.stream().collect(Collectors.toMap(LineResult::outcome, line -> 1, Integer::sum)));
+        for (LineResult line : lines) {
+            if (line.verdict().isPayable()) {
+                assertThat(payouts(line.key())).as(line.key()).isEqualTo(line.outcome() == Outcome.PAID ? 1 : 0);
+            }
+        }
+        return counted;
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

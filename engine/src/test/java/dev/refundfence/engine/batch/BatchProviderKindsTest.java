@@ -1,0 +1,180 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.StoreFixture.ACCOUNT;
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.engine.batch.BatchFixture.ANN;
+import static dev.refundfence.engine.batch.BatchFixture.carrying;
+import static dev.refundfence.engine.batch.BatchFixture.line;
+import static dev.refundfence.engine.batch.BatchFixture.tickets;
+import static dev.refundfence.engine.batch.LineResult.Outcome.CANCELLED;
+import static dev.refundfence.engine.batch.LineResult.Outcome.FAILED;
+import static dev.refundfence.engine.batch.LineResult.Outcome.NEEDS_PERSON;
+import static dev.refundfence.engine.batch.LineResult.Outcome.PAID;
+import static dev.refundfence.provider.ReviewReason.INSUFFICIENT_BALANCE;
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
+import dev.refundfence.engine.fence.LowBalances;
+import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.scenarios.DashboardProvider;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.LookupPromise;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.RefundedTotal;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.SendRequest;
+import dev.refundfence.refund.ValidPaymentRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A batch's result says what was paid, also at providers that answer late, queue refunds or take no keys. */
+@Tag("service")
+class BatchProviderKindsTest {
+    @AutoClose
+    private final BatchFixture shop = new BatchFixture();
+
+    // As at Adyen.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_top_up_pays_a_line_that_a_webhook_has_refused_unless_its_batch_is_cancelled(boolean isCancelled) {
+        shop.sendTo(shop.provider, BatchFixture.CONTRACT.with(LookupPromise.NONE));
+        long id = shop.approved(tickets(1));
+        answerNext(new ProviderOutcome.Pending("pr-1", "received"));
+        shop.runAndSend();
+        if (isCancelled) {
+            shop.batches.cancel(id, ANN, null);
+        }
+        shop.store.evidenceArrived(
+                shop.job("k-1"), new ProviderOutcome.Failed("pr-1", "low", INSUFFICIENT_BALANCE), true);
+        shop.runAndSend();
+        assertThat(shop.outcomes(id)).containsOnly(entry(NEEDS_PERSON, 1));
+
+        topUp();
+
+        assertThat(shop.sends()).isEqualTo(isCancelled ? 1 : 2);
+        assertThat(shop.lines(id)).extracting(LineResult::outcome).containsExactly(isCancelled ? FAILED : PAID);
+    }
+
+    // As at Mollie.
+    @Test
+    void a_line_that_the_provider_has_queued_for_funds_is_not_called_cancelled() {
+        long id = shop.approved(tickets(2));
+        shop.runWithoutSends();
+        var queued = new ArrayList<SendRequest>();
+        shop.provider.answersNext(send -> {
+            queued.add(send);
+            return reply(new ProviderOutcome.Pending("re-" + send.providerKey(), "queued", true));
+        });
+        shop.finish(shop.store.claim(shop.job("k-1")));
+        shop.batches.cancel(id, ANN, null);
+        shop.runWithoutSends();
+        assertThat(shop.outcomes(id)).containsOnly(entry(NEEDS_PERSON, 1), entry(CANCELLED, 1));
+
+        queued.forEach(shop.provider::carryOut);
+        topUp();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(CANCELLED, 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void without_keys_the_second_line_of_a_payment_follows_the_first_unless_the_batch_is_cancelled(
+            boolean isCancelled) {
+        var keyless = new KeylessProvider();
+        shop.sendTo(keyless);
+        long id = shop.approved(List.of(carrying("a", "order-1", "debit-1", 5_000L), line("b", "order-1", null)));
+        shop.runWithoutSends();
+        shop.finish(shop.store.claim(shop.job("a")));
+        shop.finish(shop.store.claim(shop.job("b")));
+        assertThat(keyless.refunds).hasSize(1);
+
+        if (isCancelled) {
+            shop.batches.cancel(id, ANN, null);
+        }
+        shop.store.rows.isDue(shop.job("a"));
+        shop.runAndSend();
+        if (!isCancelled) {
+            shop.store.rows.isDue(shop.job("b"));
+            shop.runAndSend();
+        }
+
+        assertThat(keyless.refunds).hasSize(isCancelled ? 1 : 2);
+        assertThat(shop.lines(id))
+                .extracting(LineResult::outcome)
+                .containsExactly(PAID, isCancelled ? CANCELLED : PAID);
+    }
+
+    @Test
+    void all_that_is_left_stays_the_approved_amount_when_more_is_captured() {
+        var dashboard = new DashboardProvider(ACCOUNT);
+        shop.sendTo(dashboard);
+        BatchLine.Request all = carrying("all", "order-1", ACCOUNT, null);
+        long id = shop.approved(List.of(all));
+        new Registrations(shop.store.transactions, shop.providers)
+                .register(new ValidPaymentRequest(
+                        SHOP, "order-1", all.payment().providerRef(), new Money(25_000, "EUR")));
+
+        shop.runAndSend();
+        shop.approved(List.of(line("all", "order-1", null)));
+        shop.runAndSend();
+
+        assertThat(dashboard.refunds).extracting(refund -> refund.minor).containsExactly(10_000L);
+        assertThat(shop.lines(id)).extracting(LineResult::outcome).containsExactly(PAID);
+    }
+
+    private void topUp() {
+        shop.controls.reportTopUp(LEDGER, new AuditInfo("ann", "transferred"));
+        new LowBalances(shop.store.transactions).releaseToppedUp(10);
+        shop.runAndSend();
+    }
+
+    private void answerNext(ProviderOutcome outcome) {
+        shop.provider.answersNext(send -> reply(outcome));
+    }
+
+    private static ProviderResult reply(ProviderOutcome outcome) {
+        return new ProviderResult(outcome, new Reply(outcome.word(), null, "{}"));
+    }
+
+    /** Pays every send, and shows only the refunded total of its payment of 100.00. */
+    private static final class KeylessProvider extends DashboardProvider {
+        KeylessProvider() {
+            super(ACCOUNT);
+        }
+
+        @Override
+        public ProviderContract contract() {
+            return ProviderContract.NO_GUARANTEES
+                    .with(new ProviderContract.Capabilities(false, true, Map.of(), true))
+                    .with(new LookupPromise(
+                            List.of(ProviderContract.LookupWay.DIFFERENCE), Duration.ZERO, 1, Duration.ZERO, 1));
+        }
+
+        @Override
+        public ProviderResult send(SendRequest send) {
+            make(null, send.amount().minor());
+            return BatchProviderKindsTest.reply(new ProviderOutcome.Pending(null, "accepted"));
+        }
+
+        @Override
+        public PaymentResult readPayment(PaymentQuery query) {
+            long total = refunds.stream().mapToLong(Refund::gone).sum();
+            return new PaymentResult(new PaymentRead.Described(
+                    new Money(10_000, "EUR"),
+                    new RefundedTotal(RefundedTotal.Capture.DONE, total, false, Map.of(), "total")));
+        }
+    }
+}

@@ -1,0 +1,392 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.StoreFixture.ACCOUNT;
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.engine.batch.BatchFixture.ANN;
+import static dev.refundfence.engine.batch.BatchFixture.BOB;
+import static dev.refundfence.engine.batch.BatchFixture.CALLER;
+import static dev.refundfence.engine.batch.BatchFixture.carrying;
+import static dev.refundfence.engine.batch.BatchFixture.key;
+import static dev.refundfence.engine.batch.BatchFixture.line;
+import static dev.refundfence.engine.batch.BatchFixture.tickets;
+import static dev.refundfence.engine.batch.LineResult.Outcome.CANCELLED;
+import static dev.refundfence.engine.batch.LineResult.Outcome.FAILED;
+import static dev.refundfence.engine.batch.LineResult.Outcome.PAID;
+import static dev.refundfence.engine.batch.LineResult.Outcome.WAITING;
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.InMemoryBindingStore;
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.db.PausePoint;
+import dev.refundfence.engine.db.Paused;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
+import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.fence.LowBalances;
+import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.SendRequest;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.RefundState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each line of a started batch is paid once or not at all, whatever stops the batch or its runners. */
+@Tag("service")
+class BatchRunTest {
+    @AutoClose
+    private final BatchFixture shop = new BatchFixture();
+
+    @Test
+    void two_runners_that_begin_the_same_chunk_store_it_once() {
+        long id = shop.upload(ANN, tickets(12));
+        try (var late = afterReadingTheCursor(shop.runner()::checkUploadedBatches)) {
+            assertThat(shop.runner().checkUploadedBatches()).isTrue();
+            assertThat(late.goOn()).isFalse();
+        }
+        shop.start(id, BOB);
+        try (var late = afterReadingTheCursor(shop.runner()::advanceStartedBatches)) {
+            shop.runWithoutSends();
+            late.goOn();
+        }
+
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 12));
+        assertThat(shop.batch(id).state()).isEqualTo(Batch.State.FINISHED);
+        assertThat(shop.store.rows.events(0)).containsExactly("batch.finished");
+        assertThat(shop.reports.chartPoints(id, 5).getLast().paid()).isEqualTo(12);
+    }
+
+    /** A runner's first transaction lists the batches with their cursors. */
+    private static Paused<Boolean> afterReadingTheCursor(Callable<Boolean> step) {
+        return Paused.at(PausePoint.TRANSACTION_OPEN, 1, step);
+    }
+
+    @Test
+    void a_runner_may_die_before_or_after_any_commit() {
+        long id = shop.upload(ANN, tickets(11));
+        for (int survived = 0; shop.batch(id).state() != Batch.State.FINISHED; survived++) {
+            assertThat(survived).isLessThan(100);
+            BatchRunner runner = shop.runner();
+            Paused.dyingAfter(survived % 7, () -> runner.checkUploadedBatches() || runner.advanceStartedBatches());
+            if (shop.batch(id).state() == Batch.State.CHECKED) {
+                shop.start(id, BOB);
+            }
+            shop.sendRound();
+        }
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 11));
+    }
+
+    @Test
+    void a_pause_stops_a_claimed_send_and_the_queue_but_no_single_refund() {
+        long id = shop.approved(tickets(3));
+        shop.runWithoutSends();
+        ClaimAnswer claimed = shop.store.claim(shop.job("k-1"));
+        shop.store.accepted();
+
+        shop.batches.pause(id, ANN, "wrong file?");
+        shop.finish(claimed);
+
+        assertThat(shop.sendRound()).isOne();
+        assertThat(shop.outcomes(id)).containsOnly(entry(WAITING, 3));
+        shop.batches.pause(id, CALLER, null);
+        assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
+        shop.batches.resume(id, BOB);
+        shop.store.rows.isDue(shop.job("k-1"));
+        shop.runAndSend();
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 3));
+    }
+
+    @Test
+    void after_a_cancel_each_line_is_paid_or_cancelled_wherever_its_send_stood() {
+        long id = shop.approved(tickets(12));
+        shop.runner().advanceStartedBatches();
+        ClaimAnswer leaving = shop.store.claim(shop.job("k-1"));
+        ClaimAnswer claimed = shop.store.claim(shop.job("k-2"));
+        try (var send = Paused.at(PausePoint.BEFORE_REQUEST, () -> {
+            shop.finish(leaving);
+            return true;
+        })) {
+            shop.batches.cancel(id, ANN, "the festival takes place");
+            shop.finish(shop.store.claim(shop.job("k-3")));
+            shop.runWithoutSends();
+            shop.finish(claimed);
+            send.goOn();
+        }
+        shop.store.rows.isDue(shop.job("k-2"));
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(CANCELLED, 11));
+        assertThat(shop.batch(id).endedAt()).isNotNull();
+        assertThat(shop.lines(shop.checked(ANN, tickets(12))))
+                .filteredOn(line -> line.verdict() == LineVerdict.KNOWN && line.state() == RefundState.CANCELLED)
+                .hasSize(9);
+    }
+
+    @Test
+    void a_cancel_ends_the_refunds_whose_sends_paid_nothing_but_not_one_whose_reply_was_lost() {
+        long id = shop.approved(tickets(3));
+        declineNext(new ProviderOutcome.Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false));
+        shop.provider.answersNext(send -> ScriptedGateway.silence(new ProviderOutcome.NotSent("connection refused")));
+        shop.provider.losesNextReply();
+        shop.runWithoutSends();
+        List<String> keys = List.of("k-1", "k-2", "k-3");
+        keys.forEach(key -> shop.finish(shop.store.claim(shop.job(key))));
+
+        shop.batches.cancel(id, ANN, "wrong file");
+        shop.controls.reportTopUp(LEDGER, new AuditInfo("ann", "for other refunds"));
+        new LowBalances(shop.store.transactions).releaseToppedUp(10);
+        keys.forEach(key -> shop.store.rows.isDue(shop.job(key)));
+        shop.runAndSend();
+
+        assertThat(keys).map(shop::payouts).containsExactly(0L, 0L, 1L);
+        assertThat(shop.lines(id))
+                .extracting(LineResult::code)
+                .containsExactly("batch_cancelled", "batch_cancelled", null);
+        assertThat(shop.batch(id).endedAt()).isNotNull();
+    }
+
+    @Test
+    void a_cancel_that_overtakes_a_chunk_keeps_it_from_being_accepted() {
+        long id = shop.approved(tickets(2));
+        try (var late = afterReadingTheCursor(shop.runner()::advanceStartedBatches)) {
+            shop.batches.cancel(id, ANN, null);
+            late.goOn();
+        }
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(CANCELLED, 2));
+        assertThat(shop.lines(id)).extracting(LineResult::state).containsOnlyNulls();
+    }
+
+    @Test
+    void a_batch_whose_first_refunds_fail_alike_pauses_after_ten_sends() {
+        long id = shop.approved(tickets(12));
+        IntStream.range(0, 10).forEach(send -> declineNext(new ProviderOutcome.Declined("account_closed")));
+
+        shop.runAndSend();
+
+        assertThat(shop.batch(id))
+                .extracting(Batch::pause, Batch::note)
+                .containsExactly(Batch.PauseReason.EARLY_FAILURES, "account_closed");
+        assertThat(shop.sends()).isEqualTo(10);
+        shop.batches.resume(id, ANN);
+        shop.runAndSend();
+        assertThat(shop.outcomes(id)).containsOnly(entry(FAILED, 10), entry(PAID, 2));
+    }
+
+    @Test
+    void one_top_up_releases_the_refused_refund_and_resumes_the_batch() {
+        long id = shop.approved(tickets(11));
+        declineNext(new ProviderOutcome.Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false));
+        shop.runAndSend();
+        assertThat(shop.batch(id).pause()).isEqualTo(Batch.PauseReason.LOW_BALANCE);
+        assertThat(shop.reports.progress(id).needsPerson())
+                .containsExactly(new BatchReports.CauseCount("review_insufficient_balance", 1));
+
+        shop.controls.reportTopUp(LEDGER, new AuditInfo("ann", "transferred"));
+        new LowBalances(shop.store.transactions).releaseToppedUp(10);
+        shop.runAndSend();
+
+        assertThat(shop.reports.progress(id).lines()).containsEntry(PAID, 11);
+        assertThat(shop.sends()).isEqualTo(12);
+    }
+
+    @Test
+    void the_preview_compares_the_batch_with_what_is_left_of_the_daily_limit() {
+        var reports = new BatchReports(
+                shop.store.transactions, new DailyLimits(Map.of("shop", Map.of("EUR", 5_000L, "TWD", 1L))));
+        long id = shop.checked(ANN, tickets(3));
+        assertThat(reports.preview(id).dailyLimitLeft()).containsOnly(entry("EUR", 500L));
+        assertThat(shop.reports.preview(id).dailyLimitLeft())
+                .as("without a limit")
+                .isEmpty();
+
+        // Tomorrow too, in case midnight passes.
+        shop.store.asOwner("INSERT INTO daily_totals (caller, currency, utc_day, accepted_minor) VALUES"
+                + " ('shop', 'EUR', UTC_DATE(), 2000), ('shop', 'EUR', UTC_DATE() + INTERVAL 1 DAY, 2000)");
+        assertThat(reports.preview(id).dailyLimitLeft()).containsOnly(entry("EUR", -1_500L));
+
+        shop.start(id, BatchFixture.BOB);
+        assertThat(reports.preview(id).dailyLimitLeft()).isEmpty();
+    }
+
+    @Test
+    void the_daily_limit_pauses_the_acceptance_and_refuses_no_line() {
+        shop.dailyLimits = Map.of("EUR", 3_000L);
+        long id = shop.approved(tickets(3));
+        // One step, because a later one could fall on the next day.
+        shop.runner().advanceStartedBatches();
+        shop.sendRound();
+        assertThat(shop.batch(id).pause()).isEqualTo(Batch.PauseReason.DAILY_LIMIT);
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 2), entry(WAITING, 1));
+        Object counted = shop.store.transactions.read(sql -> sql.fetchValue("SELECT accepted_minor FROM daily_totals"));
+        assertThat(counted).isEqualTo(3_000L);
+
+        shop.dailyLimits = Map.of("EUR", 4_500L);
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 3));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_cancel_that_a_failover_has_lost_pays_nothing_and_a_lost_payout_is_not_called_cancelled(
+            boolean isApprovalLostToo) {
+        long id = shop.approved(tickets(2));
+        if (isApprovalLostToo) {
+            shop.store.asOwner("UPDATE batches SET state = 'checked', started_at = NULL, approved_by = NULL");
+        }
+        // The old primary has accepted both lines, paid the first, and confirmed a cancel.
+        failOverAfterPayingFirstLine();
+
+        shop.runAndSend();
+        assertThat(shop.batch(id).pause()).isEqualTo(isApprovalLostToo ? null : Batch.PauseReason.FAILOVER);
+        assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
+
+        shop.batches.cancel(id, ANN, "once more");
+        runAndLookUp(id);
+
+        assertThat(shop.lines(id).getFirst().outcome()).isEqualTo(PAID);
+        assertThat(shop.sends()).isZero();
+    }
+
+    @Test
+    void the_daily_limit_does_not_keep_a_cancelled_batch_from_looking_for_a_lost_payout() {
+        long id = shop.approved(tickets(2));
+        failOverAfterPayingFirstLine();
+        shop.dailyLimits = Map.of("EUR", 1_000L);
+
+        shop.batches.cancel(id, ANN, null);
+        runAndLookUp(id);
+
+        assertThat(shop.lines(id).getFirst().outcome()).isEqualTo(PAID);
+        assertThat(shop.sends()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_line_is_not_refused_because_its_own_lost_payout_has_been_reported(boolean isCancelled) {
+        var whole = new Money(1_500, "EUR");
+        shop.store.paymentIntake.register(
+                new Payment(SHOP, "order-1", new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1"), whole));
+        long id = shop.approved(List.of(line("k-1", "order-1", null)));
+        failOverAfterPayingFirstLine();
+        String payout = "re-" + lostSendOf("k-1").providerKey();
+        Reports.prove(
+                shop.store,
+                new ReportedRefund(payout, List.of("debit-1"), whole, ReportedRefund.Status.SUCCEEDED, null));
+        shop.runWithoutSends();
+
+        if (isCancelled) {
+            shop.batches.cancel(id, ANN, null);
+        } else {
+            shop.batches.resume(id, ANN);
+        }
+        runAndLookUp(id);
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1));
+    }
+
+    @Test
+    void no_refund_of_a_batch_is_sent_between_an_adoption_and_the_runners_pause() {
+        long id = shop.approved(tickets(1));
+        shop.store.watch().check();
+        shop.runWithoutSends();
+        shop.store.rows.execute("UPDATE database_identity SET epoch = epoch + 1");
+
+        shop.finish(shop.store.claim(shop.job("k-1")));
+        assertThat(shop.sends()).isZero();
+
+        shop.runWithoutSends();
+        shop.batches.resume(id, ANN);
+        shop.runAndSend();
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1));
+    }
+
+    @Test
+    void equal_lines_of_one_file_need_no_person_after_a_failover() {
+        failOverAfterPayingFirstLine();
+        shop.store.rows.execute("UPDATE database_identity SET doubt_until = lost_until + INTERVAL 30 DAY");
+        long id = shop.checked(
+                CALLER, List.of(carrying("a", "order-2", "debit-2", 1_500L), line("b", "order-2", 1_500L)));
+        shop.start(id, CALLER);
+
+        // Look-ups at different times must first confirm that no lost send has paid a line.
+        for (int hour = 0; hour < 3; hour++) {
+            runAndLookUp(id);
+            shop.store.rows.execute("UPDATE refund_attempts SET claimed_at = claimed_at - INTERVAL 1 HOUR,"
+                    + " called_at = called_at - INTERVAL 1 HOUR");
+        }
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 2));
+    }
+
+    /** The old primary has paid k-1, and the new one knows of no accepted line. */
+    private void failOverAfterPayingFirstLine() {
+        var watch = new FailoverMonitor(
+                shop.store.transactions,
+                new InMemoryBindingStore(),
+                new FailoverMonitor.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false));
+        watch.check();
+        shop.provider.carryOut(lostSendOf("k-1"));
+        shop.store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
+        watch.adopt(new AuditInfo("ann", "the replica was behind"), true);
+        shop.store.payment();
+        shop.store.acceptGaps();
+        // The window in which callers repeat their lost requests is over.
+        shop.store.rows.execute("UPDATE database_identity SET lost_until = UTC_TIMESTAMP(6) - INTERVAL 3 HOUR,"
+                + " cancels_lost_until = lost_until, doubt_until = lost_until");
+        shop.store.asOwner(
+                "UPDATE batches SET started_at = started_at - INTERVAL 4 HOUR, created_at = created_at - INTERVAL 4 HOUR");
+    }
+
+    private void runAndLookUp(long id) {
+        shop.runAndSend();
+        for (int turn = 0; turn < 3; turn++) {
+            for (LineResult line : shop.lines(id)) {
+                if (line.outcome() == WAITING) {
+                    shop.store.rows.isDue(shop.job(line.key()));
+                    shop.finish(shop.store.claim(shop.job(line.key())));
+                }
+            }
+        }
+    }
+
+    private void declineNext(ProviderOutcome.Declined refusal) {
+        shop.provider.answersNext(send -> new ProviderGateway.ProviderResult(refusal, new Reply("400", null, "{}")));
+    }
+
+    private static SendRequest lostSendOf(String key) {
+        return new SendRequest(
+                key(key),
+                LEDGER,
+                StoreFixture.CONTRACT.key().keyOf(key(key)),
+                "debit-1",
+                new Money(1_500, "EUR"),
+                null,
+                null,
+                Instant.EPOCH,
+                new SendRequest.CallerFields("order-1", "", Map.of()));
+    }
+}

@@ -1,0 +1,115 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.batch.BatchFixture.ANN;
+import static dev.refundfence.engine.batch.BatchFixture.BOB;
+import static dev.refundfence.engine.batch.BatchFixture.carrying;
+import static dev.refundfence.engine.batch.BatchFixture.tickets;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.report.Standstills;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A batch that cannot go on is a standstill, blocks no other batch, and goes on by itself when its cause is removed. */
+@Tag("service")
+class StuckBatchTest {
+    @AutoClose
+    private final BatchFixture shop = new BatchFixture();
+
+    @Test
+    void a_failing_check_is_reported_after_two_minutes_and_until_it_moves() {
+        long broken = shop.upload(ANN, tickets(1));
+        shop.store.asOwner("UPDATE batch_lines SET request = CONCAT('?', request)");
+        shop.checked(ANN, List.of(carrying("other", "order-2", "debit-2", 1_500L)));
+        assertThat(stuck()).isEmpty();
+
+        letTimePass();
+        shop.runner().checkUploadedBatches();
+        assertThat(stuck()).containsExactly(broken);
+
+        shop.store.asOwner("UPDATE batch_lines SET request = TRIM(LEADING '?' FROM request)");
+        shop.runner().checkUploadedBatches();
+        assertThat(stuck()).isEmpty();
+    }
+
+    @Test
+    void a_failing_acceptance_is_reported_while_other_batches_are_paid() {
+        long broken = shop.approved(tickets(1));
+        shop.store.asOwner("UPDATE batch_lines SET request = CONCAT('?', request)");
+        shop.approved(List.of(carrying("other", "order-2", "debit-2", 1_500L)));
+        letTimePass();
+        shop.runAndSend();
+
+        assertThat(stuck()).containsExactly(broken);
+        assertThat(List.of(shop.payouts("k-1"), shop.payouts("other"))).containsExactly(0L, 1L);
+
+        shop.store.asOwner("UPDATE batch_lines SET request = TRIM(LEADING '?' FROM request)");
+        shop.runAndSend();
+        assertThat(shop.payouts("k-1")).isEqualTo(1);
+    }
+
+    @Test
+    void a_batch_that_moves_or_waits_for_its_refunds_or_for_a_person_is_not_stuck() {
+        long id = shop.approved(tickets(11));
+        letTimePass();
+        shop.runner().advanceStartedBatches();
+        assertThat(shop.batch(id).acceptedLines()).isEqualTo(10);
+        assertThat(stuck()).isEmpty();
+
+        shop.batches.pause(id, BOB, null);
+        letTimePass();
+        assertThat(stuck()).isEmpty();
+
+        shop.batches.resume(id, BOB);
+        shop.runWithoutSends();
+        letTimePass();
+        assertThat(stuck()).isEmpty();
+    }
+
+    @Test
+    void a_cancel_or_an_end_that_no_runner_carries_out_is_reported() {
+        long id = shop.approved(tickets(1));
+        shop.runWithoutSends();
+        shop.batches.cancel(id, ANN, null);
+        letTimePass();
+        assertThat(stuck()).containsExactly(id);
+
+        shop.runner().advanceStartedBatches();
+        letTimePass();
+        assertThat(stuck()).as("its last refund has only just ended").isEmpty();
+        shop.store.asOwner("UPDATE refund_jobs SET closed_at = closed_at - INTERVAL 3 MINUTE");
+        assertThat(stuck()).containsExactly(id);
+
+        shop.runWithoutSends();
+        letTimePass();
+        assertThat(stuck()).isEmpty();
+    }
+
+    @Test
+    void only_progress_keeps_other_runners_away() {
+        long id = shop.approved(tickets(11));
+        shop.lease = Duration.ofHours(1);
+        shop.store.asOwner("UPDATE batch_lines SET request = CONCAT('?', request)");
+        assertThat(shop.runner().advanceStartedBatches()).isFalse();
+
+        shop.store.asOwner("UPDATE batch_lines SET request = TRIM(LEADING '?' FROM request)");
+        assertThat(shop.runner().advanceStartedBatches()).isTrue();
+        assertThat(shop.runner().advanceStartedBatches()).isFalse();
+        assertThat(shop.batch(id)).extracting(Batch::acceptedLines).isEqualTo(10);
+    }
+
+    private void letTimePass() {
+        shop.store.asOwner(
+                "UPDATE batches SET changed_at = changed_at - INTERVAL 3 MINUTE, runner_until = runner_until - INTERVAL 3 MINUTE");
+    }
+
+    private List<Long> stuck() {
+        return new Standstills(shop.store.transactions, StoreFixture::account, () -> null)
+                .check()
+                .stuckBatches();
+    }
+}

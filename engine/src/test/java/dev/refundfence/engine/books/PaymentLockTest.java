@@ -1,0 +1,83 @@
+package dev.refundfence.engine.books;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.Blocked;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.refund.ClaimAnswer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jooq.DSLContext;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The payment's lock comes first, and a transaction waits for no second one. The fixture repeats no transaction after a deadlock. */
+@Tag("service")
+class PaymentLockTest {
+    static StoreFixture store;
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @Test
+    void claim_waits_for_the_payment_and_holds_no_lock_on_its_refund_meanwhile() {
+        long job = store.accepted();
+        CompletableFuture<ClaimAnswer> claim = store.transactions.write(sql -> {
+            lockPaymentOf(sql, job);
+            var waiting = CompletableFuture.supplyAsync(() -> store.claim(job), Thread::startVirtualThread);
+            Blocked.untilWaiting(store, waiting);
+
+            assertThat(sql.fetch("SELECT id FROM refund_jobs WHERE id = ? FOR UPDATE NOWAIT", job))
+                    .hasSize(1);
+            return waiting;
+        });
+
+        assertThat(claim.join().result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
+    }
+
+    @Test
+    void two_transactions_that_want_each_others_payment_both_commit() {
+        long one = store.accepted();
+        long other = store.accepted();
+        var bothHoldTheirFirst = new CountDownLatch(2);
+        var tries = new AtomicInteger();
+
+        var first = CompletableFuture.supplyAsync(
+                () -> lockBoth(one, other, bothHoldTheirFirst, tries), Thread::startVirtualThread);
+        boolean second = lockBoth(other, one, bothHoldTheirFirst, tries);
+
+        assertThat(List.of(first.join(), second)).containsOnly(true);
+        assertThat(tries).as("at least one has started again").hasValueGreaterThan(2);
+    }
+
+    private static boolean lockBoth(long first, long second, CountDownLatch bothHoldTheirFirst, AtomicInteger tries) {
+        return store.transactions.write(sql -> {
+            tries.incrementAndGet();
+            lockPaymentOf(sql, first);
+            bothHoldTheirFirst.countDown();
+            while (bothHoldTheirFirst.getCount() > 0) {
+                Thread.onSpinWait();
+            }
+            LockedRefund.lock(sql, second);
+            return true;
+        });
+    }
+
+    private static void lockPaymentOf(DSLContext sql, long job) {
+        RefundJobsRecord row = store.rows.job(job);
+        LockedPayment.lockExisting(sql, row.getCaller(), row.getPaymentId());
+    }
+}

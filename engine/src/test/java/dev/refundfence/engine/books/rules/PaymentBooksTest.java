@@ -1,0 +1,192 @@
+package dev.refundfence.engine.books.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.refund.RefundState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PaymentBooksTest {
+
+    @Test
+    void sums_saturate_instead_of_overflowing() {
+        Instant now = Instant.EPOCH;
+        OutflowStatus status = OutflowStatus.NONE.afterHint(ReportedRefund.Status.SUCCEEDED, true, true, now);
+        Money largest = new Money(Money.MAX_MINOR, "EUR");
+        var line = new Outflow(
+                1,
+                Outflow.Kind.REFUND,
+                "re-1",
+                null,
+                false,
+                largest,
+                status,
+                Outflow.Source.SETTLEMENT,
+                false,
+                null,
+                now,
+                null);
+
+        var books = new PaymentBooks(
+                new Money(10_000, "EUR"),
+                null,
+                List.of(),
+                Collections.nCopies(10_000, line),
+                List.of(),
+                List.of(),
+                PaymentBooks.SummedRefunds.NONE,
+                PaymentBooks.ReadState.NOT_NEEDED);
+
+        assertThat(books.balance().outside()).isEqualTo(1_000 * Money.MAX_MINOR);
+    }
+
+    @Test
+    void a_rise_of_the_total_has_no_provider_id_even_after_the_caller_has_declared_it() {
+        var declared = new Outflow(
+                1,
+                Outflow.Kind.REFUND,
+                Outflow.RISE_PREFIX + "1a2b",
+                null,
+                false,
+                null,
+                OutflowStatus.NONE,
+                Outflow.Source.HISTORY,
+                false,
+                null,
+                null,
+                null);
+
+        assertThat(declared.hasProviderRefundId()).isFalse();
+    }
+
+    @Test
+    void a_mere_hint_about_our_own_send_leaves_the_payment_plain_unless_the_refund_is_booked() {
+        Money amount = new Money(3_000, "EUR");
+
+        assertThat(isPlainAfterHint(amount, RefundState.RUNNING, null)).isTrue();
+        assertThat(isPlainAfterHint(
+                        amount, RefundState.SUCCEEDED, new PaymentBooks.Booking("re-1", amount, Instant.EPOCH)))
+                .isFalse();
+    }
+
+    /** Support refunded two days before the request for 30.00, and we heard of that only after our send. */
+    @ParameterizedTest
+    @CsvSource({"3000, true", "500, false"})
+    void an_old_payout_that_we_learn_of_late_is_a_case_if_it_would_have_stopped_the_send(long minor, boolean isCase) {
+        Instant asked = Instant.parse("2026-03-04T12:00:00Z");
+        Instant later = asked.plusSeconds(60);
+        Money thirty = new Money(3_000, "EUR");
+        var paid = new OutflowStatus(Outflow.State.CONFIRMED, ReportedRefund.Status.SUCCEEDED, false, null);
+        var booking = new PaymentBooks.Booking("ours", thirty, asked);
+        var refund = new PaymentBooks.Refund(
+                7,
+                "return",
+                3_000,
+                asked,
+                null,
+                RefundState.SUCCEEDED,
+                false,
+                true,
+                false,
+                false,
+                null,
+                false,
+                false,
+                false,
+                booking,
+                null);
+        var ours = new Outflow(
+                1,
+                Outflow.Kind.REFUND,
+                "ours",
+                7L,
+                false,
+                thirty,
+                paid,
+                Outflow.Source.SEND,
+                false,
+                null,
+                asked,
+                asked);
+        var theirs = new Outflow(
+                2,
+                Outflow.Kind.REFUND,
+                "theirs",
+                null,
+                false,
+                new Money(minor, "EUR"),
+                paid,
+                Outflow.Source.EVENT,
+                false,
+                asked.minus(Duration.ofDays(2)),
+                later,
+                later);
+
+        var books = new PaymentBooks(
+                new Money(10_000, "EUR"),
+                null,
+                List.of(refund),
+                List.of(ours, theirs),
+                List.of(),
+                List.of(),
+                PaymentBooks.SummedRefunds.NONE,
+                PaymentBooks.ReadState.NOT_NEEDED);
+
+        assertThat(books.cases())
+                .extracting(PaymentBooks.Case::reason)
+                .isEqualTo(isCase ? List.of(CaseReason.PAID_TWICE) : List.of());
+    }
+
+    private static boolean isPlainAfterHint(Money amount, RefundState state, PaymentBooks.Booking booking) {
+        Instant now = Instant.EPOCH;
+        var refund = new PaymentBooks.Refund(
+                7,
+                "ours",
+                amount.minor(),
+                now,
+                null,
+                state,
+                false,
+                true,
+                false,
+                false,
+                null,
+                false,
+                false,
+                false,
+                booking,
+                null);
+        OutflowStatus hinted = OutflowStatus.NONE.afterHint(ReportedRefund.Status.SUCCEEDED, true, true, now);
+        var outflow = new Outflow(
+                1,
+                Outflow.Kind.REFUND,
+                "re-1",
+                7L,
+                false,
+                amount,
+                hinted,
+                Outflow.Source.SETTLEMENT,
+                false,
+                null,
+                now,
+                null);
+        return new PaymentBooks(
+                        new Money(10_000, "EUR"),
+                        null,
+                        List.of(refund),
+                        List.of(outflow),
+                        List.of(),
+                        List.of(),
+                        PaymentBooks.SummedRefunds.NONE,
+                        PaymentBooks.ReadState.NOT_NEEDED)
+                .isPlain();
+    }
+}

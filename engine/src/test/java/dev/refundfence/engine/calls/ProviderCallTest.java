@@ -1,0 +1,252 @@
+package dev.refundfence.engine.calls;
+
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.LossyDataSource;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.PausePoint;
+import dev.refundfence.engine.db.Paused;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.engine.fence.rules.Decision.Explanation;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.sql.CommitUnknownException;
+import java.time.Duration;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@Tag("service")
+class ProviderCallTest {
+    static StoreFixture store;
+
+    private final ScriptedGateway provider = new ScriptedGateway();
+    private final LossyDataSource line = new LossyDataSource(store.pool);
+    private final Worker worker = new Worker(line.dataSource(), provider);
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterEach
+    void resume() {
+        store.rows.resumeSends();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @Test
+    void send_is_made_once_and_its_reply_is_stored_before_it_is_reported() {
+        Fence fence = store.held();
+        ProviderOutcome report = worker.send(fence);
+        assertThat(report).isInstanceOf(Succeeded.class);
+        assertThat(provider.requests()).hasSize(1);
+        assertThat(store.rows.observations(fence.jobId())).containsExactly("send 1 succeeded");
+    }
+
+    @Test
+    void reply_for_a_refund_that_the_database_has_lost_counts_on_its_payment() {
+        Fence fence = store.held();
+        String payment = store.rows.job(fence.jobId()).getPaymentId();
+        provider.answersNext(send -> {
+            store.asOwner("DELETE FROM refund_jobs WHERE id = " + fence.jobId());
+            return provider.carryOut(send);
+        });
+        ProviderOutcome heard = worker.send(fence);
+        assertThat(store.payments.outsideMoney(StoreFixture.SHOP, payment, 10))
+                .extracting(entry -> entry.outflow().reference())
+                .containsExactly(heard.namedRefundId());
+    }
+
+    @Test
+    void a_missing_reply_leaves_no_observation_only_the_attempts_outcome() {
+        Fence fence = store.held();
+        provider.losesNextReply();
+        assertThat(worker.send(fence)).isEqualTo(new Unknown("cut_after_succeeded"));
+        assertThat(store.rows.observations(fence.jobId())).isEmpty();
+        assertThat(store.rows.attempt(fence).getOutcome()).isEqualTo("unknown");
+    }
+
+    @Test
+    void stall_longer_than_the_slack_between_begin_call_and_request_sends_nothing_and_says_so() {
+        assertThat(sendAfterStalling(ProviderContract.MAX_START_DELAY.plusNanos(1)))
+                .isEqualTo(
+                        new ProviderOutcome.NotSent(StopReason.STALLED, "the worker stalled after begin-call", null));
+        assertThat(provider.requests()).isEmpty();
+    }
+
+    @Test
+    void stall_of_just_the_slack_sends() {
+        assertThat(sendAfterStalling(ProviderContract.MAX_START_DELAY)).isInstanceOf(Succeeded.class);
+        assertThat(provider.requests()).hasSize(1);
+    }
+
+    @Test
+    void time_that_begin_call_itself_takes_counts_as_a_stall() {
+        Fence fence = store.held();
+        try (Paused<ProviderOutcome> slow = Paused.at(PausePoint.ROW_LOCKED, () -> worker.send(fence))) {
+            worker.stalls(ProviderContract.MAX_START_DELAY.plusNanos(1));
+            assertThat(slow.goOn())
+                    .isEqualTo(new ProviderOutcome.NotSent(
+                            StopReason.STALLED, "the worker stalled after begin-call", null));
+        }
+        assertThat(provider.requests()).isEmpty();
+    }
+
+    private ProviderOutcome sendAfterStalling(Duration stall) {
+        Fence fence = store.held();
+        try (Paused<ProviderOutcome> begun = Paused.at(PausePoint.CALL_BEGUN, () -> worker.send(fence))) {
+            worker.stalls(stall);
+            return begun.goOn();
+        }
+    }
+
+    @Test
+    void begin_call_whose_commit_is_uncertain_makes_no_call() {
+        Fence fence = store.held();
+        line.loseNextAnswerTo("commit");
+        assertThatThrownBy(() -> worker.send(fence)).isInstanceOf(CommitUnknownException.class);
+        assertThat(worker.send(fence)).isEqualTo(new Unknown("already_begun"));
+        assertThat(provider.requests()).isEmpty();
+        assertThat(store.rows.attempt(fence).getCalledAt()).isNotNull();
+    }
+
+    @Test
+    void copy_of_the_same_execution_does_not_call() {
+        Fence fence = store.held();
+        try (Paused<ProviderOutcome> first = Paused.at(PausePoint.BEFORE_REQUEST, () -> worker.send(fence))) {
+            assertThat(worker.send(fence)).isEqualTo(new Unknown("already_begun"));
+            assertThat(provider.requests()).isEmpty();
+            first.goOn();
+        }
+        assertThat(worker.send(fence)).isEqualTo(new Unknown("already_begun"));
+        assertThat(provider.requests()).hasSize(1);
+    }
+
+    @Test
+    void request_that_cannot_be_rendered_begins_nothing() {
+        Fence fence = store.held();
+        provider.cannotRender();
+        assertThat(worker.send(fence)).isEqualTo(new NotSent(StopReason.REQUEST_CANNOT_BE_RENDERED));
+        assertThat(provider.requests()).isEmpty();
+        assertThat(store.rows.attempt(fence).getCalledAt()).isNull();
+        assertThat(store.rows.job(fence.jobId()).getFirstSentAt()).isNull();
+    }
+
+    @Test
+    void late_reply_of_a_superseded_holder_is_kept() {
+        Fence old = store.held();
+        try (Paused<ProviderOutcome> late = Paused.at(PausePoint.REPLY_RECEIVED, () -> worker.send(old))) {
+            store.takenOver(old);
+            late.goOn();
+        }
+        assertThat(store.rows.observations(old.jobId())).containsExactly("send 1 succeeded");
+        assertThat(store.rows.unread(old.jobId())).hasSize(1);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("refusals")
+    void call_that_may_not_begin_sends_nothing_and_reports(Supplier<Fence> arranged, ProviderOutcome report) {
+        Fence fence = arranged.get();
+        assertThat(worker.send(fence)).isEqualTo(report);
+        assertThat(provider.requests()).isEmpty();
+    }
+
+    static Stream<Arguments> refusals() {
+        return Stream.of(
+                refusal("superseded", () -> superseded(), null),
+                refusal("already begun", () -> store.sending(), new Unknown("already_begun")),
+                refusal(
+                        "key too old",
+                        ProviderCallTest::withAnOldKey,
+                        new NotSent(StopReason.KEY_TOO_OLD, "the provider may have forgotten the key", null)),
+                refusal("paused", () -> paused(), new NotSent(StopReason.PAUSED, "paused: credentials_refused", null)),
+                refusal(
+                        "disputed",
+                        () -> disputed(),
+                        new NotSent(StopReason.DISPUTED, "the payment is disputed", null)),
+                refusal(
+                        "lease too short",
+                        () -> nearlyOver(),
+                        new NotSent(StopReason.STALLED, "the lease would end during the call", null)));
+    }
+
+    private static Arguments refusal(String name, Supplier<Fence> arranged, ProviderOutcome report) {
+        return Arguments.of(Named.of(name, arranged), report);
+    }
+
+    private static Fence superseded() {
+        Fence old = store.held();
+        store.takenOver(old);
+        return old;
+    }
+
+    private static Fence withAnOldKey() {
+        Fence first = store.sending();
+        store.write(first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("again")));
+        store.rows.changeTime(first.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 1 DAY");
+        return store.claimed(first.jobId());
+    }
+
+    private static Fence paused() {
+        Fence fence = store.held();
+        store.rows.pauseSends("credentials_refused");
+        return fence;
+    }
+
+    private static Fence disputed() {
+        Fence fence = store.held();
+        store.rows.dispute(store.rows.job(fence.jobId()).getPaymentId());
+        return fence;
+    }
+
+    private static Fence nearlyOver() {
+        Fence fence = store.held();
+        store.rows.changeTime(fence.jobId(), REFUND_JOBS.LEASE_UNTIL, "UTC_TIMESTAMP(6) + INTERVAL 5 SECOND");
+        return fence;
+    }
+
+    @Test
+    void stored_request_that_differs_from_the_row_is_never_sent_and_goes_to_an_operator() {
+        Fence fence = store.held();
+        store.asOwner("UPDATE refund_jobs SET sent_request = 'refund of another payment' WHERE id = " + fence.jobId());
+
+        worker.sendAndWrite(fence);
+
+        assertThat(provider.requests()).isEmpty();
+        assertThat(store.rows.attempt(fence).getCalledAt()).isNull();
+        assertThat(store.rows.job(fence.jobId()).getReviewReason()).isEqualTo("request_altered");
+    }
+
+    @Test
+    void refused_credentials_pause_the_providers_sends_and_nothing_else_does() {
+        ProviderControls switches = new ProviderControls(store.transactions);
+        provider.answersNext(send -> ScriptedGateway.silence(new NotSent("rate_limited")));
+        worker.send(store.held());
+        assertThat(switches.get(StoreFixture.LEDGER).sendsPaused()).isFalse();
+        provider.answersNext(send -> ScriptedGateway.silence(new NotSent(StopReason.CREDENTIALS_REFUSED)));
+        worker.send(store.held());
+        assertThat(switches.get(StoreFixture.LEDGER).pauseReason()).isEqualTo("credentials_refused");
+    }
+}

@@ -1,0 +1,122 @@
+package dev.refundfence.engine.calls;
+
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.SendRequest;
+import dev.refundfence.provider.ledger.LedgerGateway.LedgerPayment;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+
+/** A provider that ignores idempotency keys and pays every send, so that a second send is visible. */
+public final class ScriptedGateway implements ProviderGateway {
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final List<String> movements = new CopyOnWriteArrayList<>();
+    private final Queue<Function<SendRequest, ProviderResult>> script = new ConcurrentLinkedQueue<>();
+    private volatile ProviderContract contract = StoreFixture.CONTRACT;
+    private volatile Function<SendRequest, String> renderer = send -> "refund " + send.providerKey();
+
+    /** What arrived, in order: "send" or "lookup", and the provider key. */
+    public List<String> requests() {
+        return requests;
+    }
+
+    /** How often money was moved under that provider key. */
+    public long movements(String providerKey) {
+        return movements.stream().filter(providerKey::equals).count();
+    }
+
+    /** Scripts the result of the next call, send or look-up. */
+    public void answersNext(Function<SendRequest, ProviderResult> answer) {
+        script.add(answer);
+    }
+
+    /** The next send is executed, and its reply is lost. */
+    public void losesNextReply() {
+        answersNext(send -> {
+            var lost = carryOut(send);
+            return silence(new Unknown("cut_after_" + lost.outcome().word()));
+        });
+    }
+
+    /** From now on rendering a request throws. */
+    void cannotRender() {
+        renderer = send -> {
+            throw new IllegalArgumentException("no words for " + send.providerPaymentId());
+        };
+    }
+
+    public void cannotLookUp() {
+        contract = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.NONE);
+    }
+
+    public Providers alone() {
+        return new Providers(Map.of(StoreFixture.LEDGER, this));
+    }
+
+    @Override
+    public void requirePaymentId(String providerPaymentId) {
+        LedgerPayment.of(providerPaymentId);
+    }
+
+    public ProviderResult carryOut(SendRequest send) {
+        movements.add(send.providerKey().value());
+        return done(send);
+    }
+
+    public static ProviderResult silence(ProviderOutcome outcome) {
+        return new ProviderResult(outcome, null);
+    }
+
+    private static ProviderResult done(SendRequest send) {
+        return new ProviderResult(
+                new Succeeded("re-" + send.providerKey()), new Reply("DONE", send.amount(), "{\"status\":\"DONE\"}"));
+    }
+
+    @Override
+    public ProviderContract contract() {
+        return contract;
+    }
+
+    @Override
+    public String account() {
+        return StoreFixture.ACCOUNT;
+    }
+
+    @Override
+    public String render(SendRequest send) {
+        return renderer.apply(send);
+    }
+
+    @Override
+    public ProviderResult send(SendRequest send) {
+        requests.add("send " + send.providerKey());
+        return answer(send, this::carryOut);
+    }
+
+    @Override
+    public ProviderResult lookUp(SendRequest send, LookupWay way) {
+        requests.add("lookup " + send.providerKey());
+        return answer(
+                send,
+                asked -> movements(asked.providerKey().value()) > 0
+                        ? done(asked)
+                        : new ProviderResult(new NotFound("by_key"), new Reply("404", null, "{}")));
+    }
+
+    private ProviderResult answer(SendRequest send, Function<SendRequest, ProviderResult> usual) {
+        Function<SendRequest, ProviderResult> scripted = script.poll();
+        return (scripted == null ? usual : scripted).apply(send);
+    }
+}

@@ -1,0 +1,75 @@
+package dev.refundfence.engine.calls;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.MetricEvent;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.engine.fence.FencedWrites;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.WriteAnswer;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.sql.DataSource;
+
+/** One worker: the real steps with their own database connection, and a clock that moves only when a test moves it. */
+public final class Worker {
+    final BlockingQueue<MetricEvent> news = new LinkedBlockingQueue<>();
+    final ProviderCall call;
+    public final WorkerSteps steps;
+    private final AtomicLong nanos = new AtomicLong();
+    public final Claims claims;
+
+    public Worker(DataSource database, ScriptedGateway provider) {
+        Transactions transactions = new Transactions(database, news::add);
+        FencedCalls calls =
+                new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
+        claims = new Claims(
+                transactions, new Claims.Holder("worker-1", any -> Duration.ofSeconds(30)), StoreFixture::account);
+
+        call = new ProviderCall(
+                calls,
+                provider.alone(),
+                new ProviderControls(transactions),
+                new EvidenceInbox(transactions),
+                nanos::get);
+        steps = new WorkerSteps(call, new FencedWrites(transactions, "worker-1", StoreFixture::contract));
+    }
+
+    /** Claims without a rate limit. */
+    public ClaimAnswer claim(RefundKey key, UUID claimId) {
+        return claims.claim(key, claimId, null);
+    }
+
+    /** Advances this worker's clock. */
+    public void stalls(Duration time) {
+        nanos.addAndGet(time.toNanos());
+    }
+
+    public ProviderOutcome send(Fence fence) {
+        return call.make(fence, NextAction.SEND);
+    }
+
+    public WriteAnswer write(Fence fence) {
+        return steps.writeDecision(fence);
+    }
+
+    public WriteAnswer sendAndWrite(Fence fence) {
+        steps.call(fence, NextAction.SEND);
+        return write(fence);
+    }
+
+    public WriteAnswer lookUpAndWrite(Fence fence) {
+        steps.call(fence, NextAction.RECONCILE);
+        return write(fence);
+    }
+}

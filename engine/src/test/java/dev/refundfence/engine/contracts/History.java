@@ -1,0 +1,59 @@
+package dev.refundfence.engine.contracts;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.fence.evidence.Observation;
+import dev.refundfence.engine.fence.rules.ClaimFacts;
+import dev.refundfence.engine.fence.rules.RefundFacts;
+import dev.refundfence.engine.fence.rules.RefundFacts.Call;
+import dev.refundfence.engine.trust.rules.DatabaseTrust;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.refund.Attempt;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the call history of one refund. */
+final class History {
+
+    private final List<Call> calls = new ArrayList<>();
+
+    /** A claim whose call began at once. {@code outcome}: null if no result was stored. */
+    void called(NextAction kind, Instant at, @Nullable String outcome) {
+        calls.add(new Call(next(), kind, at, at, outcome, null));
+    }
+
+    /** A claim whose call was never begun. */
+    void claimed(NextAction kind, Instant at) {
+        calls.add(new Call(next(), kind, at, null, null, null));
+    }
+
+    /** An observation with only the fields that the rules read. */
+    static Observation observation(ProviderOutcome outcome, boolean isProof) {
+        return new Observation(0, "lookup", null, outcome, outcome.namedRefundId(), isProof);
+    }
+
+    List<Call> calls() {
+        return List.copyOf(calls);
+    }
+
+    RefundFacts facts() {
+        Instant firstSentAt = calls.stream()
+                .filter(call -> call.kind() == NextAction.SEND && call.calledAt() != null)
+                .map(Call::calledAt)
+                .findFirst()
+                .orElse(null);
+        return new RefundFacts(
+                calls.getLast().kind(),
+                firstSentAt,
+                calls,
+                null,
+                new DatabaseTrust(DatabaseTrust.LossCheck.PASSED, false, null, null, null),
+                null,
+                ClaimFacts.waitBefore(calls));
+    }
+
+    private Attempt next() {
+        return new Attempt(calls.size() + 1L);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.refundfence.engine.db;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.MetricEvent.AdmissionExpired;
+import dev.refundfence.engine.db.MetricEvent.ClaimTakenOver;
+import dev.refundfence.sql.TransactionResult;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The listener receives only committed changes and cannot break a refund. */
+@Tag("service")
+class MetricListenerTest {
+
+    static StoreFixture store;
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @Test
+    void only_committed_changes_are_reported_and_only_after_the_commit() {
+        List<MetricEvent> heard = new ArrayList<>();
+        Transactions transactions = new Transactions(store.pool, heard::add);
+
+        transactions.run(sql -> {
+            Transactions.reportAfterCommit(sql, new ClaimTakenOver());
+            return TransactionResult.rollBack("no");
+        });
+        assertThat(heard).isEmpty();
+
+        List<MetricEvent> heardInside = transactions.write(sql -> {
+            Transactions.reportAfterCommit(sql, new ClaimTakenOver());
+            return List.copyOf(heard);
+        });
+        assertThat(heardInside).isEmpty();
+        assertThat(heard).containsExactly(new ClaimTakenOver());
+    }
+
+    @Test
+    void listener_that_throws_changes_no_answer() {
+        Transactions transactions = new Transactions(store.pool, news -> {
+            throw new IllegalStateException("the numbers are broken");
+        });
+
+        String answer = transactions.write(sql -> {
+            Transactions.reportAfterCommit(sql, new ClaimTakenOver());
+            return "done";
+        });
+        transactions.report(new AdmissionExpired());
+
+        assertThat(answer).isEqualTo("done");
+    }
+}

@@ -1,0 +1,170 @@
+package dev.refundfence.engine.db;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.sql.StatementRefusedException;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("service")
+class SchemaTest {
+    static StoreFixture store;
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.on(DatabaseServer.shared());
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE refund_transitions SET actor = 'me'",
+                "DELETE FROM refund_transitions",
+                "UPDATE provider_observations SET outcome = 'succeeded'",
+                "DELETE FROM provider_observations",
+                "UPDATE observation_matches SET job_id = 1",
+                "DELETE FROM observation_matches",
+                "UPDATE settlement_files SET uploaded_by = 'me'",
+                "UPDATE settlement_lines SET amount_minor = 1",
+                "DELETE FROM settlement_lines",
+                "DELETE FROM settlement_explanations",
+                "DELETE FROM refund_jobs",
+                "DELETE FROM payments",
+                "DELETE FROM outflows",
+                "UPDATE cases SET digest = 'x'",
+                "UPDATE suspect_answers SET paid = TRUE",
+                "DELETE FROM suspect_answers",
+                "DELETE FROM lost_periods",
+                "UPDATE payments SET caller = 'x'",
+                "UPDATE payments SET payment_id = 'x'",
+                "UPDATE refund_jobs SET amount_minor = 1",
+                "UPDATE refund_jobs SET payment_id = 'x'",
+                "UPDATE review_resolutions SET moved_minor = 1",
+                "UPDATE refund_jobs SET reason = 'forged'",
+                "UPDATE refund_jobs SET metadata = '{}'",
+                "UPDATE refund_jobs SET content_since = NULL",
+                "UPDATE provider_observations SET payload = 'forged'",
+                "UPDATE provider_observations SET amount_minor = 1",
+                "UPDATE review_resolutions SET evidence = 'forged'",
+                "UPDATE operator_actions SET reason = 'forged'",
+                "DELETE FROM operator_actions",
+                "UPDATE settlement_explanations SET reason = 'forged'",
+                "UPDATE batch_lines SET cells = 'forged'",
+                "DROP PROCEDURE erase_provider_observations",
+                "CREATE PROCEDURE forge() UPDATE provider_observations SET payload = 'forged'",
+                "DROP TABLE refund_transitions",
+                "UPDATE flyway_schema_history SET success = 0"
+            })
+    void application_is_refused_what_would_change_the_records(String statement) {
+        assertThatThrownBy(() -> store.rows.execute(statement))
+                .isInstanceOf(StatementRefusedException.class)
+                .hasMessageContaining("denied");
+    }
+
+    @Test
+    void migrating_again_changes_nothing_and_works_with_a_single_user() {
+        DatabaseLogin migrating =
+                new DatabaseLogin(store.access.url(), store.access.migrationUser(), store.access.migrationPassword());
+        assertThatCode(() -> Schema.migrate(migrating, store.access.user(), List.of("%")))
+                .doesNotThrowAnyException();
+        assertThatCode(() -> Schema.migrate(migrating, null, List.of("%"))).doesNotThrowAnyException();
+        assertThatCode(() -> Schema.migrate(migrating, migrating.user(), List.of("%")))
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void url_names_its_schema() {
+        assertThat(Schema.schemaNameIn("jdbc:mysql://h:3306/refunds?a=b/c")).isEqualTo("refunds");
+        assertThat(Schema.schemaNameIn("jdbc:mysql://h/refunds")).isEqualTo("refunds");
+        assertThatThrownBy(() -> Schema.schemaNameIn("jdbc:mysql://h:3306/?a=b"))
+                .hasMessageContaining("must name a schema");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "ck_refund_jobs_amount|amount_minor = 0",
+                "ck_refund_jobs_attempt|attempt = -1",
+                "ck_refund_jobs_state|state = 'lost'",
+                "ck_refund_jobs_next_action|next_action = 'wait'",
+                "ck_refund_jobs_claim|state = 'running'",
+                "ck_refund_jobs_claim|claim_id = 'x'",
+                "ck_refund_jobs_claim|lease_until = UTC_TIMESTAMP(6)",
+                "ck_refund_jobs_claim|claim_id = 'x', lease_until = UTC_TIMESTAMP(6)",
+                "ck_refund_jobs_success_has_its_refund|state = 'succeeded', closed_at = UTC_TIMESTAMP(6)",
+                "ck_refund_jobs_review_has_its_reason|state = 'manual_review'",
+                "ck_refund_jobs_review_has_its_reason|review_reason = 'outcome_unknown'",
+                "ck_refund_jobs_closed_has_its_time|state = 'failed'",
+                "ck_refund_jobs_closed_has_its_time|closed_at = UTC_TIMESTAMP(6)",
+            })
+    void check_of_a_refund_refuses_what_the_table_of_transitions_does_not_have(String check, String change) {
+        long job = store.accepted();
+        assertThatThrownBy(() -> store.asOwner("UPDATE refund_jobs SET " + change + " WHERE id = " + job))
+                .isInstanceOf(StatementRefusedException.class)
+                .hasMessageContaining(check);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "ck_payments_captured|captured_minor = 0",
+                "ck_payments_no_negative_part|reserved_minor = -1",
+                "ck_payments_not_over_refunded|reserved_minor = 5000, refunded_minor = 5001",
+            })
+    void check_of_a_payment_refuses_an_impossible_balance(String check, String change) {
+        String payment = store.payment();
+        assertThatThrownBy(
+                        () -> store.asOwner("UPDATE payments SET " + change + " WHERE payment_id = '" + payment + "'"))
+                .isInstanceOf(StatementRefusedException.class)
+                .hasMessageContaining(check);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "ck_outflows_kind|kind = 'gift'",
+                "ck_outflows_state|state = 'lost'",
+                "ck_outflows_amount|amount_minor = -1",
+                "ck_outflows_refund_has_its_payment|payment_id = NULL",
+            })
+    void check_of_an_outflow_refuses_an_impossible_row(String check, String change) {
+        long job = store.closedAsSucceeded().jobId();
+        assertThatThrownBy(() -> store.asOwner("UPDATE outflows SET " + change + " WHERE job_id = " + job))
+                .isInstanceOf(StatementRefusedException.class)
+                .hasMessageContaining(check);
+    }
+
+    @Test
+    void owner_of_a_schema_is_distinguished_from_the_restricted_user_also_before_there_are_tables() {
+        assertThat(new DatabaseChecks(store.transactions, store.login()).isUserDeniedDeletingReplies())
+                .isTrue();
+        assertThat(new DatabaseChecks(store.transactions, store.login()).hasExtraGrants())
+                .isFalse();
+        for (SchemaAccess access : List.of(store.access, store.server.freshSchema())) {
+            DatabaseLogin owner = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
+            try (var pool = Databases.pool(owner, "owner", 1)) {
+                assertThat(new DatabaseChecks(new Transactions(pool), owner).isUserDeniedDeletingReplies())
+                        .isFalse();
+            }
+        }
+    }
+}

@@ -1,0 +1,300 @@
+package dev.refundfence.engine.db;
+
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Payments;
+import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.sql.TransactionResult;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.TimeZone;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import javax.sql.DataSource;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("service")
+class TransactionTest {
+    static StoreFixture store;
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @Test
+    void defect_in_the_middle_leaves_nothing_behind() {
+        String payment = store.payment();
+        assertThatThrownBy(() -> store.transactions.write(sql -> {
+                    reserve(sql, payment, 1);
+                    throw new IllegalStateException("a defect");
+                }))
+                .hasMessage("a defect");
+        assertThat(reserved(payment)).isZero();
+    }
+
+    @Test
+    void answer_that_rolls_back_undoes_what_was_written_before_it() {
+        String payment = store.payment();
+        String answer = store.transactions.run(sql -> {
+            reserve(sql, payment, 1);
+            return TransactionResult.rollBack("no");
+        });
+        assertThat(answer).isEqualTo("no");
+        assertThat(reserved(payment)).isZero();
+    }
+
+    @Test
+    void locks_of_a_machine_that_vanished_are_given_up_within_a_minute() {
+        long silence = store.transactions.read(
+                sql -> sql.fetchSingle("SELECT @@session.wait_timeout").get(0, Long.class));
+        assertThat(silence).isLessThanOrEqualTo(60);
+        assertThat(store.pool.getKeepaliveTime()).isBetween(1L, silence * 1000 / 2);
+    }
+
+    @Test
+    void connection_to_a_server_that_takes_no_writes_any_more_is_not_kept() {
+        String payment = store.payment();
+        try (HikariDataSource pool = Databases.pool(store.login(), "standby", 1)) {
+            Transactions transactions = new Transactions(pool);
+            transactions.read(sql -> sql.execute("SET SESSION TRANSACTION READ ONLY"));
+            assertThatThrownBy(() -> transactions.write(sql -> reserve(sql, payment, 1)))
+                    .isInstanceOf(DatabaseFailedException.class);
+            int rows = transactions.write(sql -> reserve(sql, payment, 1));
+            assertThat(rows).as("rows written over a new connection").isEqualTo(1);
+        }
+    }
+
+    @Test
+    void one_refused_write_replaces_the_other_connections_too() {
+        String payment = store.payment();
+        try (HikariDataSource pool = Databases.pool(store.login(), "standby", 2)) {
+            // A pool is emptied at most once a second, and not in its first.
+            long oldEnough = System.nanoTime() + Duration.ofMillis(1_010).toNanos();
+            Transactions transactions = new Transactions(pool);
+            transactions.read(one -> {
+                transactions.read(other -> other.execute("SET SESSION TRANSACTION READ ONLY"));
+                return one.execute("SET SESSION TRANSACTION READ ONLY");
+            });
+            while (oldEnough - System.nanoTime() > 0) {
+                LockSupport.parkNanos(oldEnough - System.nanoTime());
+            }
+
+            assertThatThrownBy(() -> transactions.write(sql -> reserve(sql, payment, 1)))
+                    .isInstanceOf(DatabaseFailedException.class);
+
+            int rows = transactions.write(sql -> reserve(sql, payment, 1));
+            assertThat(rows).as("rows written over a new connection").isEqualTo(1);
+        }
+    }
+
+    @Test
+    void connection_that_cannot_be_given_back_does_not_make_a_commit_look_undone() {
+        String payment = store.payment();
+        Transactions transactions = new Transactions(failingToTakeBack(store.pool));
+        int rows = transactions.write(sql -> reserve(sql, payment, 1));
+        assertThat(rows).isEqualTo(1);
+        assertThat(reserved(payment)).isEqualTo(1);
+    }
+
+    // On a real wire the pool hides this fault from us, as long as the pool is the one that it is today.
+    private static DataSource failingToTakeBack(DataSource pool) {
+        return fake(DataSource.class, (any, method, arguments) -> {
+            Connection real = pool.getConnection();
+            return fake(Connection.class, (connection, called, given) -> {
+                Object result = called.invoke(real, given);
+                if (called.getName().equals("close")) {
+                    throw new SQLException("the connection was lost while it was given back", "08S01");
+                }
+                return result;
+            });
+        });
+    }
+
+    private static <T> T fake(Class<T> type, InvocationHandler calls) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
+    }
+
+    @Test
+    void victim_of_a_deadlock_is_repeated_as_a_whole() throws Exception {
+        String one = store.payment();
+        String other = store.payment();
+        CyclicBarrier bothHoldOne = new CyclicBarrier(2);
+        AtomicInteger rounds = new AtomicInteger();
+        try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
+            Future<?> first = threads.submit(() -> crossing(one, other, bothHoldOne, rounds));
+            Future<?> second = threads.submit(() -> crossing(other, one, bothHoldOne, rounds));
+            first.get();
+            second.get();
+        }
+        assertThat(rounds).hasValue(3);
+        assertThat(List.of(reserved(one), reserved(other))).containsExactly(2L, 2L);
+    }
+
+    private static void crossing(String mine, String yours, CyclicBarrier bothHoldOne, AtomicInteger rounds) {
+        boolean[] met = {false};
+        new Transactions(store.pool).write(sql -> {
+            rounds.incrementAndGet();
+            reserve(sql, mine, 1);
+            if (!met[0]) {
+                met[0] = true;
+                await(bothHoldOne);
+            }
+            return reserve(sql, yours, 1);
+        });
+    }
+
+    @Test
+    void lock_wait_time_out_is_repeated_as_a_whole() throws Exception {
+        String payment = store.payment();
+        AtomicInteger rounds = new AtomicInteger();
+        CountDownLatch secondRound = new CountDownLatch(2);
+        CountDownLatch locked = new CountDownLatch(1);
+        try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
+            Future<?> waiting = thread.submit(() -> {
+                locked.await();
+                return store.transactions.write(sql -> {
+                    rounds.incrementAndGet();
+                    secondRound.countDown();
+                    return reserve(sql, payment, 1);
+                });
+            });
+            store.transactions.write(sql -> {
+                reserve(sql, payment, 1);
+                locked.countDown();
+                return await(secondRound);
+            });
+            waiting.get();
+        }
+        assertThat(rounds).hasValue(2);
+        assertThat(reserved(payment)).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LOCK TABLES payments READ", "SELECT * FROM payments FOR UPDATE"})
+    void request_waits_for_a_lock_once_and_reads_go_on_without_the_workers_pool(String lock) {
+        String payment = store.payment();
+        AtomicInteger rounds = new AtomicInteger();
+        Transactions transactions = new Transactions(new HikariDataSource());
+        try (var backup =
+                        DSL.using(store.access.url(), store.access.migrationUser(), store.access.migrationPassword());
+                var writes = Databases.forWriteRequests(store.login(), Duration.ofMillis(3_999));
+                var reads = Databases.forReadRequests(store.login(), Duration.ofSeconds(20))) {
+            backup.execute("BEGIN");
+            backup.execute(lock);
+
+            transactions.beginRequest(writes);
+            assertThatThrownBy(() -> transactions.write(sql -> reserve(sql, payment, rounds.incrementAndGet())))
+                    .hasMessageContaining("Lock wait timeout");
+            transactions.beginRequest(reads);
+
+            assertThat(rounds).hasValue(1);
+            assertThat(new Payments(transactions).find(StoreFixture.SHOP, payment))
+                    .isPresent();
+        }
+    }
+
+    @Test
+    void time_is_utc_whatever_the_zone_of_the_machine() {
+        TimeZone before = TimeZone.getDefault();
+        TimeZone.setDefault(TimeZone.getTimeZone("Asia/Taipei"));
+        try (HikariDataSource pool = Databases.pool(store.login(), "taipei", 1)) {
+            Transactions transactions = new Transactions(pool);
+            Instant read = transactions.read(DatabaseClock::read);
+            BigDecimal epoch = transactions.read(sql -> sql.fetchSingle("SELECT UNIX_TIMESTAMP(CURRENT_TIMESTAMP(6))")
+                    .get(0, BigDecimal.class));
+            assertThat(Duration.between(read, Instant.ofEpochSecond(epoch.longValue()))
+                            .abs())
+                    .isLessThan(Duration.ofMinutes(1));
+            // Written through the binding and compared by the server itself.
+            long job = store.accepted();
+            transactions.write(sql -> sql.update(REFUND_JOBS)
+                    .set(REFUND_JOBS.WAKE_AT, read)
+                    .where(REFUND_JOBS.ID.eq(job))
+                    .execute());
+            Instant again = transactions
+                    .read(sql -> sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(job)))
+                    .getWakeAt();
+            assertThat(again).isEqualTo(read);
+            Long hours = transactions.read(sql -> sql.fetchSingle(
+                            "SELECT ABS(TIMESTAMPDIFF(HOUR, wake_at, UTC_TIMESTAMP(6))) FROM refund_jobs WHERE id = "
+                                    + job)
+                    .get(0, Long.class));
+            assertThat(hours).isZero();
+        } finally {
+            TimeZone.setDefault(before);
+        }
+    }
+
+    @Test
+    void rules_of_the_pool_win_over_an_address_that_breaks_them() {
+        String url = store.access.url().replace("useAffectedRows=false", "useAffectedRows=true")
+                + "&rewriteBatchedStatements=true";
+        DatabaseLogin login = new DatabaseLogin(url, store.access.user(), store.access.password());
+        try (HikariDataSource pool = Databases.pool(login, "rules", 1)) {
+            Transactions transactions = new Transactions(pool);
+            String payment = store.payment();
+            int matched = transactions.write(sql -> reserve(sql, payment, 0));
+            assertThat(matched).isEqualTo(1);
+            assertThat(DatabaseChecks.sessionErrors(
+                            transactions.read(sql -> sql.fetchSingle(DatabaseChecks.SESSION_SETTINGS_SQL))))
+                    .isEmpty();
+        }
+    }
+
+    private static int reserve(DSLContext sql, String payment, long amount) {
+        return sql.update(PAYMENTS)
+                .set(PAYMENTS.RESERVED_MINOR, PAYMENTS.RESERVED_MINOR.plus(amount))
+                .where(PAYMENTS.PAYMENT_ID.eq(payment))
+                .execute();
+    }
+
+    private static long reserved(String payment) {
+        return store.payments.find(StoreFixture.SHOP, payment).orElseThrow().reservedMinor();
+    }
+
+    private static void await(CyclicBarrier barrier) {
+        try {
+            barrier.await();
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static boolean await(CountDownLatch latch) {
+        try {
+            latch.await();
+            return true;
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+}

@@ -1,0 +1,550 @@
+package dev.refundfence.engine.dispatch;
+
+import static dev.refundfence.engine.StoreFixture.ACCOUNT;
+import static dev.refundfence.engine.StoreFixture.CONTRACT;
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.schema.Tables.PROVIDER_RATE_LIMITS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Rows;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Databases;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.LookupPromise;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Permits;
+import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.services.DatabaseServer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which waiting work goes out, and when. Most tests use a limit of one request in 100 s, and let time pass by changing the database. */
+@Tag("service")
+class AdmissionsTest {
+
+    private static final double ONE_IN_100_SECONDS = 0.01;
+
+    private final StoreFixture store = StoreFixture.shared();
+    private final AtomicBoolean databaseAllowsSends = new AtomicBoolean(true);
+    private final PermitBalances balances = new PermitBalances();
+    private final Admissions admissions = instance(store.transactions, balances);
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    @Test
+    void single_refunds_get_four_of_five_admissions_and_bulk_refunds_the_fifth() {
+        limit(ONE_IN_100_SECONDS);
+        accept("shop", "bulk", 4, true);
+        accept("shop", "single", 12, false);
+
+        assertThat(admitOneByOne(10)).filteredOn(key -> key.startsWith("bulk")).containsExactly("bulk-0", "bulk-1");
+    }
+
+    @Test
+    void callers_take_turns_however_long_one_of_them_has_waited() {
+        limit(ONE_IN_100_SECONDS);
+        accept("festival", "many", 6, false);
+        accept("kiosk", "few", 2, false);
+
+        assertThat(admitOneByOne(5)).containsExactly("many-0", "few-0", "many-1", "few-1", "many-2");
+    }
+
+    @Test
+    void look_ups_of_a_lost_holder_and_of_an_outflow_do_not_wait_behind_a_backlog() {
+        limit(ONE_IN_100_SECONDS);
+        accept("shop", "bulk", 5, true);
+        Fence lost = store.sending();
+        store.rows.leaseIsOver(lost.jobId());
+        store.closedAsSucceeded();
+        store.rows.execute("UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6)");
+
+        assertThat(admitOneByOne(2)).containsExactlyInAnyOrder("outflow", keyOf(lost.jobId()));
+    }
+
+    @Test
+    void a_resend_goes_ahead_of_the_backlog_because_its_key_expires() {
+        limit(ONE_IN_100_SECONDS);
+        Fence fence = store.claimed(accept("shop", "single", 4, false).getLast());
+        store.begin(fence, NextAction.SEND);
+        store.write(
+                fence,
+                new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Decision.Explanation.because("not found")));
+
+        assertThat(admitOneByOne(2)).contains("single-3");
+    }
+
+    @Test
+    void all_instances_share_one_limit() {
+        limit(ONE_IN_100_SECONDS);
+        accept("shop", "single", 4, false);
+        admissions.admitDueWork().forEach(this::claim);
+        timePasses();
+
+        List<Admissions> others = IntStream.range(0, 3)
+                .mapToObj(n -> instance(store.transactions, new PermitBalances()))
+                .toList();
+        var rounds = others.stream()
+                .map(other -> CompletableFuture.supplyAsync(other::admitDueWork, Thread.ofVirtual()::start))
+                .toList();
+        List<Admissions.Work> admitted = new ArrayList<>();
+        rounds.forEach(round -> admitted.addAll(round.join()));
+        // The instance that wins the race may have skipped the rows that a loser had locked. Its next round finds them.
+        others.forEach(other -> admitted.addAll(other.admitDueWork()));
+
+        assertThat(admitted).hasSize(1);
+    }
+
+    @Test
+    void requests_beyond_the_permits_are_charged_and_unused_permits_are_returned() {
+        limit(ONE_IN_100_SECONDS);
+        accept("shop", "single", 1, false);
+        Permits permits = admissions.admitDueWork().getFirst().permits();
+        Instant afterAdmission = paidUntil();
+
+        balances.runWithPermits(permits, () -> requests(4));
+        admissions.admitDueWork();
+        assertThat(secondsBetween(afterAdmission, paidUntil())).isEqualTo(300);
+
+        balances.runWithPermits(permits, () -> requests(0));
+        admissions.admitDueWork();
+        assertThat(secondsBetween(afterAdmission, paidUntil())).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, false, 0, 1",
+        "false, false, 11, 3",
+        "true, false, 0, 2",
+        "true, true, 0, 5",
+    })
+    void a_send_reserves_a_permit_for_each_request_that_it_is_expected_to_make(
+            boolean readsPayment, boolean hasEarlierRefund, int minutesWaited, int permits) {
+        String payment = store.payment();
+        if (hasEarlierRefund) {
+            Fence earlier = store.claimed(store.accepted(payment));
+            store.conclude(earlier, NextAction.SEND, StoreFixture.succeeded(earlier));
+        }
+        store.accepted(payment);
+        store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL " + minutesWaited + " MINUTE");
+        ProviderContract contract = CONTRACT.with(
+                        new ProviderContract.Capabilities(false, true, Map.of(), readsPayment))
+                .with(new LookupPromise(
+                        List.of(LookupWay.LIST_BY_PAYMENT), Duration.ZERO, 2, Duration.ofSeconds(30), 3));
+
+        List<Admissions.Work> work =
+                instance(new Admissions.Account(LEDGER, ACCOUNT, contract)).admitDueWork();
+
+        assertThat(work).extracting(Admissions.Work::permits).containsExactly(new Permits(LEDGER, permits));
+    }
+
+    @Test
+    void one_providers_failed_round_does_not_stop_the_others() {
+        long job = store.accepted();
+        Admissions both = instance(
+                new Admissions.Account(LEDGER, ACCOUNT, CONTRACT), new Admissions.Account("broken", ACCOUNT, CONTRACT));
+        store.asOwner("ALTER TABLE provider_rate_limits ADD CONSTRAINT ck_broken"
+                + " CHECK (provider <> 'broken' OR permits_used_until < '2000-01-01')");
+        try {
+            assertThat(both.admitDueWork())
+                    .singleElement()
+                    .matches(work -> ((Admissions.AdmittedRefund) work).jobId() == job);
+            assertThat(balances.balanceOf("broken"))
+                    .as("the reserve that its round has failed to draw")
+                    .isZero();
+        } finally {
+            store.asOwner("ALTER TABLE provider_rate_limits DROP CONSTRAINT ck_broken");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 0"})
+    void look_ups_of_outflows_rest_after_the_provider_has_refused_one(boolean refused, int admittedNext) {
+        store.closedAsSucceeded();
+        store.rows.execute("UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6)");
+        var lookUp = (Admissions.LookUp) admissions.admitDueWork().getFirst();
+        timePasses();
+
+        admissions.lookUpFinished(lookUp, refused ? Duration.ofHours(1) : Duration.ZERO);
+
+        assertThat(admissions.admitDueWork()).hasSize(admittedNext);
+    }
+
+    @Test
+    void a_payment_has_one_look_up_or_read_at_a_time() {
+        store.closedAsSucceeded();
+        store.rows.execute("UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6)");
+        store.rows.execute("UPDATE payments SET read_due_at = UTC_TIMESTAMP(6) WHERE refunded_minor > 0");
+
+        List<Admissions.Work> first = admissions.admitDueWork();
+        timePasses();
+        assertThat(first).hasSize(1);
+        assertThat(admissions.admitDueWork()).isEmpty();
+
+        admissions.lookUpFinished((Admissions.LookUp) first.getFirst(), Duration.ZERO);
+        store.rows.execute("UPDATE outflows SET next_look_up_at = NULL");
+        timePasses();
+        assertThat(admissions.admitDueWork())
+                .singleElement()
+                .matches(read -> ((Admissions.LookUp) read).outflowId() == null);
+    }
+
+    @Test
+    void raising_a_very_low_limit_shortens_its_debt() {
+        limit(0.001);
+        accept("shop", "single", 2, false);
+        admissions.admitDueWork();
+        Instant afterAdmission = paidUntil();
+
+        store.rows.execute("UPDATE provider_controls SET requests_per_second = 25");
+        admissions.admitDueWork();
+
+        assertThat(paidUntil()).isBefore(afterAdmission.minusSeconds(600));
+    }
+
+    @Test
+    void a_slow_temporal_gets_only_a_few_admissions_and_each_claim_makes_room_for_one_more() {
+        limit(5);
+        accept("shop", "single", 8, false);
+        List<Admissions.Work> unclaimed = new ArrayList<>();
+        for (int round = 0; round < 5; round++) {
+            timePasses();
+            unclaimed.addAll(admissions.admitDueWork());
+        }
+        assertThat(unclaimed).as("0.6 s of the limit").hasSize(3);
+
+        claim(unclaimed.getFirst());
+        timePasses();
+        assertThat(admissions.admitDueWork()).hasSize(1);
+    }
+
+    @Test
+    void an_admission_that_no_claim_uses_runs_out() {
+        long job = store.accepted();
+        assertThat(admitted()).singleElement().matches(refund -> !refund.previousAdmissionExpired());
+        assertThat(admitted()).isEmpty();
+
+        store.rows.changeTime(job, REFUND_JOBS.WAKE_AT, "UTC_TIMESTAMP(6)");
+
+        assertThat(admitted()).singleElement().matches(Admissions.AdmittedRefund::previousAdmissionExpired);
+    }
+
+    @Test
+    void an_admission_that_has_run_out_grants_no_claim_so_no_burst_follows_a_long_stall() {
+        long job = store.accepted();
+        admitted();
+
+        store.rows.changeTime(job, REFUND_JOBS.WAKE_AT, "UTC_TIMESTAMP(6)");
+
+        assertThat(claim(store.rows.key(job)).result()).isEqualTo(ClaimAnswer.Result.QUEUED);
+    }
+
+    @Test
+    void a_cancel_that_had_to_wait_for_the_database_is_carried_out_although_the_refund_is_held() {
+        ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
+        store.acceptances.accept(request, "ann");
+        admitted().forEach(this::claim);
+        store.transactions.witnesses().renewLease(System.nanoTime(), Duration.ZERO);
+        store.cancels.cancel(request.key());
+        assertThat(store.rows.job(store.rows.jobId(request.key())).getCancelRequested())
+                .isTrue();
+
+        store.transactions.witnesses().renewLease(System.nanoTime(), Duration.ofHours(1));
+
+        assertThat(admitted())
+                .map(this::claim)
+                .extracting(ClaimAnswer::result)
+                .containsExactly(ClaimAnswer.Result.CLOSED);
+    }
+
+    @Test
+    void a_pause_and_an_unchecked_database_stop_sends_but_not_look_ups() {
+        Fence lost = store.sending();
+        store.rows.leaseIsOver(lost.jobId());
+        long waiting = store.accepted();
+
+        store.rows.pauseSends("maintenance");
+        assertThat(admitted()).extracting(Admissions.AdmittedRefund::jobId).containsExactly(lost.jobId());
+
+        store.rows.resumeSends();
+        databaseAllowsSends.set(false);
+        assertThat(admitted()).isEmpty();
+
+        databaseAllowsSends.set(true);
+        assertThat(admitted()).extracting(Admissions.AdmittedRefund::jobId).containsExactly(waiting);
+    }
+
+    @Test
+    void a_lock_out_stops_look_ups_too() {
+        store.rows.leaseIsOver(store.sending().jobId());
+
+        new ProviderControls(store.transactions).recordLockOut(LEDGER, Duration.ofMinutes(30));
+
+        assertThat(admitted()).isEmpty();
+    }
+
+    @Test
+    void a_cancel_and_a_proof_reach_their_workflows_once_although_the_limit_is_used_up() {
+        limit(ONE_IN_100_SECONDS);
+        store.accepted();
+        admissions.admitDueWork().forEach(this::claim);
+        long cancelled = store.accepted();
+        store.cancels.cancel(store.rows.key(cancelled));
+        Fence pending = store.held();
+        store.conclude(pending, NextAction.SEND, new ProviderOutcome.Unknown("read_timeout"));
+        store.evidenceArrived(pending.jobId(), StoreFixture.succeeded(pending), true);
+
+        List<Admissions.Work> work = admissions.admitDueWork();
+
+        assertThat(work)
+                .map(this::claim)
+                .extracting(ClaimAnswer::result)
+                .containsExactly(ClaimAnswer.Result.CLOSED, ClaimAnswer.Result.CLAIMED);
+        assertThat(store.rows.job(cancelled).getDueAt()).isNull();
+    }
+
+    @Test
+    void a_run_that_has_met_the_claim_of_a_replaced_run_is_woken_after_that_claim_has_closed_the_refund() {
+        Fence replaced = store.held();
+        assertThat(claim(store.rows.key(replaced.jobId())).result()).isEqualTo(ClaimAnswer.Result.BUSY);
+        Instant leaseUntil = store.rows.job(replaced.jobId()).getLeaseUntil();
+
+        store.conclude(replaced, NextAction.SEND, StoreFixture.succeeded(replaced));
+
+        assertThat(store.rows.job(replaced.jobId()).getDueAt()).isEqualTo(leaseUntil);
+    }
+
+    @Test
+    void a_workflow_that_finds_no_permit_keeps_its_place_in_the_queue() {
+        limit(ONE_IN_100_SECONDS);
+        List<Long> jobs = accept("shop", "single", 3, false);
+        admissions.admitDueWork().forEach(this::claim);
+
+        assertThat(claim(store.rows.key(jobs.get(2))).result()).isEqualTo(ClaimAnswer.Result.QUEUED);
+        assertThat(admitOneByOne(2)).containsExactly("single-1", "single-2");
+    }
+
+    @Test
+    void a_new_refund_starts_at_once_only_while_nothing_waits() {
+        List<ValidRefundRequest> started = new ArrayList<>();
+        RefundIntake intake = startingAtOnce(started::add);
+        ValidRefundRequest first = StoreFixture.request(store.payment(), 1_500);
+        admissions.admitDueWork();
+
+        intake.accept(first);
+        assertThat(started).containsExactly(first);
+        assertThat(claim(first.key()).result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
+
+        limit(ONE_IN_100_SECONDS);
+        accept("shop", "waiting", 2, false);
+        admissions.admitDueWork();
+        balances.returnPermits(new Permits(LEDGER, 1));
+        intake.accept(StoreFixture.request(store.payment(), 1_500));
+        assertThat(started).containsExactly(first);
+    }
+
+    private RefundIntake startingAtOnce(Consumer<ValidRefundRequest> start) {
+        return new RefundIntake(
+                store.transactions, StoreFixture::contract, new DailyLimits(Map.of()), Map.of(), admissions, start);
+    }
+
+    @Test
+    void repeated_requests_use_none_of_the_limit() {
+        RefundIntake intake = startingAtOnce(request -> {});
+        ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
+        admissions.admitDueWork();
+        intake.accept(request);
+        double held = balances.balanceOf(LEDGER);
+
+        assertThat(intake.accept(request)).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertThat(balances.balanceOf(LEDGER)).isPositive().isEqualTo(held);
+    }
+
+    @Test
+    void a_stopping_instance_leaves_an_admitted_refund_to_the_others() {
+        long job = store.accepted();
+        admitted();
+
+        admissions.close();
+
+        assertThat(claim(store.rows.key(job)).result()).isEqualTo(ClaimAnswer.Result.QUEUED);
+        assertThat(store.rows.job(job).getLane()).isEqualTo("single");
+        store.rows.changeTime(job, REFUND_JOBS.WAKE_AT, "wake_at - INTERVAL 1 SECOND");
+        assertThat(instance(store.transactions, new PermitBalances()).admitDueWork())
+                .hasSize(1);
+    }
+
+    @Test
+    void a_refund_of_another_account_waits_an_hour_for_an_instance_that_has_it() {
+        long job = store.accepted();
+        store.asOwner("UPDATE refund_jobs SET provider_account = 'earlier'");
+        assertThat(admitted()).isEmpty();
+
+        store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 61 MINUTE");
+
+        assertThat(admitted()).hasSize(1);
+    }
+
+    @Test
+    void a_locked_refund_does_not_hold_up_its_queue() {
+        limit(ONE_IN_100_SECONDS);
+        List<Long> jobs = accept("shop", "single", 2, false);
+
+        List<Admissions.AdmittedRefund> meanwhile = store.transactions.read(sql -> {
+            LockedRefund.lock(sql, jobs.getFirst());
+            return admitted();
+        });
+
+        assertThat(meanwhile).extracting(Admissions.AdmittedRefund::jobId).containsExactly(jobs.getLast());
+    }
+
+    @Test
+    @Tag("slow")
+    void a_round_reads_neither_the_backlog_nor_the_history() {
+        try (StoreFixture large = StoreFixture.on(DatabaseServer.shared());
+                HikariDataSource one = Databases.pool(large.login(), "one", 1)) {
+            long like = large.accepted();
+            // 4,096 each: due, due next month, and closed.
+            large.rows.execute("""
+                    INSERT INTO refund_jobs (caller, operation_key, request_hash, payment_id, provider, provider_account, provider_key,
+                        amount_minor, currency, state, next_action, lane, next_run_at, created_at, updated_at, closed_at)
+                    WITH RECURSIVE number (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM number WHERE n < 64)
+                    SELECT caller, UUID(), request_hash, payment_id, provider, provider_account, UUID(), amount_minor, currency, kind.state,
+                        next_action, kind.lane, UTC_TIMESTAMP(6) + INTERVAL due HOUR, created_at, updated_at, IF(due IS NULL, created_at, NULL)
+                    FROM refund_jobs, number, number more, (SELECT 'ready' AS state, 'bulk' AS lane, -1 AS due
+                        UNION SELECT 'ready', 'poll', 720 UNION SELECT 'cancelled', 'no_call', NULL) kind""");
+            large.rows.execute("ANALYZE TABLE refund_jobs");
+            Rows counters = new Rows(new Transactions(one));
+            long before = counters.rowsRead();
+
+            List<Admissions.Work> work =
+                    instance(new Transactions(one), balances).admitDueWork();
+
+            assertThat(work).anyMatch(each -> ((Admissions.AdmittedRefund) each).jobId() == like);
+            assertThat(counters.rowsRead() - before).isLessThan(300);
+        }
+    }
+
+    private Admissions instance(Transactions transactions, PermitBalances own) {
+        return new Admissions(
+                transactions,
+                List.of(new Admissions.Account(LEDGER, ACCOUNT, CONTRACT)),
+                own,
+                Duration.ofHours(1),
+                databaseAllowsSends::get);
+    }
+
+    private Admissions instance(Admissions.Account... accounts) {
+        return new Admissions(store.transactions, List.of(accounts), balances, Duration.ofHours(1), () -> true);
+    }
+
+    /** Accepts refunds with the keys {@code name-0}, {@code name-1} and so on, and returns their ids. */
+    private List<Long> accept(String callerName, String name, int count, boolean bulk) {
+        Caller caller = new Caller(callerName);
+        store.paymentIntake.register(
+                new Payment(caller, name, new Payment.ProviderRef(LEDGER, ACCOUNT, name), new Money(10_000, "EUR")));
+        return IntStream.range(0, count)
+                .mapToObj(n -> new ValidRefundRequest(
+                        new RefundKey(caller, new OperationKey(name + "-" + n)),
+                        name,
+                        new Money(100, "EUR"),
+                        new ValidRefundRequest.Extras(null, Map.of(), bulk)))
+                .map(request -> ((AcceptAnswer.Accepted) store.acceptances.accept(request))
+                        .refund()
+                        .jobId())
+                .toList();
+    }
+
+    /** Lets time pass until that many are admitted and claimed, and returns their operation keys. */
+    private List<String> admitOneByOne(int count) {
+        List<String> keys = new ArrayList<>();
+        for (int n = 0; n < count; n++) {
+            timePasses();
+            List<Admissions.Work> work = admissions.admitDueWork();
+            assertThat(work).hasSize(1);
+            if (work.getFirst() instanceof Admissions.AdmittedRefund refund) {
+                assertThat(claim(refund).result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
+                keys.add(keyOf(refund.jobId()));
+            } else {
+                keys.add("outflow");
+            }
+        }
+        return keys;
+    }
+
+    private List<Admissions.AdmittedRefund> admitted() {
+        return admissions.admitDueWork().stream()
+                .map(Admissions.AdmittedRefund.class::cast)
+                .toList();
+    }
+
+    private ClaimAnswer claim(Admissions.Work work) {
+        return claim(((Admissions.AdmittedRefund) work).request().key());
+    }
+
+    private ClaimAnswer claim(RefundKey key) {
+        return store.claims.claim(key, UUID.randomUUID(), admissions);
+    }
+
+    private String keyOf(long job) {
+        return store.rows.key(job).operationKey().value();
+    }
+
+    private int requests(int count) {
+        IntStream.range(0, count).forEach(n -> balances.charge(LEDGER));
+        return count;
+    }
+
+    private void limit(double perSecond) {
+        store.rows.execute(
+                "INSERT INTO provider_controls (provider, requests_per_second, changed_by, changed_at) VALUES ('ledger', "
+                        + perSecond + ", 'test', UTC_TIMESTAMP(6))");
+    }
+
+    private void timePasses() {
+        store.transactions.write(sql -> sql.update(PROVIDER_RATE_LIMITS)
+                .set(PROVIDER_RATE_LIMITS.PERMITS_USED_UNTIL, DatabaseClock.nowPlus(Duration.ofDays(-1)))
+                .execute());
+    }
+
+    private Instant paidUntil() {
+        return store.transactions.read(sql -> sql.fetchValue(PROVIDER_RATE_LIMITS.PERMITS_USED_UNTIL));
+    }
+
+    private static long secondsBetween(Instant from, Instant to) {
+        return Math.round(Duration.between(from, to).toMillis() / 1000.0);
+    }
+}

@@ -1,0 +1,181 @@
+package dev.refundfence.engine.fence;
+
+import static dev.refundfence.core.NextAction.RECONCILE;
+import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.AnswerWord;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.fence.evidence.OutcomeColumns;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.engine.fence.rules.Decision.Explanation;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What evidence does to a refund in the transaction that stores it, and what each write leaves unread. */
+@Tag("service")
+class EvidenceApplierTest {
+    static StoreFixture store;
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "waiting, succeeded, false, true",
+        "waiting, unknown, false, true",
+        "waiting, pending, true, true",
+        "waiting, changed, true, true",
+        "waiting, unknown, true, false",
+        "waiting, not_found, true, false",
+        "review, failed, true, true",
+        "review, unknown, false, true",
+        "review, unknown, true, false",
+        "review, not_sent, true, false",
+        "succeeded, failed, false, false",
+        "succeeded, changed, false, false",
+        "succeeded, succeeded, true, false",
+        "succeeded, another failed, true, false",
+        "succeeded, declined, false, false",
+        "failed, failed, true, false",
+        "returned, succeeded, false, false"
+    })
+    void evidence_that_matters_makes_a_look_up_due_and_moves_no_money(
+            String state, String says, boolean proof, boolean matters) {
+        long job = switch (state) {
+            case "waiting" -> waits(store.sending());
+            case "review" -> store.inReview().jobId();
+            case "succeeded" -> store.closedAsSucceeded().jobId();
+            case "failed" -> store.closedAsFailed().jobId();
+            default -> store.returned(store.closedAsSucceeded().jobId());
+        };
+        RefundJobsRecord before = store.rows.job(job);
+        StoredPayment balance = StoredPayment.of(store.rows.paymentOf(job));
+
+        store.evidenceArrived(job, outcome(job, says), proof);
+
+        assertThat(StoredPayment.of(store.rows.paymentOf(job))).isEqualTo(balance);
+        assertThat(store.rows.unread(job)).hasSize(matters ? 1 : 0);
+        if (matters) {
+            ClaimAnswer claim = store.claim(job);
+            assertThat(claim.result()).isEqualTo(CLAIMED);
+            assertThat(claim.refund().nextAction()).isEqualTo(RECONCILE);
+        } else {
+            assertThat(store.rows.job(job)).isEqualTo(before);
+        }
+    }
+
+    private static ProviderOutcome outcome(long job, String says) {
+        return says.equals("changed")
+                ? ProviderEvent.CHANGED
+                : OutcomeColumns.toOutcome(
+                        says.replace("another ", ""),
+                        says.startsWith("another") ? "another-" + job : "pr-" + job,
+                        "words",
+                        null,
+                        false);
+    }
+
+    @Test
+    void reopened_review_has_its_record_and_no_review_reason() {
+        long job = store.reopened(store.inReview().jobId());
+        assertThat(store.rows.causes(job)).endsWith("review", "reopened");
+        assertThat(store.rows.job(job).getReviewReason()).isNull();
+    }
+
+    @Test
+    void hint_turns_a_send_that_is_due_into_a_look_up_and_does_not_delay_it() {
+        long job = store.accepted();
+        Instant due = store.rows.job(job).getNextRunAt();
+        store.evidenceArrived(job, ProviderEvent.CHANGED, false);
+        assertThat(store.rows.job(job).getNextAction()).isEqualTo("reconcile");
+        assertThat(store.rows.job(job).getNextRunAt()).isEqualTo(due);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void hints_cause_one_look_up_per_polling_interval(boolean review) {
+        long job = store.reopened(store.inReview().jobId());
+        Fence lookUp = store.claimed(job);
+        if (review) {
+            store.toReview(lookUp);
+        } else {
+            waits(lookUp);
+        }
+        Instant written = store.rows.attempt(lookUp).getEndedAt();
+
+        long hint = store.evidenceArrived(job, ProviderEvent.CHANGED, false);
+
+        assertThat(store.rows.job(job).getNextRunAt())
+                .isAfterOrEqualTo(written.plus(
+                        StoreFixture.CONTRACT.timeLimits().polling().getFirst()))
+                .isBefore(written.plus(Duration.ofHours(1)));
+        assertThat(store.rows.unread(job)).containsExactly(hint);
+    }
+
+    @Test
+    void hint_waits_for_retry_after_and_a_proof_does_not_because_it_needs_no_call() {
+        Fence fence = store.takenOver(store.sending());
+        long job = fence.jobId();
+        store.conclude(fence, RECONCILE, new NotSent("rate_limited", Duration.ofMinutes(30)));
+
+        store.evidenceArrived(job, StoreFixture.succeeded(fence), false);
+        assertThat(store.rows.job(job).getNextRunAt())
+                .isEqualTo(store.rows.attempt(fence).getEndedAt().plus(Duration.ofMinutes(30)));
+
+        store.evidenceArrived(job, StoreFixture.succeeded(fence), true);
+        Fence next = store.claimed(job);
+        assertThat(store.begin(next, RECONCILE)).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
+        assertThat(store.writes.write(next).refund().state()).isEqualTo(RefundState.SUCCEEDED);
+        assertThat(store.rows.unread(job)).isEmpty();
+    }
+
+    @Test
+    void closing_leaves_a_hint_against_that_end_to_the_outflow() {
+        Fence first = store.sending();
+        long job = first.jobId();
+        store.evidenceArrived(job, outcome(job, "failed"), false);
+        store.evidenceArrived(job, outcome(job, "succeeded"), false);
+        store.writes.write(first);
+        assertThat(store.rows.unread(job)).isEmpty();
+        store.rows.isDue(job);
+
+        RefundStatus closed = store.conclude(store.claimed(job), RECONCILE, outcome(job, "succeeded"))
+                .refund();
+
+        assertThat(closed.state()).isEqualTo(RefundState.SUCCEEDED);
+        assertThat(closed.dueIn()).isNull();
+        assertThat(store.rows.unread(job)).isEmpty();
+        assertThat(store.rows.outflow("pr-" + job).getHint()).isEqualTo("failed");
+        assertThat(store.rows.outflow("pr-" + job).getNextLookUpAt()).isNotNull();
+    }
+
+    private static long waits(Fence fence) {
+        store.write(fence, new Decision.Reschedule(RECONCILE, Duration.ofHours(1), Explanation.because("pending")));
+        return fence.jobId();
+    }
+}

@@ -1,0 +1,281 @@
+package dev.refundfence.engine.fence;
+
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.AnswerWord;
+import dev.refundfence.engine.Rows;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.Together;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.engine.fence.rules.Decision.Explanation;
+import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.BeginAnswer.Begun;
+import dev.refundfence.engine.types.BeginAnswer.Refused;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.SendRequest;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Tag("service")
+class FencedCallsTest {
+    static StoreFixture store;
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @Test
+    void first_send_is_begun_with_the_values_from_the_row_and_its_request_is_stored() {
+        Fence fence = store.held();
+        Begun begun = (Begun) store.begin(fence, NextAction.SEND);
+        SendRequest send = begun.send();
+        assertThat(send.sentRequest()).isEqualTo("request of " + send.providerKey());
+        assertThat(send.providerPaymentId()).startsWith("debit-pay-");
+        assertThat(send.amount()).hasToString("15.00 EUR");
+
+        assertThat(store.rows.job(fence.jobId()).getFirstSentAt())
+                .isEqualTo(store.rows.attempt(fence).getCalledAt())
+                .isNotNull();
+    }
+
+    @Test
+    void begin_twice_lets_only_the_first_through() {
+        Fence fence = store.held();
+        assertThat(store.begin(fence, NextAction.SEND)).isInstanceOf(Begun.class);
+        assertThat(store.begin(fence, NextAction.SEND)).isEqualTo(new BeginAnswer.AlreadyBegun());
+    }
+
+    @Test
+    void twelve_copies_of_one_execution_begin_one_call() {
+        Fence fence = store.held();
+        List<BeginAnswer> answers = Together.run(IntStream.range(0, 12)
+                .mapToObj(i -> Together.call(() -> store.begin(fence, NextAction.SEND)))
+                .toList());
+        assertThat(answers).filteredOn(Begun.class::isInstance).hasSize(1);
+        assertThat(answers).filteredOn(new BeginAnswer.AlreadyBegun()::equals).hasSize(11);
+    }
+
+    @Test
+    void sender_that_wakes_after_a_takeover_does_not_send() {
+        Fence lost = store.held();
+        store.takenOver(lost);
+        assertThat(store.begin(lost, NextAction.SEND)).isEqualTo(new BeginAnswer.Superseded());
+        assertThat(store.rows.attempt(lost).getCalledAt()).isNull();
+    }
+
+    @Test
+    void claim_id_that_was_never_given_begins_nothing() {
+        Fence fence = store.held();
+        assertThat(store.begin(Rows.foreign(fence), NextAction.SEND)).isEqualTo(new BeginAnswer.Superseded());
+    }
+
+    @Test
+    void claim_for_a_look_up_begins_no_send() {
+        Fence taken = store.takenOver(store.held());
+        assertThatThrownBy(() -> store.begin(taken, NextAction.SEND)).isInstanceOf(IllegalStateException.class);
+        assertThat(store.rows.attempt(taken).getCalledAt()).isNull();
+        assertThat(store.begin(taken, NextAction.RECONCILE)).isInstanceOf(Begun.class);
+    }
+
+    @Test
+    void look_up_does_not_count_as_a_send() {
+        Fence taken = store.takenOver(store.held());
+        store.begin(taken, NextAction.RECONCILE);
+        assertThat(store.rows.job(taken.jobId()).getFirstSentAt()).isNull();
+        assertThat(store.rows.job(taken.jobId()).getSentRequest()).isNull();
+    }
+
+    @Test
+    void account_of_another_process_begins_nothing_not_even_a_look_up() {
+        FencedCalls other = new FencedCalls(
+                store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
+        Fence send = store.held();
+        Fence lookUp = store.takenOver(store.held());
+        assertThat(other.begin(send, NextAction.SEND, PaymentRead.NOT_READ, 0, sendRequest -> ""))
+                .satisfies(AnswerWord.stoppedBy(StopReason.WRONG_ACCOUNT));
+        assertThat(other.begin(lookUp, NextAction.RECONCILE, PaymentRead.NOT_READ, 0, sendRequest -> ""))
+                .satisfies(AnswerWord.stoppedBy(StopReason.WRONG_ACCOUNT));
+    }
+
+    @Test
+    void paused_sends_begin_nothing_while_look_ups_do() {
+        Fence send = store.held();
+        Fence lookUp = store.takenOver(store.held());
+        store.rows.pauseSends(null);
+        try {
+            assertThat(store.begin(send, NextAction.SEND))
+                    .isEqualTo(new Refused(StopReason.PAUSED, "paused: sends_paused"));
+            assertThat(store.begin(lookUp, NextAction.RECONCILE)).isInstanceOf(Begun.class);
+        } finally {
+            store.rows.resumeSends();
+        }
+    }
+
+    @Test
+    void disputed_payment_begins_no_send_but_look_ups() {
+        Fence send = store.held();
+        store.rows.dispute(store.rows.job(send.jobId()).getPaymentId());
+        assertThat(store.begin(send, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.DISPUTED));
+        Fence taken = store.takenOver(send);
+        assertThat(store.begin(taken, NextAction.RECONCILE)).isInstanceOf(Begun.class);
+    }
+
+    @Test
+    void resend_while_a_send_is_open_obeys_the_age_of_the_key() {
+        Fence again = resending(new Unknown("timeout"));
+        // Key life 24 h, less 2 s slack, 6 s exchange and 1 h in flight.
+        store.rows.changeTime(again.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 82793 SECOND");
+        assertThat(store.begin(again, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.KEY_TOO_OLD));
+        store.rows.changeTime(again.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 82700 SECOND");
+        assertThat(store.begin(again, NextAction.SEND)).isInstanceOf(Begun.class);
+    }
+
+    @Test
+    void resend_is_the_first_request_to_the_byte() {
+        Fence again = resending(new Unknown("timeout"));
+        Begun begun =
+                (Begun) store.calls.begin(again, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "rendered anew");
+        assertThat(begun.send().sentRequest()).startsWith("request of ");
+    }
+
+    @Test
+    void key_may_be_of_any_age_when_no_send_ever_reached_the_provider() {
+        Fence again = resending(new NotSent("connection refused"));
+        store.rows.changeTime(again.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 30 DAY");
+        assertThat(store.begin(again, NextAction.SEND)).isInstanceOf(Begun.class);
+    }
+
+    @Test
+    void lease_that_does_not_cover_the_exchange_begins_nothing() {
+        Fence fence = store.held();
+        store.rows.changeTime(fence.jobId(), REFUND_JOBS.LEASE_UNTIL, "UTC_TIMESTAMP(6) + INTERVAL 5 SECOND");
+        assertThat(store.begin(fence, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
+        // A look-up may take three requests of six seconds each.
+        Fence taken = store.takenOver(fence);
+        store.rows.changeTime(fence.jobId(), REFUND_JOBS.LEASE_UNTIL, "UTC_TIMESTAMP(6) + INTERVAL 17 SECOND");
+        assertThat(store.begin(taken, NextAction.RECONCILE)).satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
+        assertThat(store.rows.attempt(taken).getCalledAt()).isNull();
+    }
+
+    @Test
+    void only_a_begun_call_has_an_outcome_and_the_first_one_stays() {
+        Fence fence = store.held();
+        store.endedWithoutReply(fence, new NotSent("refused"));
+        assertThat(store.rows.attempt(fence).getOutcome()).isNull();
+        store.begin(fence, NextAction.SEND);
+        store.endedWithoutReply(fence, new Unknown("timeout"));
+        store.endedWithoutReply(fence, new NotSent("refused"));
+        assertThat(store.rows.attempt(fence).getOutcome()).isEqualTo("unknown");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 6, ", "0, 13, STALLED", "6, 0, STALLED"})
+    void claim_may_grow_older_by_one_request_while_its_payment_is_read(int before, int during, StopReason reason) {
+        ProviderContract reading = StoreFixture.CONTRACT
+                .with(new ProviderContract.Capabilities(false, true, Map.of(), true))
+                .with(new ProviderContract.HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(4), 1));
+        FencedCalls calls = new FencedCalls(
+                store.transactions, any -> reading, StoreFixture::account, FencedCalls.MAX_DELAY_AFTER_CLAIM);
+        Fence fence = store.held();
+        store.rows.goesBy(fence.jobId(), before + " SECOND");
+
+        BeginAnswer answer = calls.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "request");
+        if (answer instanceof BeginAnswer.ReadFirst) {
+            store.rows.goesBy(fence.jobId(), during + " SECOND");
+            Money plenty =
+                    new Money(Money.MAX_MINOR, store.rows.job(fence.jobId()).getCurrency());
+            var shown = new PaymentRead.Described(plenty, null, false, PaymentRead.RefundCoverage.EXPLAINED);
+            answer = calls.begin(fence, NextAction.SEND, shown, 0, send -> "request");
+        }
+
+        assertThat(answer instanceof Refused refused ? refused.reason() : null).isEqualTo(reason);
+    }
+
+    @Test
+    void send_does_not_begin_unless_the_lease_also_covers_the_read() {
+        Duration most = Duration.ofSeconds(9);
+        ProviderContract slow = StoreFixture.CONTRACT
+                .with(new ProviderContract.Capabilities(false, true, Map.of(), true))
+                .with(new ProviderContract.HttpLimits(most, most, 1));
+        FencedCalls calls =
+                new FencedCalls(store.transactions, any -> slow, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
+
+        assertThat(calls.begin(store.held(), NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "request"))
+                .satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
+    }
+
+    @Test
+    void call_begins_soon_after_its_claim_or_is_not_sent() {
+        FencedCalls prompt = new FencedCalls(
+                store.transactions, StoreFixture::contract, StoreFixture::account, FencedCalls.MAX_DELAY_AFTER_CLAIM);
+        Fence fence = store.held();
+        store.rows.goesBy(fence.jobId(), "6 SECOND");
+        assertThat(prompt.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "request"))
+                .satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
+        RefundStatus refund = store.writes.write(fence).refund();
+        assertThat(refund.nextAction()).isEqualTo(NextAction.SEND);
+        assertThat(refund.reason()).isEqualTo("not sent: the claim is too old for the rate limit that counted it");
+        assertThat(store.rows.job(fence.jobId()).getFirstSentAt()).isNull();
+    }
+
+    @Test
+    void planned_resend_does_not_begin_over_the_old_holders_success() {
+        Fence old = store.sending();
+        store.write(old, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("again")));
+        Fence again = store.claimed(old.jobId());
+        store.answered(old, NextAction.SEND, StoreFixture.succeeded(old));
+        assertThat(store.begin(again, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
+        assertThat(store.writes.write(again).refund().state()).isEqualTo(RefundState.SUCCEEDED);
+    }
+
+    @Test
+    void unread_hint_stops_a_send_and_a_look_up_comes_next() {
+        Fence fence = store.held();
+        store.evidenceArrived(fence.jobId(), ProviderEvent.CHANGED, false);
+        assertThat(store.begin(fence, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
+        assertThat(store.writes.write(fence).refund().nextAction()).isEqualTo(NextAction.RECONCILE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, begun", "true, look_up_first"})
+    void look_up_begins_over_a_hint_and_not_over_a_proof(boolean proof, String answer) {
+        Fence fence = store.takenOver(store.sending());
+        store.evidenceArrived(fence.jobId(), StoreFixture.succeeded(fence), proof);
+        assertThat(AnswerWord.of(store.begin(fence, NextAction.RECONCILE))).isEqualTo(answer);
+    }
+
+    /** A claim for a second send, after a first one that was begun and ended as that. */
+    private static Fence resending(ProviderOutcome first) {
+        Fence fence = store.sending();
+        store.endedWithoutReply(fence, first);
+        store.write(fence, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("again")));
+        return store.claimed(fence.jobId());
+    }
+}

@@ -1,0 +1,183 @@
+package dev.refundfence.engine.fence;
+
+import static dev.refundfence.provider.Dispute.Status.LOST;
+import static dev.refundfence.provider.Dispute.Status.OPEN;
+import static dev.refundfence.provider.Dispute.Status.WON;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.AnswerWord;
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.report.BacklogCounts;
+import dev.refundfence.engine.review.Proposal;
+import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.ClaimAnswer.Result;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+@Tag("service")
+class HoldsTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final Holds holds = new Holds(store.transactions);
+    private final String payment = store.payment();
+    private final long job = store.accepted(payment);
+
+    @Test
+    void waiting_refund_is_held_while_the_dispute_is_open_and_sent_when_it_is_won() {
+        report(OPEN);
+
+        assertThat(store.rows.dueLane(job)).isEqualTo(Lane.NO_CALL);
+        assertThat(store.rows.job(job).getPendingReason()).isEqualTo(HoldReason.DISPUTED.text());
+        assertThat(store.claim(job).result()).isEqualTo(Result.HELD);
+        assertThat(store.rows.attempts(job)).isEmpty();
+
+        report(WON);
+
+        assertThat(store.rows.dueLane(job)).isEqualTo(Lane.SINGLE);
+        assertThat(store.rows.job(job).getPendingReason()).isNull();
+        assertThat(store.begin(store.claimed(job), NextAction.SEND)).isInstanceOf(BeginAnswer.Begun.class);
+    }
+
+    @Test
+    void held_refund_is_neither_queued_nor_old_once_its_workflow_has_seen_the_hold() {
+        store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL 9 DAY, next_run_at = created_at");
+        report(OPEN);
+        store.claim(job);
+
+        assertThat(store.rows.job(job).getDueAt()).isNull();
+        assertThat(holds.reevaluateAfterFailover(10)).isEmpty();
+        assertThat(new BacklogCounts(store.transactions).read().oldestAgeSeconds())
+                .containsEntry("ledger", 0L);
+    }
+
+    @Test
+    void time_on_hold_is_measured() {
+        report(OPEN);
+        store.rows.execute("UPDATE refund_jobs SET waiting_since = waiting_since - INTERVAL 31 DAY");
+
+        assertThat(new BacklogCounts(store.transactions).read().longestHoldSeconds())
+                .containsEntry("approval", 0L)
+                .hasEntrySatisfying("disputed", seconds -> assertThat(seconds).isGreaterThan(30 * 86_400));
+    }
+
+    @Test
+    void the_callers_mark_sets_and_lifts_the_hold_at_once() {
+        store.disputes.setDisputed(StoreFixture.SHOP, payment, true);
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("held_disputed");
+
+        store.disputes.setDisputed(StoreFixture.SHOP, payment, false);
+        assertThat(store.rows.dueLane(job)).isEqualTo(Lane.SINGLE);
+    }
+
+    @Test
+    void lost_dispute_fails_the_refund_that_waited_although_it_would_fit_and_is_a_suspect_of_a_later_one() {
+        report(OPEN);
+        report(LOST);
+        assertThat(store.rows.dueLane(job)).isEqualTo(Lane.SINGLE);
+
+        Fence fence = store.claimed(job);
+        assertThat(store.begin(fence, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.DISPUTE_LOST));
+        store.writes.write(fence);
+
+        assertThat(store.rows.job(job).getFailureCode()).isEqualTo("dispute_lost");
+        assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
+        assertThat(store.begin(store.claimed(store.accepted(payment)), NextAction.SEND))
+                .extracting("reason")
+                .isEqualTo(StopReason.REFUNDED_OUTSIDE);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void pause_only_delays_a_refund_whatever_words_the_operator_chose(StopReason words) {
+        Fence fence = store.claimed(job);
+        new ProviderControls(store.transactions)
+                .change(
+                        StoreFixture.LEDGER,
+                        ProviderControl.Change.PAUSE,
+                        new ProviderControl.AuditInfo("ann", words.word()));
+        store.begin(fence, NextAction.SEND);
+
+        RefundStatus refund = store.writes.write(fence).refund();
+
+        assertThat(refund.state()).isEqualTo(RefundState.READY);
+        assertThat(refund.nextAction()).isEqualTo(NextAction.SEND);
+        assertThat(refund.reason()).isEqualTo("not sent: paused: " + words.word());
+    }
+
+    @Test
+    void refund_with_an_open_send_is_not_held_and_not_failed() {
+        Fence first = store.claimed(job);
+        store.begin(first, NextAction.SEND);
+        store.write(
+                first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Decision.Explanation.because("resend")));
+
+        report(OPEN);
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("provider");
+        report(LOST);
+
+        Fence resend = store.claimed(job);
+        assertThat(store.begin(resend, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.DISPUTE_LOST));
+        assertThat(store.writes.write(resend).refund().state()).isEqualTo(RefundState.READY);
+    }
+
+    @Test
+    void refund_that_no_longer_fits_goes_to_review_unsent() {
+        Fence other = store.claimed(store.accepted(payment));
+        store.toReview(other);
+        store.decide(store.proposal(
+                other.jobId(), Resolution.CONFIRM_SUCCEEDED, Proposal.Details.forConfirmSucceeded("pr-more", 9_000L)));
+
+        Fence fence = store.claimed(job);
+        assertThat(store.begin(fence, NextAction.SEND)).extracting("reason").isEqualTo(StopReason.EXCEEDS_REFUNDABLE);
+        store.writes.write(fence);
+
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo("exceeds_refundable");
+    }
+
+    @Test
+    void held_refund_can_be_cancelled() {
+        report(OPEN);
+
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.Cancelled.class);
+        assertThat(store.rows.job(job).getWaitsFor()).isNull();
+    }
+
+    @Test
+    void evidence_has_a_held_refund_looked_up() {
+        report(OPEN);
+
+        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-1"), false);
+
+        assertThat(store.claim(job).refund().nextAction()).isEqualTo(NextAction.RECONCILE);
+    }
+
+    private void report(Dispute.Status status) {
+        new EvidenceInbox(store.transactions)
+                .store(
+                        Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false),
+                        new Dispute("dp-1", List.of("debit-" + payment), status, new Money(1_500, "EUR"), null));
+    }
+}

@@ -1,0 +1,191 @@
+package dev.refundfence.engine.fence;
+
+import static dev.refundfence.engine.schema.Tables.CASES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.Together;
+import dev.refundfence.engine.books.rules.Outflow.State;
+import dev.refundfence.engine.fence.ScriptRun.Difference;
+import dev.refundfence.engine.model.CallOutcome;
+import dev.refundfence.engine.model.ClaimKind;
+import dev.refundfence.engine.model.Due;
+import dev.refundfence.engine.model.Event;
+import dev.refundfence.engine.model.Operation;
+import dev.refundfence.engine.model.Operation.Holder;
+import dev.refundfence.engine.model.Script;
+import dev.refundfence.engine.model.Snapshot;
+import dev.refundfence.engine.model.WriteDecision;
+import dev.refundfence.engine.report.ConsistencyCheck;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.refund.RefundState;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.jooq.impl.DSL;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The code does what the model does: random stories of the model are played against the database, and after every operation the answer
+ * and the rows are what the model says. A run prints where its seeds begin, and of its differences the one that takes the fewest lines.
+ * {@code -Dscripts.seed=N} plays only the story of that seed, in each test; {@code -Dscripts.from=N} plays a run again, and
+ * {@code -Dscripts.count=N} plays so many. Only the long run draws new seeds, so that a commit's checks are repeatable.
+ */
+@Tag("service")
+@Tag("slow")
+class ScriptTest {
+    private static final int THREADS = 4;
+    private static final Long ONE = Long.getLong("scripts.seed");
+    private static final long ORDINARY_SEEDS = 1;
+
+    private static StoreFixture store;
+
+    @BeforeAll
+    static void open() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @Test
+    void database_answers_as_the_model_does() {
+        play(seeds(ORDINARY_SEEDS, 60), Script::of);
+    }
+
+    @Test
+    void operations_at_the_same_time_come_out_as_in_some_order_of_the_model() {
+        play(seeds(ORDINARY_SEEDS, 30), Script::concurrent);
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("model")
+    void database_answers_as_the_model_does_in_thousands_of_stories() {
+        play(seeds(System.currentTimeMillis(), 2_200), Script::of);
+        play(seeds(System.currentTimeMillis(), 400), Script::concurrent);
+    }
+
+    // Random stories seldom get as far as the next three.
+    @Test
+    void a_pending_refund_that_operators_book_is_a_case() {
+        Holder sender = new Holder(1, 1, ClaimKind.SEND);
+        var refund = new ScriptedRefund(store);
+        play(
+                refund,
+                List.of(
+                        new Operation.Claim(1),
+                        new Operation.Begin(sender),
+                        new Operation.StoreResult(sender, CallOutcome.PENDING),
+                        new Operation.Write(sender, WriteDecision.REVIEW),
+                        new Operation.Resolve(null, Resolution.CONFIRM_SUCCEEDED, false)));
+
+        List<String> cases = store.transactions.read(
+                sql -> sql.fetchValues(DSL.select(CASES.REASON).from(CASES).where(CASES.JOB_ID.eq(refund.id))));
+        assertThat(cases).containsExactly("not_paid_after_all");
+        assertThat(refund.standing(store.transactions).books().isCase()).isFalse();
+    }
+
+    @Test
+    void a_failure_that_an_operator_has_overruled_can_still_be_returned() {
+        Holder sender = new Holder(1, 1, ClaimKind.SEND);
+        Snapshot after = after(List.of(
+                new Operation.Claim(1),
+                new Operation.Write(sender, WriteDecision.FAIL),
+                new Operation.StoreEvent(Event.SUCCESS_PROOF),
+                new Operation.Resolve(null, Resolution.CONFIRM_SUCCEEDED, false),
+                new Operation.StoreEvent(Event.FAILURE_PROOF)));
+
+        assertThat(after.refund().state()).isEqualTo(RefundState.RETURNED);
+        assertThat(after.books()).isEqualTo(new Snapshot.Books(0, 0, State.REVERSED, State.REVERSED, false));
+    }
+
+    @Test
+    void a_retry_after_outlasts_a_claim_that_a_proof_brought_forward() {
+        Holder sender = new Holder(1, 1, ClaimKind.SEND);
+        Snapshot after = after(List.of(
+                new Operation.Claim(1),
+                new Operation.Begin(sender),
+                new Operation.StoreResult(sender, CallOutcome.THROTTLED),
+                new Operation.Write(sender, WriteDecision.SEND_NEXT),
+                new Operation.StoreEvent(Event.FAILURE_PROOF),
+                new Operation.Claim(2),
+                new Operation.Write(new Holder(2, 2, ClaimKind.RECONCILE), WriteDecision.LOOK_UP_NEXT),
+                new Operation.StoreEvent(Event.SUCCESS_HINT)));
+
+        assertThat(after.refund().attempt()).isEqualTo(2);
+        assertThat(after.refund().due()).isEqualTo(Due.AFTER_RETRY_AFTER);
+    }
+
+    private static Snapshot after(List<Operation> operations) {
+        ScriptedRefund refund = new ScriptedRefund(store);
+        play(refund, operations);
+        return refund.standing(store.transactions);
+    }
+
+    private static void play(ScriptedRefund refund, List<Operation> operations) {
+        var session =
+                new ScriptedOperation(new ScriptSession(store.transactions, StoreFixture.CONTRACT), refund, store);
+        operations.forEach(session::carryOut);
+    }
+
+    private static void play(long[] seeds, LongFunction<Script> told) {
+        Tally tally = new Tally();
+
+        Together.run(IntStream.range(0, THREADS)
+                .mapToObj(thread -> Together.call(() -> {
+                    try (ScriptRun run = new ScriptRun(store)) {
+                        for (int place = thread; place < seeds.length; place += THREADS) {
+                            tally.add(run, told.apply(seeds[place]));
+                        }
+                        return thread;
+                    }
+                }))
+                .toList());
+        tally.conclude(seeds);
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
+                .isEmpty();
+    }
+
+    private static long[] seeds(long usuallyFrom, int usually) {
+        long from = Long.getLong("scripts.from", usuallyFrom);
+        long count = Long.getLong("scripts.count", usually);
+        return ONE == null ? LongStream.range(from, from + count).toArray() : new long[] {ONE};
+    }
+
+    /** What a run came to. */
+    private static final class Tally {
+        private final long started = System.nanoTime();
+        private final AtomicLong operations = new AtomicLong();
+        private final Queue<Difference> differences = new ConcurrentLinkedQueue<>();
+
+        void add(ScriptRun run, Script script) {
+            operations.addAndGet(script.operations());
+            Difference difference = run.play(script);
+            if (difference != null) {
+                differences.add(difference);
+            }
+        }
+
+        void conclude(long[] seeds) {
+            System.out.printf(
+                    "scripts: %,d stories from seed %d, %,d operations in %d s%n",
+                    seeds.length, seeds[0], operations.get(), (System.nanoTime() - started) / 1_000_000_000);
+            assertThat(differences.stream()
+                            .min(Comparator.comparingInt(Difference::line))
+                            .map(Difference::told))
+                    .as("%d stories went otherwise; the shortest of them", differences.size())
+                    .isEmpty();
+        }
+    }
+}

@@ -1,0 +1,223 @@
+package dev.refundfence.engine.fence;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.AnswerWord;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.fence.rules.CallResult;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.engine.fence.rules.Decision.Explanation;
+import dev.refundfence.engine.inbox.EvidenceInbox.InboxAnswer;
+import dev.refundfence.engine.model.CallOutcome;
+import dev.refundfence.engine.model.ClaimKind;
+import dev.refundfence.engine.model.Event;
+import dev.refundfence.engine.model.Operation;
+import dev.refundfence.engine.model.WriteDecision;
+import dev.refundfence.engine.review.Proposal;
+import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.Reviews;
+import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.WriteAnswer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+
+/** Runs the model's operations on the real store, and converts the results to the model's terms. */
+record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixture store) {
+
+    private static final Reply WORDS = new Reply("200", null, "{}");
+
+    String carryOut(Operation operation) {
+        return switch (operation) {
+            case Operation.Claim claim -> claim(claim);
+            case Operation.Begin begin -> begin(begin.holder());
+            case Operation.StoreResult hear -> hear(hear.holder(), hear.outcome());
+            case Operation.Write write -> write(write);
+            case Operation.Look look -> {
+                refund.versions.put(look.version(), version());
+                yield "seen";
+            }
+            case Operation.Resolve resolving -> resolve(resolving);
+            case Operation.Cancel cancel ->
+                session.cancels.cancel(refund.key).getClass().getSimpleName();
+            case Operation.StoreEvent tell -> tell(tell);
+            case Operation.Pass pass -> pass(pass.time());
+        };
+    }
+
+    private String claim(Operation.Claim claim) {
+        ClaimAnswer answer = session.claims.claim(refund.key, refund.claim(claim.claim()), null);
+        return answer.fence() == null
+                ? answer.result().word()
+                : answer.refund().nextAction().word() + " " + answer.fence().attempt();
+    }
+
+    private String begin(Operation.Holder holder) {
+        BeginAnswer answer = session.calls.begin(
+                fence(holder), kind(holder), PaymentRead.NOT_READ, 0, send -> "request of " + send.providerKey());
+        return AnswerWord.of(answer);
+    }
+
+    private String hear(Operation.Holder holder, CallOutcome answer) {
+        return session.calls
+                .store(new CallResult(
+                        refund.key, fence(holder), kind(holder), outcome(answer), answer.isEvidence() ? WORDS : null))
+                .name();
+    }
+
+    private ProviderOutcome outcome(CallOutcome answer) {
+        return switch (answer) {
+            case SUCCEEDED -> new ProviderOutcome.Succeeded(refundId(false));
+            case SUCCEEDED_ANEW -> new ProviderOutcome.Succeeded(refundId(true));
+            case FAILED -> new ProviderOutcome.Failed(refundId(false), "account_closed");
+            case PENDING -> new ProviderOutcome.Pending(refundId(false), "in the queue");
+            case DECLINED -> new ProviderOutcome.Declined("card_gone");
+            case NOT_FOUND -> new ProviderOutcome.NotFound("key");
+            case NOT_SENT -> new ProviderOutcome.NotSent("refused");
+            case UNKNOWN -> new ProviderOutcome.Unknown("timeout");
+            case THROTTLED -> new ProviderOutcome.NotSent("too_many_requests", Duration.ofHours(1));
+            case NONE -> throw new IllegalArgumentException("nobody hears " + answer);
+        };
+    }
+
+    /** Applies the model's decision, and records what the real policy read and whether it would have booked. */
+    private String write(Operation.Write write) {
+        StringBuilder read = new StringBuilder();
+        WriteAnswer answer = session.writes.write(fence(write.holder()), (locked, contract) -> {
+            // A transaction that has lost a deadlock runs again.
+            read.setLength(0);
+            read.append(reading(locked, FencedWrites.decide(locked, contract) instanceof Decision.Complete));
+            return decision(write.decision(), locked);
+        });
+        return answer.result().word() + read;
+    }
+
+    private String reading(LockedRefund locked, boolean books) {
+        ProviderOutcome last = locked.history().outcomeOfNewestClaim();
+        String word =
+                isAnew(last) ? CallOutcome.SUCCEEDED_ANEW.name() : last.word().toUpperCase(Locale.ROOT);
+        return " on " + word + (books ? ", to be booked" : "");
+    }
+
+    private boolean isAnew(ProviderOutcome outcome) {
+        return refundId(true).equals(outcome.namedRefundId());
+    }
+
+    private Decision decision(WriteDecision resolve, LockedRefund locked) {
+        Explanation why = Explanation.because("as the script says");
+        boolean anew = locked.history().observations().stream().anyMatch(heard -> isAnew(heard.outcome()));
+        return switch (resolve) {
+            case COMPLETE -> new Decision.Complete(refundId(anew));
+            case SEND_NEXT -> new Decision.Reschedule(NextAction.SEND, Duration.ZERO, why);
+            case LOOK_UP_NEXT -> new Decision.Reschedule(NextAction.RECONCILE, Duration.ZERO, why);
+            case FAIL -> new Decision.Fail("card_gone");
+            case REVIEW -> new Decision.ManualReview(ReviewReason.OUTCOME_UNKNOWN, why);
+        };
+    }
+
+    private String version() {
+        return session.resolutions.reviewState(new Subject.OfRefund(refund.key)).version();
+    }
+
+    /** What needs two operators is checked at the proposal and again at the approval. */
+    private String resolve(Operation.Resolve resolving) {
+        Resolution resolution = resolving.resolution();
+        Proposal.Details details = resolution == Resolution.CONFIRM_SUCCEEDED
+                ? Proposal.Details.forConfirmSucceeded(refundId(resolving.anew()), null)
+                : Proposal.Details.NONE;
+        // Unique text: identical text would be the same proposal, which the model does not represent.
+        Proposal.Justification grounds =
+                new Proposal.Justification("seen", "line " + UUID.randomUUID() + " of the script");
+        String seen = resolving.version() == null ? version() : refund.versions.get(resolving.version());
+        ResolutionAnswer answer = session.resolutions.propose(
+                new Proposal(new Subject.OfRefund(refund.key), seen, resolution, details, grounds, "ann"),
+                Resolutions.DecisionMode.SINGLE);
+        if (answer instanceof ResolutionAnswer.AwaitingApproval waiting) {
+            String effect = new Reviews(store.transactions)
+                    .proposals(List.of(waiting.id()))
+                    .getFirst()
+                    .effect();
+            answer = session.resolutions.approve(waiting.id(), effect, "bob", Resolutions.DecisionMode.SINGLE);
+        }
+        if (!(answer instanceof ResolutionAnswer.Refused refused)) {
+            return AnswerWord.of(answer);
+        }
+        // Both refuse to call such a refund unpaid. Only the code knows the case, and so names the outflow as the
+        // reason.
+        boolean isAboutThatCase = refused.obstacle() == Obstacle.OUTFLOW_COUNTS
+                && resolution == Resolution.CONFIRM_NOTHING_MOVED
+                && refund.awaitsSuccess(store.transactions);
+        return (isAboutThatCase ? Obstacle.NOT_APPLICABLE : refused.obstacle()).name();
+    }
+
+    private String tell(Operation.StoreEvent tell) {
+        Event event = tell.event();
+        boolean proof = event == Event.SUCCESS_PROOF || event == Event.FAILURE_PROOF;
+        ProviderOutcome outcome = outcome(
+                event == Event.SUCCESS_PROOF || event == Event.SUCCESS_HINT
+                        ? CallOutcome.SUCCEEDED
+                        : CallOutcome.FAILED);
+        InboxAnswer answer = session.events.store(
+                new Origin(
+                        StoreFixture.LEDGER,
+                        StoreFixture.ACCOUNT,
+                        Outflow.Source.EVENT,
+                        proof ? Origin.Grade.PROOF : Origin.Grade.HINT,
+                        session.contract.isFailureFinal()),
+                new ProviderEvent(
+                        refund.id + "-" + event,
+                        new ProviderEvent.RefundRef(refund.providerKey, null),
+                        send -> outcome,
+                        WORDS));
+        refund.told(event, ((InboxAnswer.Matched) answer).observationId());
+        return "stored";
+    }
+
+    private String pass(Operation.Time time) {
+        String job = " WHERE id = " + refund.id;
+        String attempts = " WHERE job_id = " + refund.id;
+        switch (time) {
+            case LEASE ->
+                store.rows.execute("UPDATE refund_jobs SET lease_until = UTC_TIMESTAMP(6) - INTERVAL 1 SECOND" + job
+                        + " AND lease_until IS NOT NULL");
+            case CLAIM ->
+                store.rows.execute("UPDATE refund_attempts SET claimed_at = claimed_at - INTERVAL 30 MINUTE" + attempts
+                        + " AND ended_as IS NULL");
+            case FLIGHT ->
+                store.rows.execute("UPDATE refund_attempts SET called_at = called_at - INTERVAL 2 HOUR,"
+                        + " claimed_at = claimed_at - INTERVAL 2 HOUR" + attempts);
+            case KEY ->
+                store.rows.execute("UPDATE refund_jobs SET first_sent_at = first_sent_at - INTERVAL 30 HOUR" + job);
+            case RETRY_AFTER ->
+                store.rows.execute("UPDATE refund_jobs SET next_run_at = next_run_at - INTERVAL 2 HOUR,"
+                        + " not_before = not_before - INTERVAL 2 HOUR" + job);
+        }
+        return "passed";
+    }
+
+    private Fence fence(Operation.Holder holder) {
+        return new Fence(refund.id, new Attempt(holder.attempt()), refund.claim(holder.claim()));
+    }
+
+    private static NextAction kind(Operation.Holder holder) {
+        return holder.kind() == ClaimKind.SEND ? NextAction.SEND : NextAction.RECONCILE;
+    }
+
+    private String refundId(boolean anew) {
+        return refund.providerRefundId(anew);
+    }
+}

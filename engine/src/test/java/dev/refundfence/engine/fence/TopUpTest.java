@@ -1,0 +1,379 @@
+package dev.refundfence.engine.fence;
+
+import static dev.refundfence.core.NextAction.RECONCILE;
+import static dev.refundfence.core.NextAction.SEND;
+import static dev.refundfence.provider.ReviewReason.INSUFFICIENT_BALANCE;
+import static dev.refundfence.provider.ReviewReason.REFUSAL_UNCLEAR;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.books.Outflows;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.fence.LowBalances.LowBalance;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.ParsedRefund;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.Fence;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A top-up sends each waiting refund once more, and under a new provider key only if nothing can be paid under the old one. */
+@Tag("service")
+class TopUpTest {
+
+    // As Adyen: the key replays an accepted request, and nothing can be looked up.
+    private static final ProviderContract CONTRACT = StoreFixture.CONTRACT
+            .with(new ProviderContract.KeyPromise(
+                    ProviderContract.Alphabet.LETTERS_AND_DIGITS,
+                    32,
+                    Duration.ofDays(7),
+                    ProviderContract.Resend.REPLAYS_ACCEPTED))
+            .with(ProviderContract.LookupPromise.NONE);
+
+    private static final Declined NO_MONEY = new Declined("low", INSUFFICIENT_BALANCE, false);
+
+    private static final Declined REPLAYED = new Declined("low", INSUFFICIENT_BALANCE, true);
+
+    private static final Money AMOUNT = new Money(1_500, "EUR");
+
+    private static final Origin WEBHOOKS = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true);
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final FencedCalls calls =
+            new FencedCalls(store.transactions, any -> CONTRACT, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
+    private final FencedWrites writes = new FencedWrites(store.transactions, "worker", any -> CONTRACT);
+    private final LowBalances balances = new LowBalances(store.transactions);
+
+    @Test
+    void one_top_up_releases_every_waiting_refund_page_by_page_and_only_once() {
+        List<Long> jobs = List.of(waiting(NO_MONEY), waiting(NO_MONEY), waiting(failed("pr-1")));
+        assertThat(balances.list())
+                .extracting(LowBalance::refunds, LowBalance::missingMinor)
+                .containsExactly(tuple(3, 4_500L));
+        assertThat(balances.releaseToppedUp(2)).isEmpty();
+
+        topUp();
+
+        assertThat(balances.releaseToppedUp(2)).isEqualTo(jobs.subList(0, 2));
+        assertThat(balances.releaseToppedUp(2)).isEqualTo(jobs.subList(2, 3));
+        assertThat(balances.list()).isEmpty();
+
+        call(jobs.getFirst(), SEND, NO_MONEY);
+        assertThat(balances.list()).extracting(LowBalance::refunds).containsExactly(1);
+        assertThat(balances.releaseToppedUp(2))
+                .as("refused again after the top-up")
+                .isEmpty();
+    }
+
+    @Test
+    void the_missing_sum_covers_more_refunds_than_a_gauge_counts() {
+        store.queueCopiesOf(store.accepted(), WaitingRefunds.MAX_PER_GROUP);
+        store.asOwner("UPDATE refund_jobs SET waits_for = 'top_up'");
+
+        assertThat(balances.list())
+                .extracting(LowBalance::refunds, LowBalance::missingMinor)
+                .containsExactly(tuple(1_001, 1_001 * 1_500L));
+    }
+
+    @Test
+    void a_released_refund_queues_like_a_first_send_because_its_failed_send_has_paid_nothing() {
+        long job = waiting(failed("pr-1"));
+
+        release();
+
+        assertThat(store.rows.dueLane(job)).isEqualTo(Lane.SINGLE);
+    }
+
+    @Test
+    void a_queued_refund_is_looked_up_after_the_top_up_and_waits_until_the_provider_says_otherwise() {
+        long job = waiting(new Pending("pr-1", "queued", true));
+        topUp();
+
+        assertThat(balances.releaseToppedUp(10)).containsExactly(job);
+        call(job, RECONCILE, new Unknown("timeout"));
+        assertThat(balances.releaseToppedUp(10)).isEmpty();
+        assertThat(balances.list()).hasSize(1);
+
+        store.rows.goesBy(job, "1 MINUTE");
+        call(job, RECONCILE, new Pending("pr-1", "processing"));
+        assertThat(balances.list()).isEmpty();
+    }
+
+    @Test
+    void a_refund_that_an_operator_proposes_to_end_is_not_released() {
+        long job = waiting(failed("pr-1"));
+        assertThat(store.resolutions.propose(
+                        store.proposal(job, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE),
+                        Resolutions.DecisionMode.BULK))
+                .isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+
+        topUp();
+
+        assertThat(balances.releaseToppedUp(10)).isEmpty();
+    }
+
+    @Test
+    void the_earlier_failure_says_nothing_about_a_lost_reply_under_the_new_key() {
+        long job = waiting(failed("pr-1"));
+        String first = key(job);
+        release();
+
+        call(job, SEND, new Unknown("timeout"));
+        String second = key(job);
+        store.evidenceArrived(job, failed("pr-1"), true);
+        call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
+        store.rows.goesBy(job, "1 MINUTE");
+        call(job, SEND, new ProviderOutcome.Succeeded("pr-2"));
+
+        assertThat(second).isNotEqualTo(first).hasSameSizeAs(first).isEqualTo(key(job));
+        assertThat(store.rows.job(job).getSentRequest()).isEqualTo("request of " + second);
+        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_stalled_send_and_a_repeated_webhook_of_the_old_key_do_not_use_up_the_new_key() {
+        long job = store.accepted();
+        String first = key(job);
+        Fence stalled = stalledSend(job);
+        call(job, SEND, failed("pr-1"));
+        release();
+        call(job, SEND, new Unknown("timeout"));
+        String second = key(job);
+
+        store.answered(stalled, SEND, new Pending("pr-1", "received"));
+        String payment = "debit-" + store.rows.job(job).getPaymentId();
+        var refused = new ParsedRefund(
+                "pr-1", first, payment, AMOUNT, ReportedRefund.Status.FAILED, "low", INSUFFICIENT_BALANCE);
+        new EvidenceInbox(store.transactions).store(WEBHOOKS, refused.toEvent("again", "{}"));
+        store.rows.goesBy(job, "2 HOUR");
+        call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
+        store.rows.goesBy(job, "1 MINUTE");
+        call(job, SEND, new ProviderOutcome.Succeeded("pr-2"));
+
+        assertThat(key(job)).isEqualTo(second).isNotEqualTo(first);
+        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_settlement_line_of_the_earlier_failure_does_not_doubt_what_the_new_key_has_paid() {
+        long job = waiting(failed("pr-1"));
+        String first = key(job);
+        release();
+        call(job, SEND, new ProviderOutcome.Succeeded("pr-2"));
+
+        var line = new SettlementLine(
+                1, first, "pr-1", AMOUNT, SettlementLine.Status.RETURNED, List.of(), "", false, null);
+        new EvidenceInbox(store.transactions).store(StoreFixture.LEDGER, StoreFixture.ACCOUNT, line);
+
+        Outflow paid = store.transactions.read(
+                sql -> Outflows.toOutflow(Outflows.findRefund(sql, StoreFixture.LEDGER, StoreFixture.ACCOUNT, "pr-2")));
+        assertThat(paid.mayHaveComeBack()).isFalse();
+    }
+
+    @Test
+    void a_refused_key_is_kept_until_the_provider_replays_its_refusal() {
+        long job = waiting(NO_MONEY);
+        String first = key(job);
+        release();
+
+        call(job, SEND, REPLAYED);
+        assertThat(key(job)).isEqualTo(first);
+
+        store.rows.goesBy(job, "1 MINUTE");
+        store.claimed(job);
+        assertThat(key(job)).isNotEqualTo(first);
+    }
+
+    @Test
+    void a_replayed_refusal_answers_an_earlier_send_whose_own_result_comes_late() {
+        long job = store.accepted();
+        String first = key(job);
+        Fence stalled = stalledSend(job);
+
+        call(job, SEND, REPLAYED);
+        store.answered(stalled, SEND, new Unknown("timeout"));
+        store.rows.goesBy(job, "1 MINUTE");
+        store.claimed(job);
+
+        assertThat(store.rows.attempt(stalled).getOutcome()).isEqualTo("declined");
+        assertThat(key(job)).isNotEqualTo(first);
+    }
+
+    @Test
+    void a_replayed_refusal_renews_no_key_while_a_later_send_is_unanswered() {
+        long job = store.accepted();
+        String first = key(job);
+        Fence stalled = stalledSend(job);
+        call(job, SEND, new Unknown("timeout"));
+        store.answered(stalled, SEND, REPLAYED);
+        store.rows.goesBy(job, "2 HOUR");
+        store.toReview(store.claimed(job));
+
+        assertThat(store.decide(store.proposal(job, Resolution.SEND_AGAIN, Details.NONE)))
+                .isInstanceOf(ResolutionAnswer.Applied.class);
+        store.claimed(job);
+
+        assertThat(key(job)).isEqualTo(first);
+    }
+
+    @Test
+    void a_replayed_refusal_answers_no_send_under_an_earlier_key() {
+        long job = store.accepted();
+        Fence stalled = stalledSend(job);
+        call(job, SEND, failed("pr-1"));
+        release();
+
+        call(job, SEND, REPLAYED);
+
+        assertThat(store.rows.attempt(stalled).getOutcome()).isNull();
+    }
+
+    @Test
+    void a_replayed_refusal_answers_no_other_send_after_lost_commits() {
+        long job = store.accepted();
+        Fence stalled = stalledSend(job);
+        Fence resend = store.claimed(job);
+        begin(resend, SEND);
+        FailoverMonitor watch = store.watch();
+        watch.check();
+        store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
+        watch.adopt(new ProviderControls.ProviderControl.AuditInfo("ann", "checked"), true);
+
+        store.answered(resend, SEND, REPLAYED);
+
+        assertThat(store.rows.attempt(resend).getOutcome()).isEqualTo("declined");
+        assertThat(store.rows.attempt(stalled).getOutcome()).isNull();
+    }
+
+    @Test
+    void no_key_is_renewed_while_another_refund_is_reported_under_it() {
+        long job = waiting(failed("pr-1"));
+        String first = key(job);
+        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-2"), false);
+        call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
+        release();
+
+        store.claimed(job);
+
+        assertThat(key(job)).isEqualTo(first);
+    }
+
+    @Test
+    void money_that_has_left_the_payment_meanwhile_stops_the_released_refund() {
+        long job = waiting(failed("pr-1"));
+        List<String> payment = List.of("debit-" + store.rows.job(job).getPaymentId());
+        Reports.prove(
+                store,
+                new ReportedRefund("by-hand", payment, new Money(1_500, "EUR"), ReportedRefund.Status.SUCCEEDED));
+        release();
+
+        Fence sender = store.claimed(job);
+        assertThat(begin(sender, SEND)).isInstanceOf(BeginAnswer.Refused.class);
+        writes.write(sender);
+
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo("refunded_outside");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_refund_that_is_reported_as_both_refused_and_paid_is_not_sent_again(boolean refusalFirst) {
+        long job = waiting(new Pending("pr-1", "received"));
+        List<ProviderOutcome> events = List.of(failed("pr-1"), new ProviderOutcome.Succeeded("pr-1"));
+        (refusalFirst ? events : events.reversed()).forEach(event -> store.evidenceArrived(job, event, true));
+        call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
+        release();
+
+        assertThat(begin(store.claimed(job), SEND))
+                .isInstanceOfSatisfying(
+                        BeginAnswer.Refused.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(StopReason.OTHER_MONEY_UNCONFIRMED));
+    }
+
+    @Test
+    void a_look_up_does_not_turn_a_newer_refusal_back_into_a_low_balance() {
+        long job = waiting(NO_MONEY);
+        release();
+        call(job, SEND, new Declined("not_allowed", REFUSAL_UNCLEAR, false));
+
+        store.decide(store.proposal(job, Resolution.LOOK_UP_AGAIN, Details.NONE));
+        call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
+
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo("refusal_unclear");
+        assertThat(balances.list()).isEmpty();
+    }
+
+    private static Failed failed(String id) {
+        return new Failed(id, "low", INSUFFICIENT_BALANCE);
+    }
+
+    private long waiting(ProviderOutcome firstReply) {
+        long job = store.accepted();
+        call(job, SEND, firstReply);
+        return job;
+    }
+
+    /** Begins a send that stores no result, and leaves the refund due for a resend. */
+    private Fence stalledSend(long job) {
+        Fence stalled = store.claimed(job);
+        begin(stalled, SEND);
+        store.rows.leaseIsOver(job);
+        call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
+        store.rows.goesBy(job, "1 MINUTE");
+        return stalled;
+    }
+
+    private void call(long job, NextAction kind, ProviderOutcome outcome) {
+        Fence fence = store.claimed(job);
+        if (begin(fence, kind) instanceof BeginAnswer.Begun) {
+            store.answered(fence, kind, outcome);
+        }
+        writes.write(fence);
+    }
+
+    private BeginAnswer begin(Fence fence, NextAction kind) {
+        return calls.begin(fence, kind, PaymentRead.NOT_READ, 0, send -> "request of " + send.providerKey());
+    }
+
+    private void topUp() {
+        new ProviderControls(store.transactions)
+                .reportTopUp(StoreFixture.LEDGER, new ProviderControls.ProviderControl.AuditInfo("ann", "transfer 7"));
+    }
+
+    private void release() {
+        topUp();
+        assertThat(balances.releaseToppedUp(10)).hasSize(1);
+    }
+
+    private String key(long job) {
+        return store.rows.job(job).getProviderKey();
+    }
+}

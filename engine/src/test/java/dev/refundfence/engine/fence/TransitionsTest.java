@@ -1,0 +1,264 @@
+package dev.refundfence.engine.fence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.engine.fence.rules.Decision.Explanation;
+import dev.refundfence.engine.fence.rules.RefundTransitions;
+import dev.refundfence.engine.intake.DeclaredHistory;
+import dev.refundfence.engine.report.ConsistencyCheck;
+import dev.refundfence.engine.review.Proposal;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ProposalDetails;
+import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.ReviewState;
+import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Takes every row of the transition table on a real server. The switch has no default, so a new row needs a case here.
+ */
+@Tag("service")
+class TransitionsTest {
+    static StoreFixture store;
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    static Stream<RefundTransitions.Row> rows() {
+        return RefundTransitions.rows().stream();
+    }
+
+    @ParameterizedTest
+    @MethodSource("rows")
+    void every_row_of_the_table_is_taken_and_leaves_exactly_one_record(RefundTransitions.Row row) {
+        long job = take(row);
+        assertThat(store.rows.job(job).getState()).isEqualTo(row.to().word());
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
+                .isEmpty();
+        if (row.event() != null) {
+            assertThat(store.rows.events(job)).endsWith(row.event());
+        }
+        String from = row.from() == null ? null : row.from().word();
+        assertThat(store.rows.transitions(job))
+                .filteredOn(record -> record.getCause().equals(row.cause().word()))
+                .singleElement()
+                .satisfies(record -> {
+                    assertThat(record.getFromState()).isEqualTo(from);
+                    assertThat(record.getToState()).isEqualTo(row.to().word());
+                    assertThat(record.getAttempt())
+                            .isEqualTo(store.rows.job(job).getAttempt());
+                    assertThat(record.getActor()).isNotBlank();
+                });
+    }
+
+    /** Makes a refund take this transition as its last step. Returns its id. */
+    private static long take(RefundTransitions.Row row) {
+        return switch (row.cause()) {
+            case ACCEPTED -> store.accepted();
+            case REFUSED -> refused();
+            case DECLARED -> declared();
+            case CLAIMED -> store.held().jobId();
+            case TAKEN_OVER -> store.takenOver(store.held()).jobId();
+            case COMPLETED -> completed(store.sending());
+            case RESCHEDULED -> rescheduled(store.sending());
+            case FAILED -> failed(store.refused());
+            case REVIEW -> reviewed(store.sending());
+            case CANCELLED -> row.from() == RefundState.READY ? cancelled(store.accepted()) : cancelledInReview();
+            case REOPENED -> store.reopened(store.inReview().jobId());
+            case LOOK_UP_AGAIN, SEND_AGAIN ->
+                decided(
+                        store.inReview().jobId(),
+                        LowerCaseEnum.parse(Resolution.class, row.cause().word()),
+                        Details.NONE);
+            case BOTH_OWED -> bothOwed();
+            case CONFIRM_SUCCEEDED -> booked(row.from());
+            case CONFIRM_NOTHING_MOVED ->
+                decided(withoutItsMoney(row.from()), Resolution.CONFIRM_NOTHING_MOVED, Details.NONE);
+            case PAID_ANOTHER_WAY -> paidAnotherWay(row.from());
+            case ALREADY_PAID -> alreadyPaid(in(row.from()));
+            case RETURNED -> store.returned(store.closedAsSucceeded().jobId());
+        };
+    }
+
+    private static long declared() {
+        var payment = new Payment(
+                StoreFixture.SHOP,
+                "with-a-past",
+                new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-with-a-past"),
+                new Money(5_000, "EUR"));
+        var earlier = new EarlierRefund(1_500, null, null, "old-key");
+        store.paymentIntake.register(
+                payment, new DeclaredHistory(List.of(earlier), StoreFixture.contract(StoreFixture.LEDGER)));
+        return store.transactions.read(
+                sql -> Jobs.find(sql, new RefundKey(StoreFixture.SHOP, new OperationKey("old-key")))
+                        .getId());
+    }
+
+    private static long cancelledInReview() {
+        long job = in(RefundState.MANUAL_REVIEW);
+        store.rows.execute("UPDATE refund_jobs SET cancel_requested = TRUE WHERE id = " + job);
+        return decided(job, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE);
+    }
+
+    private static long cancelled(long job) {
+        store.cancels.cancel(store.rows.key(job));
+        return job;
+    }
+
+    /** A refund in that state, none of whose sends is in doubt. */
+    private static long in(RefundState state) {
+        long job = switch (state) {
+            case MANUAL_REVIEW -> reviewed(store.held());
+            case SUCCEEDED -> store.closedAsSucceeded().jobId();
+            case FAILED -> store.closedAsFailed().jobId();
+            case RETURNED -> store.returned(in(RefundState.SUCCEEDED));
+            case CANCELLED -> cancelled(store.accepted());
+            case READY, RUNNING -> throw new IllegalArgumentException("operators do not decide in " + state);
+        };
+        store.rows.sendsWereBegun(job, "2 HOUR");
+        return job;
+    }
+
+    private static long booked(RefundState from) {
+        long job = in(from);
+        String id = "another-" + job;
+        if (from.isClosed()) {
+            store.evidenceArrived(job, new ProviderOutcome.Succeeded(id), true);
+        }
+        if (from == RefundState.SUCCEEDED) {
+            store.returned(job);
+        }
+        return decided(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(id, null));
+    }
+
+    /** A refund in review, or a closed one whose caller heard of a payment that does not count for it. */
+    private static long withoutItsMoney(RefundState state) {
+        if (state == RefundState.SUCCEEDED) {
+            // Operators book an id that turns out to be a refund of another payment.
+            long job = booked(RefundState.MANUAL_REVIEW);
+            prove(job, "another-" + job, store.payment(), Status.SUCCEEDED);
+            return job;
+        }
+        long job = in(state);
+        if (state.isClosed()) {
+            prove(alreadyPaid(job), "outside-" + job, store.rows.job(job).getPaymentId(), Status.FAILED);
+        }
+        return job;
+    }
+
+    private static long paidAnotherWay(RefundState from) {
+        if (from != RefundState.SUCCEEDED) {
+            return decided(in(from), Resolution.PAID_ANOTHER_WAY, Details.NONE);
+        }
+        // A transfer is offered, the provider pays after all, and then that money comes back.
+        long job = store.inReview().jobId();
+        store.decide(store.proposal(job, Resolution.LOOK_UP_AGAIN, Details.NONE));
+        store.toReview(store.claimed(job));
+        store.resolutions.propose(
+                store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE), Resolutions.DecisionMode.SINGLE);
+        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), true);
+        store.writes.write(store.claimed(job));
+        var payment =
+                new Subject.OfPayment(StoreFixture.SHOP, store.rows.job(job).getPaymentId());
+        ReviewState standing = store.resolutions.reviewState(payment);
+        store.decide(new Proposal(
+                payment,
+                standing.version(),
+                Resolution.CONFIRM_OUTFLOW,
+                ProposalDetails.ofOutflow(standing.outflows().getFirst().id()),
+                new Proposal.Justification("the bank statement", "seen there"),
+                "ann"));
+        return decided(store.returned(job), Resolution.PAID_ANOTHER_WAY, Details.NONE);
+    }
+
+    private static long alreadyPaid(long job) {
+        return decided(job, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(suspectOf(job)));
+    }
+
+    private static long bothOwed() {
+        long job = store.accepted();
+        suspectOf(job);
+        Fence fence = store.claimed(job);
+        store.begin(fence, NextAction.SEND);
+        store.writes.write(fence);
+        return decided(job, Resolution.BOTH_OWED, Details.NONE);
+    }
+
+    /** Makes a refund outside, and returns the id of its outflow. */
+    private static long suspectOf(long job) {
+        prove(job, "outside-" + job, store.rows.job(job).getPaymentId(), Status.SUCCEEDED);
+        return store.rows.outflow("outside-" + job).getId();
+    }
+
+    private static void prove(long job, String id, String payment, Status status) {
+        Reports.prove(
+                store, new ReportedRefund(id, List.of("debit-" + payment), Jobs.amount(store.rows.job(job)), status));
+    }
+
+    private static long decided(long job, Resolution resolution, Details details) {
+        assertThat(store.decide(store.proposal(job, resolution, details))).isInstanceOf(ResolutionAnswer.Applied.class);
+        return job;
+    }
+
+    private static long refused() {
+        ValidRefundRequest request = StoreFixture.request(store.payment(), 10_001);
+        store.acceptances.accept(request);
+        return store.rows.jobId(request.key());
+    }
+
+    private static long completed(Fence fence) {
+        store.write(fence, new Decision.Complete("pr-" + fence.jobId()));
+        return fence.jobId();
+    }
+
+    private static long rescheduled(Fence fence) {
+        store.write(
+                fence,
+                new Decision.Reschedule(NextAction.RECONCILE, Duration.ofSeconds(5), Explanation.because("pending")));
+        return fence.jobId();
+    }
+
+    private static long failed(Fence fence) {
+        store.write(fence, new Decision.Fail("card_gone"));
+        return fence.jobId();
+    }
+
+    private static long reviewed(Fence fence) {
+        store.write(
+                fence, new Decision.ManualReview(ReviewReason.OUTCOME_UNKNOWN, Explanation.because("nobody knows")));
+        return fence.jobId();
+    }
+}

@@ -1,0 +1,72 @@
+package dev.refundfence.engine.fence.evidence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.core.Truncate;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Ambiguous;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.Mismatch;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class OutcomeColumnsTest {
+
+    static Stream<ProviderOutcome> outcomes() {
+        return Stream.of(
+                new Succeeded("pr-1"),
+                new Pending("pr-1", "in_transit"),
+                new Pending(null, "queued"),
+                new Failed("pr-1", "card_gone"),
+                new Declined("no_funds"),
+                new NotSent("refused"),
+                new NotFound("by_key"),
+                new Ambiguous(List.of()),
+                new Ambiguous(List.of("pr-1", "pr-2")),
+                new Mismatch("amount"),
+                new Unknown("timeout"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("outcomes")
+    void outcome_comes_back_from_its_columns(ProviderOutcome outcome) {
+        assertThat(back(outcome)).isEqualTo(outcome);
+    }
+
+    @Test
+    void long_details_are_cut_and_candidates_are_dropped_whole() {
+        assertThat(back(new Unknown("x".repeat(600)))).isEqualTo(new Unknown("x".repeat(500)));
+        String id = "y".repeat(300);
+        assertThat(back(new Ambiguous(List.of(id, "z".repeat(300))))).isEqualTo(new Ambiguous(List.of(id)));
+    }
+
+    @Test
+    void half_of_a_surrogate_pair_is_never_stored() {
+        assertThat(Truncate.text("ab\uD83D\uDE00", 3)).isEqualTo("ab");
+        assertThat(Truncate.text("ab\uD83D\uDE00", 4)).isEqualTo("ab\uD83D\uDE00");
+        assertThat(Truncate.textOrNull(null, 3)).isNull();
+    }
+
+    @Test
+    void unknown_stored_outcome_is_an_error() {
+        assertThatThrownBy(() -> OutcomeColumns.toOutcome("maybe", null, null, null, false))
+                .hasMessageContaining("maybe");
+        assertThatThrownBy(() -> OutcomeColumns.toOutcome("succeeded", null, null, null, false))
+                .hasMessageContaining("provider_refund_id");
+    }
+
+    private static ProviderOutcome back(ProviderOutcome outcome) {
+        return OutcomeColumns.toOutcome(
+                outcome.word(), outcome.namedRefundId(), OutcomeColumns.detail(outcome), null, false);
+    }
+}

@@ -1,0 +1,57 @@
+package dev.refundfence.engine.fence.rules;
+
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.Alphabet;
+import dev.refundfence.provider.ProviderContract.Capabilities;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
+import dev.refundfence.provider.ProviderContract.KeyPromise;
+import dev.refundfence.provider.ProviderContract.LookupPromise;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderContract.Resend;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** A realistic contract for the policy tests, and its variants. */
+public final class Contracts {
+
+    static final Duration KEY_LIFE = Duration.ofHours(24);
+    static final Duration VISIBILITY = Duration.ofMinutes(1);
+    static final Duration SPAN = Duration.ofMinutes(5);
+    static final Duration IN_FLIGHT = Duration.ofHours(1);
+    static final Duration UNKNOWN_FOR = Duration.ofHours(2);
+    static final Duration PENDING_FOR = Duration.ofDays(7);
+    static final List<Duration> POLLING = List.of(Duration.ofMinutes(1), Duration.ofMinutes(5), Duration.ofHours(1));
+
+    static final LookupPromise LOOKUP =
+            new LookupPromise(List.of(LookupWay.MERCHANT_REFERENCE), VISIBILITY, 2, SPAN, 3);
+    static final TimeLimits TIME_LIMITS = new TimeLimits(IN_FLIGHT, POLLING, PENDING_FOR, UNKNOWN_FOR);
+    static final HttpLimits WIRE = new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(3), 10);
+
+    static final Capabilities TERMS = new Capabilities(false, true, Map.of());
+
+    /** Accepted requests are replayed for a day; two not-founds five minutes apart confirm absence. */
+    static final ProviderContract USUAL = resending(Resend.REPLAYS_ACCEPTED);
+
+    /** Needs three not-founds over the same span. */
+    static final ProviderContract THRICE =
+            USUAL.with(new LookupPromise(LOOKUP.ways(), VISIBILITY, 3, SPAN, LOOKUP.maxRequests()));
+
+    static final ProviderContract WITHOUT_LOOK_UP = USUAL.with(LookupPromise.NONE);
+
+    /** Look-up by the provider's id only, which is unknown after a lost reply. */
+    static final ProviderContract BY_ID_ONLY = USUAL.with(LookupPromise.by(LookupWay.PROVIDER_ID));
+
+    /** No key, and only the payment's total can be read. */
+    public static final ProviderContract BY_DIFFERENCE = resending(Resend.NO_PROMISE)
+            .with(new Capabilities(false, true, Map.of(), true))
+            .with(new LookupPromise(List.of(LookupWay.DIFFERENCE), VISIBILITY, 2, SPAN, 1));
+
+    private Contracts() {}
+
+    static ProviderContract resending(Resend resend) {
+        return new ProviderContract(
+                new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 52, KEY_LIFE, resend), LOOKUP, TIME_LIMITS, WIRE, TERMS);
+    }
+}

@@ -1,0 +1,25 @@
+package dev.refundfence.engine.fence.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.services.Folders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+class PolicyPageTest {
+
+    private static final Path PAGE = Folders.home().resolve("docs/reference/refund-policy.md");
+
+    @Test
+    void the_checked_in_page_is_what_the_rows_say() throws IOException {
+        if (Boolean.getBoolean("refunds.rewrite-docs")) {
+            Files.writeString(PAGE, PolicyPage.text());
+        }
+
+        assertThat(Files.readString(PAGE))
+                .as("docs/reference/refund-policy.md is not what PolicyRow says; write it anew: %s", PolicyPage.REWRITE)
+                .isEqualTo(PolicyPage.text());
+    }
+}

@@ -1,0 +1,186 @@
+package dev.refundfence.engine.fence.rules;
+
+import static dev.refundfence.provider.ProviderContract.Resend.EXECUTES_FAILED_AGAIN;
+import static dev.refundfence.provider.ProviderContract.Resend.NO_KEY;
+import static dev.refundfence.provider.ProviderContract.Resend.NO_PROMISE;
+import static dev.refundfence.provider.ProviderContract.Resend.REPLAYS_EVERY_ANSWER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.fence.rules.Decision.Reschedule;
+import dev.refundfence.engine.fence.rules.PolicyRow.Example;
+import dev.refundfence.engine.fence.rules.PolicyRow.Given;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.Alphabet;
+import dev.refundfence.provider.ProviderContract.KeyPromise;
+import dev.refundfence.provider.ProviderContract.Resend;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Ambiguous;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.Mismatch;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The table of outcomes and decisions, row by row and boundary by boundary: {@link PolicyRow} holds both. */
+class RefundPolicyTest {
+
+    @ParameterizedTest
+    @MethodSource("dev.refundfence.engine.fence.rules.PolicyRow#all")
+    void every_example_of_every_row_is_decided_as_the_row_says(Example example) {
+        assertThat(decide(example.given())).isEqualTo(example.decision());
+        assertThat(example.decision()).startsWith(example.row().decision);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void every_row_has_an_example_and_every_example_its_own_name(PolicyRow row) {
+        assertThat(row.examples()).isNotEmpty().extracting(Example::name).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void every_kind_of_decision_and_every_reason_of_a_review_has_its_row() {
+        assertThat(Stream.of(ReviewReason.values()).map(reason -> "review " + reason.word()))
+                .isSubsetOf(
+                        Stream.of(PolicyRow.values()).map(row -> row.decision).toList());
+    }
+
+    @Test
+    void a_pending_answer_keeps_the_id_it_named() {
+        RefundFacts facts = CallHistory.of("send 0 pending").facts();
+
+        Decision decision = RefundPolicy.decide(facts, outcome("pending"), Contracts.USUAL, CallHistory.at(1));
+
+        assertThat(((Reschedule) decision).why().providerRefundId()).isEqualTo("re_1");
+    }
+
+    @Test
+    void a_pending_refund_waits_for_its_webhook_where_one_can_arrive() {
+        var contract =
+                Contracts.USUAL.with(Contracts.TIME_LIMITS.withWebhookFallbackPolling(List.of(Duration.ofHours(7))));
+
+        Decision decision = RefundPolicy.decide(
+                CallHistory.of("send 0 pending").facts(), outcome("pending"), contract, CallHistory.at(1));
+
+        assertThat(((Reschedule) decision).after()).isEqualTo(Duration.ofHours(7));
+    }
+
+    private static String decide(Given given) {
+        return brief(RefundPolicy.decide(
+                CallHistory.of(given.history()).facts(),
+                outcome(given.outcome()),
+                contract(given.contract()),
+                CallHistory.at(given.now())));
+    }
+
+    private static ProviderContract contract(String name) {
+        return switch (name) {
+            case "usual" -> Contracts.USUAL;
+            case "every" -> Contracts.resending(REPLAYS_EVERY_ANSWER);
+            case "again" -> Contracts.resending(EXECUTES_FAILED_AGAIN);
+            case "nothing" -> Contracts.resending(NO_PROMISE);
+            case "keyless" ->
+                Contracts.USUAL.with(new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 52, Duration.ZERO, NO_KEY));
+            case "total" -> Contracts.BY_DIFFERENCE;
+            case "thrice" -> Contracts.THRICE;
+            case "by-id" -> Contracts.BY_ID_ONLY;
+            case "mute" ->
+                Contracts.resending(ProviderContract.Resend.NO_PROMISE).with(ProviderContract.LookupPromise.NONE);
+            case "blind" -> Contracts.WITHOUT_LOOK_UP;
+            default -> throw new IllegalArgumentException("no such contract: " + name);
+        };
+    }
+
+    private static ProviderOutcome outcome(String words) {
+        return switch (words) {
+            case "succeeded" -> new Succeeded("re_1");
+            case "pending" -> new Pending("re_1", "processing");
+            case "failed" -> new Failed("re_1", "account_closed");
+            case "no_money" -> new Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false);
+            case "replayed" -> new Declined("low", ReviewReason.INSUFFICIENT_BALANCE, true);
+            case "for_now" -> new Declined("wrong_account", ReviewReason.REFUSED_FOR_NOW, false);
+            case "unclear" -> new Declined("new_code", ReviewReason.REFUSAL_UNCLEAR, false);
+            case "queued" -> new Pending("re_1", "queued", true);
+            case "failed_low" -> new Failed("re_1", "low", ReviewReason.INSUFFICIENT_BALANCE);
+            case "declined" -> new Declined("card_closed");
+            case "not_sent" -> new NotSent("connect_refused");
+            case "lost_commits" -> new NotSent(StopReason.LOST_COMMITS);
+            case "altered" -> new NotSent(StopReason.REQUEST_ALTERED);
+            case "disputed" -> new NotSent(StopReason.DISPUTED);
+            case "transfer" -> new NotSent(StopReason.TRANSFER_UNAPPROVED);
+            case "lost" -> new NotSent(StopReason.DISPUTE_LOST);
+            case "outside" -> new NotSent(StopReason.REFUNDED_OUTSIDE);
+            case "exceeds" -> new NotSent(StopReason.EXCEEDS_REFUNDABLE);
+            case "currency" -> new NotSent(StopReason.PAYMENT_CURRENCY_DIFFERS);
+            case "less" -> new NotSent(StopReason.CAPTURED_LESS);
+            case "unsupported" -> new NotSent(StopReason.PAYMENT_UNSUPPORTED);
+            case "not_captured", "turn_taken", "other_refund_pending", "total_differs", "captured_more" ->
+                new NotSent(StopReason.of(words));
+            case "no_payment" -> new NotSent(StopReason.PAYMENT_NOT_FOUND);
+            case "not_found" -> new NotFound("by key");
+            case "ambiguous" -> new Ambiguous(List.of("re_1", "re_2"));
+            case "mismatch" -> new Mismatch("amount");
+            case "unknown" -> new Unknown("timeout");
+            default -> new NotSent("429", Duration.ofSeconds(Long.parseLong(words.replace("wait ", ""))));
+        };
+    }
+
+    private static String brief(Decision decision) {
+        return switch (decision) {
+            case Decision.Complete complete -> "complete " + complete.providerRefundId();
+            case Reschedule next -> "reschedule " + next.next().word() + " " + seconds(next.after());
+            case Decision.Fail fail -> "fail " + fail.code();
+            case Decision.ManualReview review -> "review " + review.reason().word();
+        };
+    }
+
+    private static String seconds(Duration wait) {
+        return wait.toMillis() / 1000.0 + "s";
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "not_sent, 'claim-send 0, claim-send 899990, claim-send 900000'",
+        "not_found, 'claim-send 0, claim-send 899990, look-up 900000 not_found'"
+    })
+    void pause_uses_up_none_of_the_time_for_trying(String heard, String history) {
+        CallHistory told = CallHistory.of(history);
+        ProviderOutcome outcome = outcome(heard);
+        assertThat(RefundPolicy.decide(told.facts(), outcome, Contracts.USUAL, CallHistory.at(900_001)))
+                .isInstanceOf(Decision.ManualReview.class);
+        assertThat(RefundPolicy.decide(
+                        told.facts(CallHistory.at(899_000)), outcome, Contracts.USUAL, CallHistory.at(900_001)))
+                .isInstanceOf(Reschedule.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "send 0 unknown, REPLAYS_ACCEPTED, true",
+        "send 0 -, REPLAYS_ACCEPTED, true",
+        "send 0 not_sent, REPLAYS_ACCEPTED, false",
+        "claim-send 0, REPLAYS_ACCEPTED, false",
+        "send 0 declined, REPLAYS_ACCEPTED, false",
+        "send 0 declined, REPLAYS_EVERY_ANSWER, true"
+    })
+    void a_key_is_too_old_when_its_window_ends_and_a_send_is_in_doubt(String history, Resend resend, boolean inDoubt) {
+        ProviderContract contract = Contracts.resending(resend);
+        RefundFacts facts = CallHistory.of(history).facts();
+        Instant end = CallHistory.START.plus(contract.resendWindow());
+
+        assertThat(facts.isKeyTooOld(contract, end.minusNanos(1000))).isFalse();
+        assertThat(facts.isKeyTooOld(contract, end)).isEqualTo(inDoubt);
+    }
+}

@@ -1,0 +1,27 @@
+package dev.refundfence.engine.fence.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.services.Folders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+class StateMachinePageTest {
+
+    private static final Path PAGE = Folders.home().resolve("docs/reference/state-machine.md");
+
+    @Test
+    void the_checked_in_page_is_what_the_table_says() throws IOException {
+        if (Boolean.getBoolean("refunds.rewrite-docs")) {
+            Files.writeString(PAGE, StateMachinePage.text());
+        }
+
+        assertThat(Files.readString(PAGE))
+                .as(
+                        "docs/reference/state-machine.md is not what RefundTransitions says; write it anew: %s",
+                        StateMachinePage.REWRITE)
+                .isEqualTo(StateMachinePage.text());
+    }
+}

@@ -1,0 +1,105 @@
+package dev.refundfence.engine.inbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.inbox.EvidenceInbox.InboxAnswer;
+import dev.refundfence.engine.report.BacklogCounts;
+import dev.refundfence.engine.review.Orphans.Orphan;
+import dev.refundfence.engine.review.Reviews;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.Reply;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Tag("service")
+class DisputesAndOrphansTest {
+    private static final Origin LEDGER = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false);
+    static StoreFixture store;
+    private final EvidenceInbox events = new EvidenceInbox(store.transactions);
+    private final Reviews reviews = new Reviews(store.transactions);
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "register open-a, true",
+        "open-a register, true",
+        "register open-a won-a, false",
+        "register won-a open-a, false",
+        "open-a won-a register, false",
+        "register open-a open-b won-a, true",
+        "register won-a caller open-a won-a, true"
+    })
+    void payment_is_disputed_until_every_dispute_is_won(String steps, boolean disputed) {
+        String id = UUID.randomUUID().toString();
+        for (String step : steps.split(" ", -1)) {
+            switch (step) {
+                case "register" ->
+                    store.paymentIntake.register(new Payment(
+                            StoreFixture.SHOP,
+                            id,
+                            new Payment.ProviderRef(LEDGER.provider(), LEDGER.account(), id),
+                            new Money(100, "EUR")));
+                case "caller" -> store.disputes.setDisputed(StoreFixture.SHOP, id, true);
+                default ->
+                    events.store(
+                            LEDGER,
+                            new Dispute(
+                                    step.substring(step.length() - 1),
+                                    List.of("another-id", id),
+                                    step.startsWith("won") ? Dispute.Status.WON : Dispute.Status.OPEN,
+                                    null,
+                                    null));
+            }
+        }
+        assertThat(store.payments.find(StoreFixture.SHOP, id).orElseThrow().disputed())
+                .isEqualTo(disputed);
+    }
+
+    @Test
+    void orphan_leaves_the_list_and_the_count_when_its_refund_is_dismissed_or_fails() {
+        long byHand = orphan("re_hand", "pending");
+        long unreadable = orphan(null, "unreadable_event");
+        long open = orphan("re_open", "succeeded");
+        orphan("re_void", "pending");
+
+        assertThat(reviews.dismissOrphans(List.of(byHand, unreadable, Long.MAX_VALUE), "ann", "ticket 7"))
+                .isEqualTo(2);
+        assertThat(reviews.dismissOrphans(List.of(byHand), "ann", "ticket 7")).isZero();
+        orphan("re_hand", "succeeded");
+        orphan("re_void", "failed");
+
+        assertThat(reviews.orphans(0, 10).items()).extracting(Orphan::id).containsExactly(open);
+        assertThat(new BacklogCounts(store.transactions).alerts().orphans()).isEqualTo(1);
+    }
+
+    private long orphan(String refund, String status) {
+        ProviderEvent event = new ProviderEvent(
+                refund + status,
+                new ProviderEvent.RefundRef(null, refund),
+                send -> new ProviderOutcome.Unknown(status),
+                new Reply(status, null, "{}"));
+        return ((InboxAnswer.Unmatched) events.store(LEDGER, event)).observationId();
+    }
+}

@@ -1,0 +1,151 @@
+package dev.refundfence.engine.intake;
+
+import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
+import static dev.refundfence.refund.ClaimAnswer.Result.CLOSED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.ExpectedVersion;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.Together;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.engine.fence.rules.Decision.Explanation;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.CancelAnswer.AlreadyBegun;
+import dev.refundfence.refund.CancelAnswer.Cancelled;
+import dev.refundfence.refund.CancelAnswer.Closed;
+import dev.refundfence.refund.CancelAnswer.InProgress;
+import dev.refundfence.refund.CancelAnswer.NotFound;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("service")
+class CancellationsTest {
+    static StoreFixture store;
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    private static RefundKey key(long job) {
+        return store.rows.key(job);
+    }
+
+    private static CancelAnswer cancel(long job) {
+        return store.cancels.cancel(key(job));
+    }
+
+    /** Gives the claim back: nothing was sent, so it is to be sent in a minute. */
+    private static void unsent(Fence fence) {
+        Explanation why = Explanation.because("connection refused");
+        store.write(fence, new Decision.Reschedule(NextAction.SEND, Duration.ofMinutes(1), why));
+    }
+
+    @Test
+    void cancel_of_a_refund_that_was_never_claimed_frees_its_amount_and_publishes_an_event() {
+        long job = store.accepted();
+        Cancelled cancelled = (Cancelled) cancel(job);
+        assertThat(cancelled.status().state()).isEqualTo(RefundState.CANCELLED);
+        assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
+        assertThat(store.rows.job(job).getClosedAt()).isNotNull();
+        assertThat(store.rows.events(job)).containsExactly("refund.accepted", "refund.cancelled");
+        assertThat(store.claim(job).result()).isEqualTo(CLOSED);
+    }
+
+    @Test
+    void cancel_repeated_gets_the_same_answer_and_changes_nothing() {
+        long job = store.accepted();
+        CancelAnswer first = cancel(job);
+        RefundJobsRecord before = store.rows.job(job);
+        assertThat(cancel(job)).isEqualTo(first);
+        assertThat(store.rows.job(job)).isEqualTo(before);
+        assertThat(store.rows.causes(job)).containsExactly("accepted", "cancelled");
+    }
+
+    @Test
+    void cancel_while_a_claim_holds_it_says_how_long_to_wait() {
+        Fence fence = store.held();
+        InProgress wait = (InProgress) cancel(fence.jobId());
+        assertThat(wait.retryAfter()).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(30));
+        assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo("running");
+    }
+
+    @Test
+    void cancel_after_a_begun_send_is_refused_whatever_came_of_it() {
+        Fence fence = store.sending();
+        assertThat(cancel(fence.jobId())).isInstanceOf(AlreadyBegun.class);
+        store.endedWithoutReply(fence, new NotSent("connection refused"));
+        unsent(fence);
+        assertThat(cancel(fence.jobId())).isInstanceOf(AlreadyBegun.class);
+        assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo("ready");
+        assertThat(store.rows.paymentOf(fence.jobId()).getReservedMinor()).isEqualTo(1_500);
+    }
+
+    @Test
+    void cancel_goes_through_once_a_claim_has_ended_without_a_call() {
+        Fence fence = store.held();
+        store.writes.write(fence);
+        assertThat(cancel(fence.jobId())).isInstanceOf(Cancelled.class);
+    }
+
+    @Test
+    void cancel_of_an_unsent_refund_in_review_waits_for_the_operator() {
+        Fence fence = store.held();
+        store.write(fence, new Decision.ManualReview(ReviewReason.PAYMENT_DISPUTED, Explanation.because("disputed")));
+        assertThat(cancel(fence.jobId())).isEqualTo(new InProgress(Duration.ofSeconds(30)));
+    }
+
+    @Test
+    void cancel_of_a_refund_that_ended_otherwise_says_how() {
+        ExpectedVersion success = store.closedAsSucceeded();
+        assertThat(cancel(success.jobId()))
+                .isInstanceOfSatisfying(
+                        Closed.class, c -> assertThat(c.status().state()).isEqualTo(RefundState.SUCCEEDED));
+    }
+
+    @Test
+    void refund_of_another_caller_is_not_found() {
+        long job = store.accepted();
+        RefundKey foreign = new RefundKey(new Caller("other"), key(job).operationKey());
+        assertThat(store.cancels.cancel(foreign)).isEqualTo(new NotFound());
+        assertThat(store.rows.job(job).getState()).isEqualTo("ready");
+    }
+
+    @RepeatedTest(5)
+    void claim_and_cancel_at_the_same_time_have_one_winner() {
+        long job = store.accepted();
+        List<Object> answers = Together.run(List.of(() -> store.claim(job), () -> cancel(job)));
+        boolean claimed = ((ClaimAnswer) answers.get(0)).result() == CLAIMED;
+        boolean cancelled = answers.get(1) instanceof Cancelled;
+        assertThat(claimed).isNotEqualTo(cancelled);
+        assertThat(store.rows.job(job).getState()).isEqualTo(cancelled ? "cancelled" : "running");
+        assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(cancelled ? 0 : 1_500);
+    }
+
+    @Test
+    void refund_that_a_stored_proof_shows_as_paid_is_not_cancelled() {
+        long job = store.accepted();
+        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), true);
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.InProgress.class);
+    }
+}

@@ -1,0 +1,69 @@
+package dev.refundfence.engine.intake;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.Together;
+import dev.refundfence.engine.report.ConsistencyCheck;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("service")
+class DailyLimitsTest {
+
+    private final StoreFixture store = StoreFixture.shared();
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    private String ask(ValidRefundRequest request) {
+        DailyLimits limits = new DailyLimits(Map.of("shop", Map.of("EUR", 1000L)));
+        AcceptAnswer answer = StoreFixture.intake(store.transactions, StoreFixture::contract, limits, Map.of())
+                .accept(request);
+        return answer instanceof AcceptAnswer.Refused refused
+                ? refused.code().word()
+                : answer.getClass().getSimpleName();
+    }
+
+    @Test
+    void refunds_of_many_payments_at_once_share_one_limit() {
+        List<String> answers = Together.run(Stream.generate(() -> StoreFixture.request(store.payment(), 250))
+                .limit(12)
+                .map(request -> Together.call(() -> ask(request)))
+                .toList());
+
+        assertThat(answers)
+                .containsOnly("Accepted", "daily_limit_exceeded")
+                .filteredOn("Accepted"::equals)
+                .hasSize(4);
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
+                .isEmpty();
+    }
+
+    @Test
+    void repeats_and_refusals_use_nothing_up_and_a_refused_key_is_accepted_on_the_next_day() {
+        String payment = store.payment();
+        ValidRefundRequest first = StoreFixture.request(payment, 900);
+        ValidRefundRequest over = StoreFixture.request(payment, 101);
+
+        assertThat(ask(StoreFixture.request(store.payment(100, "EUR"), 500))).isEqualTo("exceeds_refundable");
+        assertThat(ask(first)).isEqualTo("Accepted");
+        assertThat(ask(first)).isEqualTo("AlreadyAccepted");
+        assertThat(ask(over)).isEqualTo("daily_limit_exceeded");
+        assertThat(ask(StoreFixture.request(payment, 100))).isEqualTo("Accepted");
+        assertThat(ask(StoreFixture.request("in-dollars", store.payment(100, "USD"), new Money(1, "USD"))))
+                .isEqualTo("daily_limit_exceeded");
+
+        store.asOwner("UPDATE daily_totals SET utc_day = utc_day - INTERVAL 1 DAY");
+        assertThat(ask(over)).isEqualTo("Accepted");
+    }
+}

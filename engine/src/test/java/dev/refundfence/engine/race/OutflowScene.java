@@ -1,0 +1,227 @@
+package dev.refundfence.engine.race;
+
+import static dev.refundfence.engine.StoreFixture.ACCOUNT;
+import static dev.refundfence.engine.StoreFixture.CONTRACT;
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.FencedWrites;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.inbox.OutflowLookUps;
+import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.intake.PaymentIntake;
+import dev.refundfence.engine.review.Proposal;
+import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.Reviews;
+import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.refund.Fence;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jooq.DSLContext;
+
+/** A payment of 100.00 EUR at the start of a race, and the steps that may meet there. Every refund is of 15.00 EUR. */
+final class OutflowScene {
+
+    private static final Money AMOUNT = new Money(1_500, "EUR");
+
+    enum Start {
+        /** The payment is not registered. */
+        UNREGISTERED,
+        /** Its refund's holder has stored a success, and has not written. */
+        ANSWERED,
+        /** A hint has reported a refund from the dashboard, and its look-up is claimed. */
+        LOOKING_UP,
+        /** Its refund is in review, and "nothing moved" waits for its approval. */
+        RELEASE_PROPOSED,
+        /** Its refund has failed, and a transfer waits for its approval. */
+        TRANSFER_PROPOSED
+    }
+
+    /** An outside hint is about a refund from the provider's dashboard. */
+    enum Step {
+        REGISTER,
+        NEW_REFUND,
+        WRITE,
+        OWN_HINT,
+        OWN_FAILURE_PROOF,
+        OUTSIDE_HINT,
+        OUTSIDE_FAILURE_HINT,
+        SHOWN,
+        NOT_FOUND,
+        APPROVE
+    }
+
+    private final StoreFixture store;
+    private final String payment = UUID.randomUUID().toString();
+    private Fence holder;
+    private String providerKey;
+    private OutflowLookUps.Claim lookUp;
+    private long proposal;
+    private String effect;
+
+    OutflowScene(StoreFixture store, Start start) {
+        this.store = store;
+        if (start != Start.UNREGISTERED) {
+            take(Step.REGISTER, store.transactions);
+        }
+        switch (start) {
+            case UNREGISTERED -> {}
+            case ANSWERED -> {
+                send();
+                store.answered(holder, NextAction.SEND, new ProviderOutcome.Succeeded("own-" + payment));
+            }
+            case LOOKING_UP -> {
+                take(Step.OUTSIDE_HINT, store.transactions);
+                long id = store.transactions.read(this::outflows).getFirst().getId();
+                lookUp = lookUps(store.transactions).claim(id, CONTRACT).orElseThrow();
+            }
+            case RELEASE_PROPOSED -> {
+                send();
+                store.rows.sendsWereBegun(holder.jobId(), "2 HOUR");
+                Fence asker = store.takenOver(holder);
+                store.begin(asker, NextAction.RECONCILE);
+                store.toReview(asker);
+                // In bulk, even a small amount needs a second operator.
+                propose(Resolution.CONFIRM_NOTHING_MOVED, Resolutions.DecisionMode.BULK);
+            }
+            case TRANSFER_PROPOSED -> {
+                send();
+                store.answered(holder, NextAction.SEND, new ProviderOutcome.Declined("card_gone"));
+                store.writes.write(holder);
+                store.rows.sendsWereBegun(holder.jobId(), "2 HOUR");
+                propose(Resolution.PAID_ANOTHER_WAY, Resolutions.DecisionMode.SINGLE);
+            }
+        }
+    }
+
+    private void send() {
+        holder = store.claimed(store.accepted(payment));
+        store.begin(holder, NextAction.SEND);
+        providerKey = store.rows.job(holder.jobId()).getProviderKey();
+    }
+
+    private void propose(Resolution resolution, Resolutions.DecisionMode manner) {
+        ResolutionAnswer answer =
+                store.resolutions.propose(store.proposal(holder.jobId(), resolution, Proposal.Details.NONE), manner);
+        proposal = ((ResolutionAnswer.AwaitingApproval) answer).id();
+        effect = new Reviews(store.transactions)
+                .proposals(List.of(proposal))
+                .getFirst()
+                .effect();
+    }
+
+    /** Takes the step and returns the code of its result. */
+    String take(Step step, Transactions over) {
+        return switch (step) {
+            case REGISTER ->
+                RaceStep.word(new PaymentIntake(over)
+                        .register(new Payment(
+                                SHOP,
+                                payment,
+                                new Payment.ProviderRef(LEDGER, ACCOUNT, payment),
+                                new Money(10_000, "EUR"))));
+            case NEW_REFUND ->
+                RaceStep.word(StoreFixture.intake(over, StoreFixture::contract)
+                        .accept(StoreFixture.request(payment, AMOUNT.minor())));
+            case WRITE -> RaceStep.word(new FencedWrites(over, "worker-1", StoreFixture::contract).write(holder));
+            case OWN_HINT -> store(over, event(true, Status.SUCCEEDED), false);
+            case OWN_FAILURE_PROOF -> store(over, event(true, Status.FAILED), true);
+            case OUTSIDE_HINT -> store(over, event(false, Status.SUCCEEDED), false);
+            case OUTSIDE_FAILURE_HINT -> store(over, event(false, Status.FAILED), false);
+            case SHOWN -> {
+                lookUps(over).storeFoundRefund(lookUp, event(false, Status.SUCCEEDED));
+                yield "written";
+            }
+            case NOT_FOUND -> {
+                lookUps(over).storeUnsuccessfulLookUp(lookUp, new ProviderOutcome.NotFound("by id"));
+                yield "written";
+            }
+            case APPROVE ->
+                RaceStep.word(new Resolutions(
+                                over,
+                                StoreFixture::contract,
+                                query -> PaymentRead.NOT_READ,
+                                StoreFixture.STAFF,
+                                new DailyLimits(Map.of()))
+                        .approve(proposal, effect, "bob", Resolutions.DecisionMode.SINGLE));
+        };
+    }
+
+    private static OutflowLookUps lookUps(Transactions over) {
+        return new OutflowLookUps(over, Duration.ofHours(1));
+    }
+
+    private ProviderEvent event(boolean own, Status status) {
+        var refund = new ReportedRefund((own ? "own-" : "outside-") + payment, List.of(payment), AMOUNT, status);
+        return new ProviderEvent(
+                UUID.randomUUID().toString(),
+                new ProviderEvent.RefundRef(own ? providerKey : null, refund.providerRefundId()),
+                send -> refund.outcome(),
+                new Reply(status.word(), AMOUNT, "{}"),
+                refund);
+    }
+
+    private static String store(Transactions over, ProviderEvent event, boolean proof) {
+        return RaceStep.word(new EvidenceInbox(over).store(Reports.webhooks(LEDGER, ACCOUNT, proof), event));
+    }
+
+    /** The payment's rows, without ids and times, sorted. */
+    List<String> facts() {
+        List<String> facts = store.transactions.read(this::facts);
+        if (holder != null) {
+            facts.add("refund " + store.rows.job(holder.jobId()).getState());
+            facts.add("causes " + store.rows.causes(holder.jobId()));
+            facts.add("events " + store.rows.events(holder.jobId()));
+            facts.add("unread " + store.rows.unread(holder.jobId()).size());
+        }
+        return facts.stream().sorted().toList();
+    }
+
+    private List<String> facts(DSLContext sql) {
+        List<String> facts = new ArrayList<>();
+        PaymentsRecord row = PaymentTables.find(sql, SHOP.value(), payment);
+        facts.add("reserved " + row.getReservedMinor());
+        facts.add("refunded " + row.getRefundedMinor());
+        facts.add("outside " + row.getOutsideMinor());
+        PaymentBooks books = PaymentTables.readBooks(sql, row);
+        books.cases().forEach(one -> facts.add("case " + one.reason().word()));
+        for (Outflow outflow : books.outflows()) {
+            String name = outflow.reference().replaceAll("-.*", " ");
+            facts.add(name + outflow.state().word());
+            facts.add(name + (outflow.status().hasContradictingHint() ? "in doubt" : "certain"));
+        }
+        for (OutflowsRecord outflow : outflows(sql)) {
+            boolean due = outflow.getNextLookUpAt() != null
+                    && !outflow.getNextLookUpAt().isAfter(DatabaseClock.read(sql));
+            facts.add(outflow.getReference().replaceAll("-.*", " ") + (due ? "due" : "not due"));
+        }
+        return facts;
+    }
+
+    private List<OutflowsRecord> outflows(DSLContext sql) {
+        return sql.fetch(OUTFLOWS, OUTFLOWS.CALLER.eq(SHOP.value()), OUTFLOWS.PAYMENT_ID.eq(payment));
+    }
+}

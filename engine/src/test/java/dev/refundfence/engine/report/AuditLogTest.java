@@ -1,0 +1,228 @@
+package dev.refundfence.engine.report;
+
+import static dev.refundfence.engine.types.Resolution.CONFIRM_SUCCEEDED;
+import static dev.refundfence.engine.types.Resolution.LOOK_UP_AGAIN;
+import static dev.refundfence.engine.types.Resolution.RECORD_TRANSFER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.ExpectedVersion;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.outbox.UndeliveredEvents;
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
+import dev.refundfence.engine.report.AuditLog.Entry;
+import dev.refundfence.engine.report.AuditLog.Filter;
+import dev.refundfence.engine.review.Approver;
+import dev.refundfence.engine.review.Proposal;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ReviewFixture;
+import dev.refundfence.engine.review.Reviews;
+import dev.refundfence.engine.settlement.SettlementFile;
+import dev.refundfence.engine.settlement.SettlementFiles;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("service")
+class AuditLogTest {
+    private static final Filter ALL = new Filter(null, null, null, null, null);
+
+    private static StoreFixture store;
+    private static AuditLog log;
+    private static String approvedKey;
+    private static String transferredFrom;
+
+    @BeforeAll
+    static void act() {
+        store = StoreFixture.shared();
+        log = new AuditLog(store.transactions);
+        ExpectedVersion review = store.inReview();
+        approvedKey = store.rows.key(review.jobId()).operationKey().value();
+        resolve(review.jobId());
+        decideRequests();
+        importTwice();
+        changeControls();
+        dismissOrphans();
+        redriveTwice(review.jobId());
+        new WorkList(store.transactions)
+                .markReturnsHandled(
+                        List.of(store.returned(store.closedAsSucceeded().jobId())), "cy", "told her");
+        new OperatorActions(store.transactions)
+                .record(new OperatorActions.Action("bob", OperatorActions.Kind.LOG_IN, null, null, null));
+        var watch = store.watch();
+        watch.check();
+        store.rows.execute("UPDATE database_identity SET server = 'restored'");
+        watch.adopt(new AuditInfo("bob", "restored"), true);
+        store.asOwner("UPDATE operator_actions SET at = (SELECT MIN(at) FROM dismissed_orphans)"
+                + " WHERE action = 'dismiss_orphan'");
+    }
+
+    private static void resolve(long job) {
+        ReviewFixture desk = new ReviewFixture(store);
+        Proposal booking = store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-x", 1_400L));
+        long id = desk.waiting(booking);
+        // A repetition and a refusal leave no entry.
+        desk.propose(booking);
+        store.approve(id, "ann");
+        store.approve(id, "bob");
+        store.approve(id, "cleo");
+        desk.apply(desk.proposal(desk.inReview(), LOOK_UP_AGAIN));
+        transferredFrom = store.payment();
+        Proposal transfer =
+                desk.proposal(transferredFrom, RECORD_TRANSFER, new Details(null, 700L, null, null, null, null));
+        store.resolutions.reject(desk.waiting(transfer), "not made", "bob");
+    }
+
+    private static void decideRequests() {
+        Approver approvals = new Approver(store.transactions);
+        ValidRefundRequest owed = StoreFixture.request(store.payment(), 900);
+        ValidRefundRequest mistaken = StoreFixture.request(store.payment(), 800);
+        store.acceptances.accept(owed, "ann");
+        approvals.approve(approvals.look(owed.key()), "bob");
+        store.acceptances.accept(mistaken, "ann");
+        approvals.reject(approvals.look(mistaken.key()), "not owed", "bob");
+    }
+
+    private static void importTwice() {
+        SettlementFiles files = new SettlementFiles(store.transactions);
+        var content = new SettlementFile.Content(
+                "ledger", "default", "0".repeat(64), "ledger", "may.csv", 0, null, null, "it is empty", null);
+        files.beginUpload(content, "cy");
+        files.beginUpload(content, "bob");
+    }
+
+    private static void changeControls() {
+        ProviderControls controls = new ProviderControls(store.transactions);
+        controls.pauseAutomatically("by itself", "stripe");
+        controls.change("ledger", Change.PAUSE, new AuditInfo("ann", "incident"));
+        controls.change("ledger", new Change(null, 2.5, null), new AuditInfo("bob", "slower"));
+        controls.change("ledger", Change.resume(controls.get("ledger").changedAt()), new AuditInfo("bob", "over"));
+    }
+
+    private static void dismissOrphans() {
+        store.rows.execute(
+                "INSERT INTO provider_observations (id, provider, provider_account, dedup_key, kind,"
+                        + " provider_refund_id, outcome, is_proof, payload, received_at) SELECT n, 'ledger', 'default', n, 'event',"
+                        + " CONCAT('re_', n), 'unknown', FALSE, '', UTC_TIMESTAMP() FROM (SELECT 9000001 AS n UNION SELECT 9000002) two");
+        new Reviews(store.transactions).dismissOrphans(List.of(9_000_001L, 9_000_002L), "cy", "by hand");
+    }
+
+    private static void redriveTwice(long jobId) {
+        UndeliveredEvents events = new UndeliveredEvents(store.transactions);
+        for (String operator : List.of("ann", "cy")) {
+            store.rows.execute("UPDATE outbox_events SET event_id = 'e1', next_try_at = NULL, dead_at = UTC_TIMESTAMP()"
+                    + " WHERE type = 'refund.succeeded' AND job_id = " + jobId);
+            events.retryDeadEvents(List.of("e1"), operator, "it is back");
+        }
+        events.retryDeadEvents(List.of("e1"), "bob", "it is not dead");
+        store.rows.execute("DELETE FROM outbox_events");
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    private static List<String> lines(Filter filter) {
+        return log.page(filter, null, 100).reversed().stream()
+                .map(entry -> entry.operator() + " " + entry.action() + " " + entry.detail() + ": " + entry.reason())
+                .toList();
+    }
+
+    @Test
+    void every_action_of_a_person_is_listed_and_none_of_the_application() {
+        assertThat(lines(ALL))
+                .containsExactly(
+                        "ann propose_resolution confirm_succeeded: seen there",
+                        "bob approve_resolution confirm_succeeded: seen there",
+                        "ann resolve look_up_again: seen there",
+                        "ann propose_resolution record_transfer: seen there",
+                        "bob reject_resolution record_transfer: not made",
+                        "ann request_refund null: null",
+                        "bob approve_resolution send: ",
+                        "ann request_refund null: null",
+                        "bob reject_resolution send: not owed",
+                        "cy import_settlement ledger, may.csv: taken although it is empty",
+                        "ann pause ledger: incident",
+                        "bob set_rate_limit ledger, 2.5 requests a second: slower",
+                        "bob resume ledger, paused by ann: incident: over",
+                        "cy dismiss_orphan ledger, re_9000001: by hand",
+                        "cy dismiss_orphan ledger, re_9000002: by hand",
+                        "ann redrive refund.succeeded e1: it is back",
+                        "cy redrive refund.succeeded e1: it is back",
+                        "cy handle_return null: told her",
+                        "bob log_in null: null",
+                        "bob adopt_database null: restored");
+    }
+
+    @Test
+    void pages_of_one_lose_no_entry_that_shares_its_time() {
+        List<Entry> paged = new ArrayList<>();
+        PageCursor after = null;
+        for (List<Entry> page = log.page(ALL, null, 1); !page.isEmpty(); page = log.page(ALL, after, 1)) {
+            paged.addAll(page);
+            after = page.getLast().cursor();
+        }
+        assertThat(paged).isEqualTo(log.page(ALL, null, 100));
+    }
+
+    @Test
+    void entries_are_filtered_by_person_action_refund_and_time() {
+        List<Entry> all = log.page(ALL, null, 100);
+        assertThat(lines(new Filter("bob", "resume", null, null, null)))
+                .containsExactly("bob resume ledger, paused by ann: incident: over");
+        assertThat(log.page(new Filter(null, null, approvedKey, null, null), null, 100))
+                .extracting(Entry::action)
+                .containsExactly("redrive", "redrive", "approve_resolution", "propose_resolution");
+        assertThat(log.page(
+                        new Filter(
+                                null,
+                                null,
+                                null,
+                                all.get(2).at(),
+                                all.getFirst().at()),
+                        null,
+                        100))
+                .isEqualTo(all.subList(1, 3));
+    }
+
+    @Test
+    void confirmation_shows_the_amount_that_it_books_and_its_evidence() {
+        Entry proposal = log.page(ALL, null, 100).getLast();
+        assertThat(proposal.amount()).isEqualTo(new Money(1_400, "EUR"));
+        assertThat(proposal.evidence()).isEqualTo("the dashboard");
+    }
+
+    @Test
+    void decision_about_a_payment_names_the_payment_and_its_own_amount() {
+        assertThat(log.page(new Filter(null, "reject_resolution", null, null, null), null, 100))
+                .extracting(Entry::caller, Entry::operationKey, Entry::paymentId, Entry::amount)
+                .contains(tuple("shop", null, transferredFrom, new Money(700, "EUR")));
+    }
+
+    @Test
+    void every_action_about_a_refund_shows_an_amount() {
+        assertThat(log.page(ALL, null, 100))
+                .filteredOn(entry -> entry.operationKey() != null)
+                .extracting(entry -> entry.amount().minor())
+                .containsExactly(1_500L, 1_500L, 1_500L, 800L, 800L, 900L, 900L, 1_500L, 1_400L, 1_400L);
+    }
+
+    @Test
+    void application_cannot_rewrite_an_action() {
+        assertThatThrownBy(() -> store.rows.execute("UPDATE operator_actions SET operator = 'x'"))
+                .hasMessageContaining("denied");
+        assertThatThrownBy(() -> store.rows.execute("DELETE FROM operator_actions"))
+                .hasMessageContaining("denied");
+    }
+}

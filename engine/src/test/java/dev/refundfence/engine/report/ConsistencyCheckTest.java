@@ -1,0 +1,163 @@
+package dev.refundfence.engine.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.report.ConsistencyCheck.Inconsistency;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.refund.Fence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("service")
+class ConsistencyCheckTest {
+    static StoreFixture store;
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    private final ConsistencyCheck books = new ConsistencyCheck(store.transactions);
+
+    @Test
+    void books_of_open_and_closed_refunds_have_no_differences() {
+        completed();
+        store.accepted();
+        Fence failed = store.refused();
+        store.write(failed, new Decision.Fail("card_gone"));
+        assertThat(books.findInconsistencies()).isEmpty();
+    }
+
+    @Test
+    void refunds_that_are_written_meanwhile_cause_no_difference() {
+        CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> {
+            for (int i = 0; i < 10; i++) {
+                completed();
+            }
+        });
+        List<Inconsistency> found = new ArrayList<>();
+        do {
+            found.addAll(books.findInconsistencies());
+        } while (!writing.isDone());
+        writing.join();
+
+        assertThat(found).isEmpty();
+    }
+
+    @Test
+    void balance_that_its_refunds_do_not_give_is_named() {
+        Fence fence = store.held();
+        String payment = store.rows.job(fence.jobId()).getPaymentId();
+        store.rows.execute("UPDATE payments SET reserved_minor = 1 WHERE payment_id = '" + payment + "'");
+        assertThat(books.findInconsistencies())
+                .containsExactly(new Inconsistency("reserved_minor", "payment shop/" + payment, 1_500, 1));
+        store.rows.execute("UPDATE payments SET reserved_minor = 1500 WHERE payment_id = '" + payment + "'");
+    }
+
+    @Test
+    void false_excess_and_a_refund_without_its_payment_are_named() {
+        String payment = store.payment();
+        store.accepted(payment);
+        store.asOwner("UPDATE payments SET excess_minor = 7, caller = 'lost' WHERE payment_id = '" + payment + "'");
+
+        assertThat(books.findInconsistencies())
+                .extracting(Inconsistency::what)
+                .contains("excess_minor", "number of payments");
+
+        store.asOwner("UPDATE payments SET excess_minor = 0, caller = 'shop' WHERE caller = 'lost'");
+    }
+
+    @Test
+    void booking_that_differs_from_its_success_is_named() {
+        Fence fence = completed();
+        String payment = store.rows.job(fence.jobId()).getPaymentId();
+        store.asOwner("UPDATE outflows SET amount_minor = 1400 WHERE job_id = " + fence.jobId());
+        assertThat(books.findInconsistencies())
+                .contains(new Inconsistency("refunded_minor", "payment shop/" + payment, 1_400, 1_500))
+                .extracting(Inconsistency::what)
+                .contains("number of missing or outdated cases");
+        store.asOwner("UPDATE outflows SET amount_minor = 1500 WHERE job_id = " + fence.jobId());
+    }
+
+    @Test
+    void outflow_that_names_a_missing_refund_is_named() {
+        long job = completed().jobId();
+        store.asOwner("UPDATE outflows SET job_id = -job_id WHERE job_id = " + job);
+
+        assertThat(books.findInconsistencies())
+                .contains(new Inconsistency("outflows", "refund row " + -job, 0, 1_500))
+                .extracting(Inconsistency::what)
+                .contains("outside_minor", "plain", "number of missing or outdated cases");
+        store.asOwner("UPDATE outflows SET job_id = -job_id WHERE job_id < 0");
+    }
+
+    @Test
+    void open_case_is_counted_and_is_no_difference() {
+        long job = store.closedAsFailed().jobId();
+        int before = books.countOpenCases();
+
+        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), true);
+
+        assertThat(books.countOpenCases()).isEqualTo(before + 1);
+        assertThat(books.findInconsistencies()).isEmpty();
+    }
+
+    @Test
+    void outdated_case_is_named_although_the_number_of_cases_is_right() {
+        long job = store.closedAsFailed().jobId();
+        String payment = store.rows.job(job).getPaymentId();
+        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), true);
+        String reverseDigest = "UPDATE cases SET digest = REVERSE(digest) WHERE payment_id = '" + payment + "'";
+        store.asOwner(reverseDigest);
+
+        // The stored case is outdated, and the one that should replace it is missing.
+        assertThat(books.findInconsistencies())
+                .containsExactly(
+                        new Inconsistency("number of missing or outdated cases", "payment shop/" + payment, 0, 2));
+        store.asOwner(reverseDigest);
+    }
+
+    @Test
+    void payment_is_registered_once_and_a_late_repeat_does_not_lower_it() {
+        Payment payment = payment("pay-books", 10_000);
+        assertThat(store.paymentIntake.register(payment)).isInstanceOf(RegisterAnswer.Registered.class);
+        assertThat(store.paymentIntake.register(payment)).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+        assertThat(store.paymentIntake.register(payment("pay-books", 9_999)))
+                .isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+        StoredPayment stored =
+                store.payments.find(StoreFixture.SHOP, "pay-books").orElseThrow();
+        assertThat(stored.payment()).isEqualTo(payment);
+        assertThat(stored.refundableMinor()).isEqualTo(10_000);
+        assertThat(store.payments.find(StoreFixture.SHOP, "pay-nowhere")).isEmpty();
+    }
+
+    private static Payment payment(String id, long minor) {
+        return new Payment(
+                StoreFixture.SHOP,
+                id,
+                new Payment.ProviderRef("ledger", "default", "debit-1"),
+                new Money(minor, "EUR"));
+    }
+
+    private static Fence completed() {
+        Fence fence = store.sending();
+        store.write(fence, new Decision.Complete("pr-" + fence.jobId()));
+        return fence;
+    }
+}

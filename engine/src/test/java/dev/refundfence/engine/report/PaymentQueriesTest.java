@@ -1,0 +1,33 @@
+package dev.refundfence.engine.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.review.ReviewFixture;
+import dev.refundfence.provider.Dispute;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("service")
+class PaymentQueriesTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    @Test
+    void details_sum_what_left_a_payment_and_are_found_only_under_its_caller() {
+        String payment = store.payment();
+        store.disputes.reportLoss(StoreFixture.SHOP, payment, "cb-1", 700L, false);
+        store.disputes.reportLoss(StoreFixture.SHOP, payment, "cb-2", 50L, false);
+        new ReviewFixture(store).dispute(payment, Dispute.Status.OPEN);
+        PaymentQueries queries = new PaymentQueries(store.transactions);
+
+        PaymentQueries.Details details = queries.details("shop", payment);
+
+        assertThat(details.stored().outsideMinor()).isEqualTo(750L);
+        assertThat(details.disputes())
+                .extracting(report -> report.amount().minor())
+                .containsExactly(1_500L);
+        assertThat(queries.details("another", payment)).isNull();
+    }
+}

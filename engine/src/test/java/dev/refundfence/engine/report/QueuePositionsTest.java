@@ -1,0 +1,100 @@
+package dev.refundfence.engine.report;
+
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Rows;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Databases;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
+import dev.refundfence.engine.report.QueuePositions.QueuePosition;
+import java.time.Instant;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A queued refund knows its place, and its time follows from the provider's rate limit. */
+@Tag("service")
+class QueuePositionsTest {
+
+    private final StoreFixture store = StoreFixture.shared();
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    @Test
+    void only_due_refunds_of_the_same_lane_are_ahead() {
+        long bulk = store.accepted();
+        store.asOwner("UPDATE refund_jobs SET bulk = TRUE, lane = 'bulk' WHERE id = " + bulk);
+        long claimed = store.held().jobId();
+        long later = store.accepted();
+        store.rows.changeTime(later, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
+        long first = store.accepted();
+        long second = store.accepted();
+
+        assertThat(place(first).position()).isEqualTo(1);
+        assertThat(place(second).position()).isEqualTo(2);
+        assertThat(place(bulk).position()).isEqualTo(1);
+        assertThat(place(claimed)).isNull();
+        assertThat(place(later)).isNull();
+    }
+
+    @Test
+    void expected_time_follows_from_the_place_and_the_rate_limit_unless_sends_are_paused() {
+        store.queueCopiesOf(store.accepted(), 8);
+        long tenth = store.accepted();
+        var controls = new ProviderControls(store.transactions);
+        var by = new ProviderControl.AuditInfo("ann", "a test");
+        controls.change(StoreFixture.LEDGER, new ProviderControl.Change(null, 0.01, null), by);
+        long seconds = 1_000L * StoreFixture.CONTRACT.requestsPerSend();
+
+        Instant before = now();
+        Instant expected = place(tenth).expectedSendAt();
+        assertThat(expected).isBetween(before.plusSeconds(seconds - 1), now().plusSeconds(seconds));
+
+        controls.change(StoreFixture.LEDGER, ProviderControl.Change.PAUSE, by);
+        assertThat(place(tenth)).isEqualTo(new QueuePosition(10, null));
+    }
+
+    @Test
+    @Tag("slow")
+    void counting_stops_far_back_without_reading_the_whole_backlog() {
+        long front = store.accepted();
+        store.queueCopiesOf(front, 31_999);
+        store.asOwner("ANALYZE TABLE refund_jobs");
+        var last = new RefundKey(
+                StoreFixture.SHOP,
+                new OperationKey(store.rows.key(front).operationKey().value() + "-31999"));
+
+        try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
+            Rows counters = new Rows(new Transactions(one));
+            long before = counters.rowsRead();
+
+            QueuePosition place = place(new Transactions(one), last);
+
+            assertThat(place).isEqualTo(new QueuePosition(QueuePositions.MAX_POSITION, null));
+            assertThat(counters.rowsRead() - before).isLessThan(3 * QueuePositions.MAX_POSITION);
+        }
+    }
+
+    private Instant now() {
+        return store.transactions.read(DatabaseClock::read);
+    }
+
+    private QueuePosition place(long refund) {
+        return place(store.transactions, store.rows.key(refund));
+    }
+
+    private static QueuePosition place(Transactions transactions, RefundKey key) {
+        return new QueuePositions(transactions, StoreFixture::contract)
+                .find(new RefundQueries(transactions).find(key).refund());
+    }
+}

@@ -1,0 +1,247 @@
+package dev.refundfence.engine.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.report.RefundFilter.Ids;
+import dev.refundfence.refund.RefundState;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Searches more refunds than one window holds, and compares with what a plain statement selects. */
+@Tag("service")
+@Tag("slow")
+class RefundSearchTest {
+    private static final Instant SECOND_DAY = Instant.parse("2026-03-02T00:00:00Z");
+    private static final Instant THIRD_DAY = Instant.parse("2026-03-03T00:00:00Z");
+    private static final String TABLES =
+            " FROM refund_jobs j LEFT JOIN (SELECT job_id, booked_at FROM outflows) b ON b.job_id = j.id WHERE ";
+
+    private static StoreFixture store;
+    private static RefundSearch search;
+
+    // One a minute, with gaps in the ids, each third 20 minutes out of order. Hours of bookings share their time.
+    @BeforeAll
+    static void fill() {
+        store = StoreFixture.shared();
+        search = new RefundSearch(store.transactions);
+        store.rows.execute("""
+                INSERT INTO refund_jobs (id, caller, operation_key, request_hash, payment_id, provider, provider_account,
+                    provider_key, amount_minor, currency, state, next_action, provider_refund_id, created_at,
+                    updated_at, closed_at)
+                WITH RECURSIVE hundred (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM hundred WHERE i < 109),
+                    numbers AS (SELECT a.i * 110 + b.i + 1 AS n FROM hundred a, hundred b)
+                SELECT n + n DIV 50, IF(n % 7 = 0, 'kiosk', 'shop'), CONCAT('r-', n), '', CONCAT('pay-', n % 20),
+                    IF(n % 20 < 10, 'ledger', 'stripe'), 'default', CONCAT('key', n), IF(n % 11 = 0, 1500, 200000 + n),
+                    ELT(1 + n % 3, 'EUR', 'JPY', 'KWD'), IF(n % 10 = 0, 'failed', 'succeeded'), 'send', CONCAT('re_', n),
+                    TIMESTAMP '2026-03-01 00:00:00' + INTERVAL n - IF(n % 3 = 0, 20, 0) MINUTE, '2026-03-01', '2026-03-01'
+                FROM numbers""");
+        store.rows.execute("""
+                UPDATE refund_jobs SET moved_minor = amount_minor - id % 2, moved_currency = IF(id % 500 = 1, 'USD', NULL),
+                    closed_at = DATE(created_at) + INTERVAL id % 30 HOUR
+                WHERE state = 'succeeded'""");
+        store.rows.execute("""
+                INSERT INTO outflows (provider, provider_account, kind, reference, caller, payment_id, job_id, source, state,
+                    booked_at)
+                SELECT provider, provider_account, 'refund', provider_refund_id, caller, payment_id, id, 'send', 'confirmed', closed_at
+                FROM refund_jobs WHERE state = 'succeeded'""");
+        store.rows.execute("""
+                INSERT INTO payments (caller, payment_id, provider, provider_account, provider_payment_id, currency,
+                    captured_minor, created_at)
+                SELECT DISTINCT caller, payment_id, provider, 'default', CONCAT('pi_', caller, payment_id), 'EUR', 1, '2026-03-01'
+                FROM refund_jobs""");
+        store.rows.execute("""
+                INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, provider_refund_id, outcome,
+                    is_proof, payload, received_at, bank_reference)
+                VALUES ('ledger', 'default', 'e', 'event', 're_41', 'unknown', FALSE, '', '2026-03-01', '74012345678901234567890')""");
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    private static RefundFilter text(String text) {
+        return new RefundFilter(text, Set.of(), null, null, null, false, null, null, Ids.ANY);
+    }
+
+    private static List<String> keys(RefundSearch.Page page) {
+        return page.items().stream().map(found -> found.refund().operationKey()).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            r-41                          | r-41
+            re_41                         | r-41
+            key41                         | r-41
+            74012345678901234567890       | r-41
+            7401 2345 6789 0123 4567 890  | r-41
+            2000.42                       | r-42
+            2.000,42 €                    | r-42
+            €2,000.42                     | r-42
+            eur 2 000,42                  | r-42
+            ¥200,043                      | r-43
+            200043                        | r-43
+            200.041 KWD                   | r-41
+            2000.42 USD                   |
+            200042                        |
+            41                            | r-41
+            Order no. #41                 | r-41
+            2000.42 euros                 | r-42
+            EUR 41                        |
+            desk-41                       |
+            R-41                          | r-41
+            RE_41                         | r-41
+            Key41                         | r-41
+            r-4%                          |
+            ' OR 1=1 --                   |
+            999999999999999999999999      |
+            1..,                          |
+            """, quoteCharacter = '"')
+    void one_text_finds_a_refund_by_any_of_its_names_or_its_amount(String text, String key) {
+        assertThat(keys(search.page(text(text), null, 10))).isEqualTo(key == null ? List.of() : List.of(key));
+    }
+
+    @Test
+    void payment_is_found_by_its_id_at_each_caller_and_at_its_provider() {
+        assertThat(search.paymentsWithId("pay-3")).hasSize(2).isEqualTo(search.paymentsMatchingText("3"));
+        assertThat(search.paymentsWithId("3"))
+                .as("a refund is asked for by the whole id")
+                .isEmpty();
+        assertThat(search.paymentsMatchingText("PAY-3")).isEqualTo(search.paymentsWithId("pay-3"));
+        assertThat(search.paymentsWithId("PAY-3"))
+                .as("another case may be another payment")
+                .isEmpty();
+        assertThat(search.paymentsWithId("pi_kioskpay-3"))
+                .singleElement()
+                .satisfies(found -> assertThat(found.payment().caller().value()).isEqualTo("kiosk"));
+    }
+
+    @Test
+    void neither_newer_nor_failed_refunds_of_a_payment_hide_one_of_the_same_amount() {
+        RefundQueries queries = new RefundQueries(store.transactions);
+
+        assertThat(queries.refundsPaidOrStillPayable(new Caller("shop"), "pay-3", 200_003L, 1))
+                .extracting(RefundDetails.Refund::operationKey)
+                .containsExactly("r-3");
+        assertThat(queries.refundsPaidOrStillPayable(new Caller("shop"), "pay-10", 1_500, 1))
+                .isEmpty();
+    }
+
+    static Stream<Arguments> filters() {
+        String second = " >= '2026-03-02' AND %s < '2026-03-03'";
+        return Stream.of(
+                Arguments.of(
+                        new RefundFilter(null, Set.of(), "stripe", "kiosk", "JPY", false, null, null, Ids.ANY),
+                        "j.provider = 'stripe' AND j.caller = 'kiosk' AND j.currency = 'JPY'"),
+                Arguments.of(
+                        new RefundFilter(
+                                null, Set.of(RefundState.SUCCEEDED), "stripe", null, "KWD", false, null, null, Ids.ANY),
+                        "state = 'succeeded' AND provider = 'stripe' AND j.currency = 'KWD'"),
+                Arguments.of(
+                        new RefundFilter(
+                                null,
+                                Set.of(RefundState.FAILED, RefundState.READY),
+                                null,
+                                null,
+                                null,
+                                false,
+                                null,
+                                null,
+                                Ids.ANY),
+                        "state = 'failed'"),
+                Arguments.of(
+                        new RefundFilter(
+                                null, Set.of(RefundState.FAILED), null, "shop", "EUR", false, null, null, Ids.ANY),
+                        "state = 'failed' AND j.caller = 'shop' AND j.currency = 'EUR'"),
+                Arguments.of(
+                        new RefundFilter(null, Set.of(), null, null, null, false, SECOND_DAY, THIRD_DAY, Ids.ANY),
+                        "created_at" + second.formatted("created_at")),
+                Arguments.of(
+                        new RefundFilter(null, Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY, Ids.ANY),
+                        "booked_at" + second.formatted("booked_at")),
+                Arguments.of(
+                        new RefundFilter(null, Set.of(), "ledger", null, "EUR", true, null, null, Ids.ANY),
+                        "job_id IS NOT NULL AND provider = 'ledger' AND j.currency = 'EUR'"),
+                Arguments.of(
+                        new RefundFilter("15.00", Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY, Ids.ANY),
+                        "j.amount_minor = 1500 AND j.currency = 'EUR' AND booked_at" + second.formatted("booked_at")),
+                Arguments.of(
+                        new RefundFilter(
+                                null, Set.of(RefundState.SUCCEEDED), null, "kiosk", null, false, null, null, Ids.ANY),
+                        "state = 'succeeded' AND j.caller = 'kiosk'"),
+                Arguments.of(
+                        RefundFilter.ofPayment(new Caller("shop"), "pay-3"),
+                        "j.caller = 'shop' AND j.payment_id = 'pay-3'"),
+                Arguments.of(
+                        new RefundFilter(
+                                null,
+                                Set.of(),
+                                null,
+                                "shop",
+                                null,
+                                false,
+                                null,
+                                null,
+                                new Ids(null, null, "74012345678901234567890", null)),
+                        "operation_key = 'r-41'"),
+                Arguments.of(text("1,500"), "j.amount_minor = 1500 AND j.currency <> 'EUR'"),
+                Arguments.of(text("pi_kioskpay-3"), "j.caller = 'kiosk' AND j.payment_id = 'pay-3'"));
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @MethodSource("filters")
+    void pages_export_and_sums_have_each_match_once_and_in_order(RefundFilter filter, String condition) {
+        String order =
+                filter.paidOnly() && filter.text() == null ? "booked_at DESC, id DESC" : "created_at DESC, id DESC";
+        List<String> expected = store.transactions.read(
+                sql -> sql.fetch("SELECT operation_key" + TABLES + condition + " ORDER BY " + order)
+                        .getValues(0, String.class));
+        List<String> paged = new ArrayList<>();
+        PageCursor next = null;
+        do {
+            RefundSearch.Page page = search.page(filter, next, 700);
+            paged.addAll(keys(page));
+            next = page.next();
+        } while (next != null);
+        List<String> exported = new ArrayList<>();
+        search.forEach(filter, found -> exported.add(found.refund().operationKey()));
+
+        assertThat(expected).isNotEmpty().isEqualTo(paged).isEqualTo(exported);
+        assertThat(search.sums(filter, false)).containsExactlyInAnyOrderElementsOf(plainSums(condition));
+    }
+
+    @Test
+    void quick_sums_are_whole_or_missing() {
+        assertThat(search.sums(
+                        new RefundFilter(null, Set.of(), null, null, null, true, SECOND_DAY, THIRD_DAY, Ids.ANY), true))
+                .containsExactlyInAnyOrderElementsOf(plainSums("DATE(booked_at) = '2026-03-02'"));
+        assertThat(search.sums(new RefundFilter(null, Set.of(), null, null, null, true, null, null, Ids.ANY), true))
+                .isNull();
+    }
+
+    private static List<RefundSearch.Sum> plainSums(String condition) {
+        return store.transactions.read(sql -> sql.fetch("SELECT COALESCE(moved_currency, j.currency), state, COUNT(*),"
+                        + " SUM(COALESCE(moved_minor, j.amount_minor))" + TABLES + condition + " GROUP BY 1, 2")
+                .map(row -> new RefundSearch.Sum(
+                        row.get(0, String.class),
+                        RefundState.of(row.get(1, String.class)),
+                        false,
+                        row.get(2, Long.class),
+                        row.get(3, BigInteger.class))));
+    }
+}

@@ -1,0 +1,153 @@
+package dev.refundfence.engine.report;
+
+import static dev.refundfence.engine.types.Resolution.DISMISS_OUTFLOW;
+import static dev.refundfence.engine.types.Resolution.PAID_ANOTHER_WAY;
+import static dev.refundfence.engine.types.Resolution.SEND_AGAIN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.ExpectedVersion;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.review.OtherMoney;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ProposalDetails;
+import dev.refundfence.engine.review.ReviewFixture;
+import dev.refundfence.engine.review.Reviews;
+import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.review.Subject;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What the desk lists as waiting for a person. */
+@Tag("service")
+class WorkListTest {
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final ReviewFixture desk = new ReviewFixture(store);
+    private final WorkList work = new WorkList(store.transactions);
+
+    @Test
+    void reviews_proposals_and_returns_are_listed_and_summed_by_cause() {
+        store.closedAsSucceeded();
+        long review = store.inReview().jobId();
+        ExpectedVersion proposed = store.inReview();
+        desk.waiting(desk.proposal(proposed.jobId(), SEND_AGAIN));
+        long returned = store.returned(store.closedAsSucceeded().jobId());
+
+        assertThat(work.page(null, WorkList.SortOrder.MONEY, 0, 10))
+                .extracting(OpenReview::id)
+                .containsExactly(review, proposed.jobId(), returned);
+        assertThat(work.page(OpenReview.PROPOSED, WorkList.SortOrder.AGE, 0, 10))
+                .extracting(OpenReview::id)
+                .containsExactly(proposed.jobId());
+        assertThat(work.totals())
+                .hasSize(3)
+                .allSatisfy(total -> assertThat(total.minor()).isEqualByComparingTo("1500"));
+        assertThat(new BacklogCounts(store.transactions).callsByHour())
+                .filteredOn(calls -> calls.hoursAgo() == 0)
+                .singleElement()
+                .satisfies(calls -> assertThat(calls.all()).isPositive());
+    }
+
+    @Test
+    void sends_of_the_last_day_are_counted_by_hour_and_outcome() {
+        for (String call : List.of("0 succeeded", "0 unknown", "0 declined", "5 not_sent", "25 unknown")) {
+            store.rows.execute("UPDATE refund_attempts SET called_at = called_at - INTERVAL %s HOUR, outcome = '%s'"
+                            .formatted((Object[]) call.split(" "))
+                    + " WHERE job_id = " + store.sending().jobId());
+        }
+
+        assertThat(new BacklogCounts(store.transactions).callsByHour())
+                .containsExactlyInAnyOrder(
+                        new BacklogCounts.HourlyCalls("ledger", 0, 3, 3, 1, 3, 1, 1),
+                        new BacklogCounts.HourlyCalls("ledger", 5, 1, 0, 1, 1, 0, 1));
+    }
+
+    @Test
+    void a_return_is_handled_once_and_no_other_refund_is() {
+        long returned = store.returned(store.closedAsSucceeded().jobId());
+        List<Long> ids = List.of(returned, store.closedAsSucceeded().jobId());
+
+        assertThat(work.markReturnsHandled(ids, "ann", "wrote to her")).isOne();
+        assertThat(work.markReturnsHandled(ids, "bob", "me too")).isZero();
+        assertThat(work.totals()).isEmpty();
+        assertThat(new AuditLog(store.transactions)
+                        .page(new AuditLog.Filter(null, "handle_return", null, null, null), null, 10))
+                .extracting(AuditLog.Entry::operator)
+                .containsExactly("ann");
+    }
+
+    @Test
+    void a_proposal_that_an_applied_one_replaced_waits_for_nobody() {
+        long job = desk.failed();
+        desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY));
+        desk.apply(desk.proposal(job, PAID_ANOTHER_WAY));
+
+        store.evidenceArrived(job, new Succeeded("pr-late"), true);
+
+        assertThat(work.totals()).extracting(WorkList.Total::cause).containsExactly("paid_twice");
+    }
+
+    @Test
+    void item_says_who_proposed_it_and_whether_other_money_left_its_payment() {
+        ExpectedVersion proposed = store.inReview();
+        desk.waiting(desk.proposal(proposed.jobId(), SEND_AGAIN));
+        long withSibling = store.inReview().jobId();
+        store.accepted(store.rows.job(withSibling).getPaymentId());
+        List<OpenReview> items = work.page(null, WorkList.SortOrder.CAUSE, 0, 10);
+
+        assertThat(work.find(store.rows.key(proposed.jobId())).cause()).isEqualTo(OpenReview.PROPOSED);
+        assertThat(begunBy("ann", items)).extracting(OpenReview::id).containsExactly(proposed.jobId());
+        assertThat(begunBy("bob", items)).isEmpty();
+        assertThat(items)
+                .filteredOn(item -> !store.resolutions
+                        .reviewState(item.subject())
+                        .otherMoney()
+                        .equals(OtherMoney.NONE))
+                .extracting(OpenReview::id)
+                .containsExactly(withSibling);
+    }
+
+    @Test
+    void entries_of_payments_are_told_apart_by_who_proposed_them() {
+        String ofAnn = withProposal("ann");
+        String ofCleo = withProposal("cleo");
+        desk.outside(store.payment(), 10_200, true);
+        List<OpenReview> items = work.page(null, WorkList.SortOrder.AGE, 0, 10);
+
+        assertThat(items).extracting(OpenReview::cause).containsExactly("proposed", "proposed", "exceeds_captured");
+        assertThat(begunBy("ann", items)).extracting(OpenReview::paymentId).containsExactly(ofAnn);
+        assertThat(begunBy("cleo", items)).extracting(OpenReview::paymentId).containsExactly(ofCleo);
+    }
+
+    private List<OpenReview> begunBy(String operator, List<OpenReview> items) {
+        return items.stream()
+                .filter(item -> item.awaitingApproval() != null)
+                .filter(item -> new Reviews(store.transactions)
+                        .proposals(List.of(item.awaitingApproval()))
+                        .getFirst()
+                        .proposedBy()
+                        .equals(operator))
+                .toList();
+    }
+
+    private String withProposal(String operator) {
+        String payment = store.payment();
+        Details hint = ProposalDetails.ofOutflow(desk.outside(payment, 700, false));
+        desk.waiting(desk.proposal(new Subject.OfPayment(StoreFixture.SHOP, payment), DISMISS_OUTFLOW, hint, operator));
+        return payment;
+    }
+
+    @Test
+    void request_that_waits_for_its_approval_was_begun_by_who_asked() {
+        store.acceptances.accept(StoreFixture.request(store.payment(), 1_500), "ann");
+        List<OpenReview> items = work.page(null, WorkList.SortOrder.AGE, 0, 10);
+
+        assertThat(begunBy("ann", items)).extracting(OpenReview::cause).containsExactly("held_approval");
+        assertThat(begunBy("bob", items)).isEmpty();
+    }
+}

@@ -1,0 +1,119 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.types.Resolution.RECORD_TRANSFER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Blocked;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.PausePoint;
+import dev.refundfence.engine.db.Paused;
+import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Who may approve a refund, and that an approval covers the other money of its payment. */
+@Tag("service")
+class ApprovalDecisionsTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final ReviewFixture desk = new ReviewFixture(store);
+    private final Approver approvals = new Approver(store.transactions);
+    private final String payment = store.payment();
+    private final RefundKey key = asked();
+    private final ReviewState shown = approvals.look(key);
+
+    private Approver withStaff(Map<String, Set<OperatorPermissions.Role>> roles) {
+        return new Approver(store.transactions, new DailyLimits(Map.of()), StoreFixture.staff(roles, Map.of()));
+    }
+
+    private RefundKey asked() {
+        ValidRefundRequest request = StoreFixture.request(payment, 1_500);
+        store.acceptances.accept(request, "ann");
+        return request.key();
+    }
+
+    @Test
+    void approving_needs_an_approver_and_rejecting_either_role() {
+        Approver reviewers = withStaff(Map.of(
+                "ann", Set.of(OperatorPermissions.Role.REVIEWER), "bob", Set.of(OperatorPermissions.Role.REVIEWER)));
+
+        assertThat(reviewers.approve(shown, "bob")).isEqualTo("ROLE_MISSING");
+        assertThat(reviewers.reject(shown, "no", "vera")).isEqualTo("ROLE_MISSING");
+        assertThat(reviewers.reject(shown, "no", "bob")).isEqualTo("rejected");
+    }
+
+    @Test
+    void request_of_someone_who_is_no_longer_a_reviewer_can_only_be_rejected() {
+        Approver withoutAnn = withStaff(Map.of("bob", Set.of(OperatorPermissions.Role.APPROVER)));
+
+        assertThat(withoutAnn.approve(shown, "bob")).isEqualTo("AUTHOR_REMOVED");
+        assertThat(withoutAnn.reject(shown, "no", "bob")).isEqualTo("rejected");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"refund", "request", "outside refund", "transfer"})
+    void other_money_since_the_page_was_opened_must_be_seen_first(String money) {
+        switch (money) {
+            case "refund" -> store.accepted(payment);
+            case "request" -> asked();
+            case "outside refund" -> desk.outside(payment, 100, false);
+            default ->
+                desk.waiting(desk.proposal(payment, RECORD_TRANSFER, new Details(null, 100L, null, null, null, null)));
+        }
+
+        assertThat(approvals.approve(shown, "bob")).isEqualTo("REVIEW_CHANGED");
+        assertThat(approvals.approve(approvals.look(key), "bob")).isEqualTo("applied");
+    }
+
+    @Test
+    void refund_that_replaces_another_of_the_same_amount_must_be_seen_too() {
+        long first = store.accepted(payment);
+        ReviewState seen = approvals.look(key);
+        store.cancels.cancel(store.rows.key(first));
+        store.accepted(payment);
+
+        assertThat(approvals.approve(seen, "bob")).isEqualTo("REVIEW_CHANGED");
+    }
+
+    @Test
+    void other_money_stops_neither_a_rejection_nor_the_repetition_of_an_approval() {
+        RefundKey second = asked();
+        ReviewState seen = approvals.look(second);
+        approvals.approve(seen, "bob");
+        store.accepted(payment);
+
+        assertThat(approvals.approve(seen, "bob")).isEqualTo("repeated");
+        assertThat(approvals.reject(shown, "twice", "bob")).isEqualTo("rejected");
+    }
+
+    @Test
+    void repeated_rejection_is_witnessed_because_the_first_commit_may_have_gone_unconfirmed() {
+        approvals.reject(shown, "no", "bob");
+        store.watch().check();
+        long before = store.rows.heartbeat();
+
+        assertThat(approvals.reject(shown, "no", "bob")).isEqualTo("rejected");
+
+        assertThat(store.rows.heartbeat()).isGreaterThan(before);
+    }
+
+    @Test
+    void approval_waits_for_a_refund_that_is_being_accepted_and_is_then_refused() {
+        try (var accepting = Paused.at(PausePoint.BEFORE_COMMIT, () -> store.accepted(payment))) {
+            var approving = CompletableFuture.supplyAsync(() -> approvals.approve(shown, "bob"));
+            Blocked.untilWaiting(store, approving);
+            accepting.goOn();
+            assertThat(approving.join()).isEqualTo("REVIEW_CHANGED");
+        }
+    }
+}

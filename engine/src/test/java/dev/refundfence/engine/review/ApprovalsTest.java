@@ -1,0 +1,383 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.schema.Tables.OPERATOR_ACTIONS;
+import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
+import static dev.refundfence.engine.types.Resolution.PAID_ANOTHER_WAY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.AnswerWord;
+import dev.refundfence.engine.Blocked;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.Together;
+import dev.refundfence.engine.db.PausePoint;
+import dev.refundfence.engine.db.Paused;
+import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.report.BacklogCounts;
+import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.types.Lane;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.ClaimAnswer.Result;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jooq.Table;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("service")
+class ApprovalsTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final RefundIntake intake = StoreFixture.intake(
+            store.transactions, StoreFixture::contract, new DailyLimits(Map.of()), Map.of("EUR", 1_000L));
+    private final Approver approvals = new Approver(store.transactions);
+    private final long job = accepted(new Money(1_500, "EUR"), "ann");
+    private final RefundKey key = store.rows.key(job);
+    private final ReviewState shown = approvals.look(key);
+
+    @ParameterizedTest
+    @CsvSource({"1000, EUR, , CLAIMED", "1001, EUR, , HELD", "1, USD, , HELD", "1, EUR, ann, HELD"})
+    void refund_waits_above_the_limit_of_its_currency_without_one_and_if_an_operator_asked(
+            long minor, String currency, String operator, Result result) {
+        assertThat(store.claim(accepted(new Money(minor, currency), operator)).result())
+                .isEqualTo(result);
+    }
+
+    @Test
+    void refunds_of_one_payment_that_come_at_once_are_sent_unapproved_only_up_to_the_limit() {
+        String payment = store.payment();
+        ValidRefundRequest second = StoreFixture.request(payment, 600);
+        try (var first = Paused.at(PausePoint.BEFORE_COMMIT, () -> intake.accept(StoreFixture.request(payment, 600)))) {
+            var racing = CompletableFuture.supplyAsync(() -> intake.accept(second));
+            Blocked.untilWaiting(store, racing);
+            first.goOn();
+            racing.join();
+        }
+
+        assertThat(new WorkList(store.transactions).awaitingDecision(Reviews.HELD_APPROVAL, null, null, 10))
+                .filteredOn(waiting -> waiting.paymentId().equals(payment))
+                .extracting(waiting -> waiting.operationKey())
+                .containsExactly(second.key().operationKey().value());
+    }
+
+    @Test
+    void refund_that_was_cancelled_or_needs_an_approval_uses_none_of_the_limit() {
+        String payment = store.rows.job(job).getPaymentId();
+        ValidRefundRequest cancelled = StoreFixture.request(payment, 1_000);
+        ValidRefundRequest next = StoreFixture.request(payment, 1_000);
+        intake.accept(cancelled);
+        store.cancels.cancel(cancelled.key());
+
+        intake.accept(next);
+
+        assertThat(store.claim(store.rows.jobId(next.key())).result()).isEqualTo(Result.CLAIMED);
+    }
+
+    @Test
+    void operators_request_that_is_withdrawn_costs_the_caller_neither_its_key_nor_its_daily_limit() {
+        RefundIntake limited =
+                StoreFixture.intake(store.transactions, StoreFixture::contract, dailyLimit(10_000), Map.of());
+        String payment = store.payment();
+        ValidRefundRequest whole = StoreFixture.request(payment, 10_000);
+        ValidRefundRequest ofCaller = StoreFixture.request(payment, 10_000);
+        limited.accept(whole, "ann");
+        assertThat(brief(limited.accept(ofCaller))).isEqualTo("balance_undecided");
+
+        approvals.reject(approvals.look(whole.key()), "a mistake", "ann");
+
+        assertThat(brief(limited.accept(ofCaller))).isEqualTo("Accepted");
+    }
+
+    @Test
+    void refusal_is_final_once_the_other_refund_is_approved_or_if_it_would_not_fit_anyway() {
+        String payment = store.rows.job(job).getPaymentId();
+        ValidRefundRequest fitsAlone = StoreFixture.request(payment, 10_000);
+        assertThat(brief(intake.accept(StoreFixture.request(payment, 10_001)))).isEqualTo("exceeds_refundable");
+        assertThat(brief(intake.accept(fitsAlone))).isEqualTo("balance_undecided");
+
+        approvals.approve(shown, "bob");
+
+        assertThat(brief(intake.accept(fitsAlone))).isEqualTo("exceeds_refundable");
+    }
+
+    @Test
+    void operators_request_uses_the_daily_limit_once_at_its_approval() {
+        assertThat(new Approver(store.transactions, dailyLimit(1_499), StoreFixture.STAFF).approve(shown, "bob"))
+                .isEqualTo("DAILY_LIMIT_EXCEEDED");
+        assertThat(store.claim(job).result()).isEqualTo(Result.HELD);
+
+        Approver limited = new Approver(store.transactions, dailyLimit(2_000), StoreFixture.STAFF);
+        assertThat(limited.approve(shown, "bob")).isEqualTo("applied");
+        assertThat(limited.approve(shown, "bob")).isEqualTo("repeated");
+
+        RefundIntake ofCaller =
+                StoreFixture.intake(store.transactions, StoreFixture::contract, dailyLimit(2_000), Map.of());
+        assertThat(Stream.of(501, 500)
+                        .map(minor -> brief(ofCaller.accept(StoreFixture.request(store.payment(), minor)))))
+                .containsExactly("daily_limit_exceeded", "Accepted");
+    }
+
+    @Test
+    void callers_request_is_not_counted_again_at_its_approval() {
+        RefundKey large = store.rows.key(accepted(new Money(1_500, "EUR"), null));
+
+        assertThat(new Approver(store.transactions, dailyLimit(1), StoreFixture.STAFF)
+                        .approve(approvals.look(large), "bob"))
+                .isEqualTo("applied");
+    }
+
+    private static DailyLimits dailyLimit(long minor) {
+        return new DailyLimits(Map.of("shop", Map.of("EUR", minor)));
+    }
+
+    @Test
+    void waiting_refund_is_listed_and_counted_and_queued_only_to_get_a_workflow() {
+        assertThat(new WorkList(store.transactions).awaitingDecision(Reviews.HELD_APPROVAL, null, null, 10))
+                .extracting(Reviews.OpenReview::id)
+                .containsExactly(job);
+        assertThat(new BacklogCounts(store.transactions).read().held()).containsEntry("approval", 1L);
+        assertThat(store.rows.dueLane(job)).isEqualTo(Lane.NO_CALL);
+        store.claim(job);
+        assertThat(store.rows.job(job).getDueAt()).isNull();
+    }
+
+    @Test
+    void approver_sees_what_has_left_the_payment_elsewhere() {
+        new ReviewFixture(store).outside(store.rows.job(job).getPaymentId(), 700, true);
+
+        assertThat(approvals.look(key).otherMoney().outsideMinor()).isEqualTo(700);
+    }
+
+    @Test
+    void approver_sees_a_failed_refund_of_the_payment_once_it_is_reported_as_paid() {
+        long failed = store.closedAsFailed().jobId();
+        RefundKey replacement = replacementOf(failed);
+        assertThat(approvals.look(replacement).otherMoney()).isEqualTo(OtherMoney.NONE);
+
+        ProviderOutcome paid = new ProviderOutcome.Succeeded("pr-" + failed);
+        store.evidenceArrived(failed, paid, false);
+
+        assertThat(approvals.look(replacement).otherMoney())
+                .extracting(OtherMoney::refundsMinor, OtherMoney::newestRefundId, OtherMoney::hasSameAmount)
+                .containsExactly(1_500L, failed, true);
+    }
+
+    @Test
+    void approver_sees_a_transfer_for_a_failed_refund_that_is_not_approved_yet() {
+        ReviewFixture desk = new ReviewFixture(store);
+        long failed = desk.failed();
+        desk.waiting(desk.proposal(failed, PAID_ANOTHER_WAY));
+
+        assertThat(approvals.look(replacementOf(failed)).otherMoney().outsideMinor())
+                .isEqualTo(1_500);
+    }
+
+    private RefundKey replacementOf(long failed) {
+        ValidRefundRequest request = StoreFixture.request(store.rows.job(failed).getPaymentId(), 1_500);
+        intake.accept(request, "ann");
+        return request.key();
+    }
+
+    @Test
+    void another_operator_approves_it_once_and_a_replay_does_nothing() {
+        assertThat(approvals.approve(shown, "ANN")).isEqualTo("OWN_RESOLUTION");
+        assertThat(store.resolutions.approve(shown.proposal(), "send 1.00 EUR", "bob", Resolutions.DecisionMode.SINGLE))
+                .isInstanceOf(ResolutionAnswer.Refused.class);
+        assertThat(approvals.approve(shown, "bob")).isEqualTo("applied");
+        assertThat(store.rows.job(job).getNextRunAt()).isNotNull();
+        store.conclude(store.claimed(job), NextAction.SEND, new ProviderOutcome.Succeeded("pr-1"));
+
+        assertThat(approvals.approve(shown, "bob")).isEqualTo("repeated");
+        assertThat(store.rows.causes(job)).containsExactly("accepted", "claimed", "completed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE refund_jobs SET approval_required = FALSE",
+                "UPDATE refund_jobs SET requested_by = NULL",
+                "UPDATE review_resolutions SET request_hash = ''",
+                "UPDATE review_resolutions SET resolution = 'send'",
+                "DELETE FROM review_resolutions",
+                "UPDATE operator_actions SET operator = 'eve'"
+            })
+    void applications_user_can_change_neither_the_need_for_an_approval_nor_what_it_covers_nor_its_log(String change) {
+        assertThatThrownBy(() -> store.rows.execute(change)).hasStackTraceContaining("denied");
+    }
+
+    @Test
+    void change_while_it_waits_is_proposed_anew() {
+        store.asOwner("UPDATE payments SET provider_payment_id = 'another'");
+
+        assertThat(approvals.approve(shown, "bob")).isEqualTo("REVIEW_CHANGED");
+
+        assertThat(approvals.approve(approvals.look(key), "bob")).isEqualTo("applied");
+        assertThat(store.claim(job).result()).isEqualTo(Result.CLAIMED);
+    }
+
+    @Test
+    void it_is_listed_and_shown_as_a_proposal_whose_effect_names_the_other_money() {
+        new ReviewFixture(store).outside(store.rows.job(job).getPaymentId(), 700, true);
+
+        assertThat(new WorkList(store.transactions).awaitingDecision("held_approval", null, null, 10))
+                .extracting(Reviews.OpenReview::awaitingApproval)
+                .containsExactly(shown.proposal());
+        assertThat(store.resolutions.reviewState(new Subject.OfRefund(key)))
+                .extracting(ReviewState::proposal, ReviewState::effect)
+                .containsExactly(shown.proposal(), "send 15.00 EUR beside 7.00 EUR given back elsewhere");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE refund_jobs SET amount_minor = 9000",
+                "UPDATE refund_jobs SET currency = 'USD'",
+                "UPDATE payments SET provider_payment_id = 'another'"
+            })
+    void change_voids_the_approval(String change) {
+        approvals.approve(shown, "bob");
+
+        store.asOwner(change);
+
+        assertThat(store.claim(job).result()).isEqualTo(Result.HELD);
+        assertThat(approvals.approve(shown, "bob")).isEqualTo("repeated");
+        assertThat(store.claim(job).result()).isEqualTo(Result.HELD);
+        assertThat(approvals.approve(approvals.look(key), "bob")).isEqualTo("applied");
+    }
+
+    @Test
+    void change_after_the_claim_begins_no_send() {
+        approvals.approve(shown, "bob");
+        Fence fence = store.claimed(job);
+
+        store.asOwner("UPDATE refund_jobs SET amount_minor = 9000");
+
+        assertThat(store.begin(fence, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.NOT_APPROVED));
+    }
+
+    @Test
+    void approval_does_not_lift_the_hold_of_a_dispute() {
+        store.rows.dispute(store.rows.job(job).getPaymentId());
+
+        approvals.approve(shown, "bob");
+
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("held_disputed");
+    }
+
+    @Test
+    void rejection_frees_the_amount_and_is_final() {
+        assertThat(approvals.reject(shown, "wrong order", "bob")).isEqualTo("rejected");
+
+        assertThat(approvals.reject(shown, "wrong order", "bob")).isEqualTo("rejected");
+        assertThat(approvals.approve(shown, "bob")).isEqualTo("REVIEW_CHANGED");
+        assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
+        assertThat(store.rows.events(job)).containsExactly("refund.accepted", "refund.cancelled");
+        assertThat(store.rows.lastEvent(job)).contains("rejected").doesNotContain("wrong order");
+    }
+
+    @Test
+    void refund_that_may_have_been_paid_cannot_be_rejected() {
+        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-1"), true);
+
+        assertThat(approvals.reject(shown, "wrong order", "bob")).isEqualTo("TOO_EARLY");
+    }
+
+    @Test
+    void of_an_approval_and_a_rejection_at_once_one_counts() {
+        List<?> answers = Together.run(List.of(
+                Together.call(() -> approvals.approve(shown, "bob")),
+                Together.call(() -> approvals.reject(shown, "no", "cleo"))));
+
+        assertThat(answers).isIn(List.of("applied", "REVIEW_CHANGED"), List.of("REVIEW_CHANGED", "rejected"));
+    }
+
+    @Test
+    void caller_can_cancel_meanwhile() {
+        assertThat(store.cancels.cancel(key)).isInstanceOf(CancelAnswer.Cancelled.class);
+
+        assertThat(approvals.approve(shown, "bob")).isEqualTo("REVIEW_CHANGED");
+    }
+
+    @Test
+    void preview_stores_nothing_and_answers_as_the_intake_does() {
+        RefundIntake limited =
+                StoreFixture.intake(store.transactions, StoreFixture::contract, dailyLimit(12_000), Map.of());
+        String first = store.payment();
+        String second = store.payment();
+        String disputed = store.payment();
+        store.rows.dispute(disputed);
+        String large = store.payment(20_000, "EUR");
+        ValidRefundRequest stored = StoreFixture.request(second, 1_000);
+        limited.accept(stored);
+        List<ValidRefundRequest> requests = List.of(
+                stored,
+                StoreFixture.request(first, 6_000),
+                StoreFixture.request(first, 4_001),
+                StoreFixture.request(first, 4_000),
+                StoreFixture.request(second, 9_001),
+                StoreFixture.request(large, 12_001),
+                StoreFixture.request(large, 12_000),
+                StoreFixture.request(disputed, 1),
+                StoreFixture.request("unknown", 1));
+
+        List<String> predicted = new ArrayList<>();
+        for (ValidRefundRequest request : requests) {
+            List<Integer> rowsBefore = rowCounts();
+            predicted.add(brief(limited.preview(request, "ann")));
+            assertThat(rowCounts()).isEqualTo(rowsBefore);
+            assertThat(brief(limited.accept(request, "ann"))).isEqualTo(predicted.getLast());
+        }
+
+        assertThat(predicted)
+                .containsExactly(
+                        "AlreadyAccepted",
+                        "Accepted",
+                        "balance_undecided",
+                        "Accepted",
+                        "exceeds_refundable",
+                        "daily_limit_exceeded",
+                        "Accepted",
+                        "payment_disputed",
+                        "payment_unknown");
+    }
+
+    private List<Integer> rowCounts() {
+        return Stream.<Table<?>>of(REFUND_JOBS, REVIEW_RESOLUTIONS, OPERATOR_ACTIONS, OUTBOX_EVENTS)
+                .map(table -> store.transactions.<Integer>read(sql -> sql.fetchCount(table)))
+                .toList();
+    }
+
+    private static String brief(AcceptAnswer answer) {
+        if (answer instanceof AcceptAnswer.Refused refused) {
+            return refused.code().word();
+        }
+        return answer == null ? "Accepted" : answer.getClass().getSimpleName();
+    }
+
+    private long accepted(Money amount, String operator) {
+        String payment = store.payment(10_000, amount.currency());
+        ValidRefundRequest request = StoreFixture.request("of-" + payment, payment, amount);
+        return ((AcceptAnswer.Accepted) intake.accept(request, operator))
+                .refund()
+                .jobId();
+    }
+}

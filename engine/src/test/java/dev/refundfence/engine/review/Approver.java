@@ -1,0 +1,45 @@
+package dev.refundfence.engine.review;
+
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.provider.PaymentRead;
+import java.util.Map;
+
+/** Decides refunds that are held for approval. Each answer is a word: {@code applied}, {@code repeated}, {@code rejected} or the obstacle. */
+public final class Approver {
+
+    private final Resolutions resolutions;
+
+    public Approver(Transactions transactions) {
+        this(transactions, new DailyLimits(Map.of()), StoreFixture.STAFF);
+    }
+
+    public Approver(Transactions transactions, DailyLimits limits, OperatorPermissions staff) {
+        resolutions =
+                new Resolutions(transactions, StoreFixture::contract, query -> PaymentRead.NOT_READ, staff, limits);
+    }
+
+    /** What an approver is shown now. */
+    public ReviewState look(RefundKey key) {
+        return resolutions.reviewState(new Subject.OfRefund(key));
+    }
+
+    public String approve(ReviewState seen, String operator) {
+        return word(resolutions.approve(seen.proposal(), seen.effect(), operator, Resolutions.DecisionMode.SINGLE));
+    }
+
+    public String reject(ReviewState seen, String reason, String operator) {
+        return word(resolutions.reject(seen.proposal(), reason, operator));
+    }
+
+    private static String word(ResolutionAnswer answer) {
+        return switch (answer) {
+            case ResolutionAnswer.Applied applied -> applied.alreadyApplied() ? "repeated" : "applied";
+            case ResolutionAnswer.AwaitingApproval waiting -> "waiting";
+            case ResolutionAnswer.Rejected rejected -> "rejected";
+            case ResolutionAnswer.Refused refused -> refused.obstacle().name();
+        };
+    }
+}

@@ -1,0 +1,89 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.types.Resolution.ALREADY_PAID;
+import static dev.refundfence.engine.types.Resolution.BOTH_OWED;
+import static dev.refundfence.engine.types.Resolution.CONFIRM_SUCCEEDED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.refund.Fence;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** When other money beside a refund of 15.00 EUR is a case. */
+@Tag("service")
+class CasesTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final ReviewFixture desk = new ReviewFixture(store);
+
+    @Test
+    void money_that_left_while_the_refund_was_open_is_a_case_once_the_refund_succeeds() {
+        Fence fence = store.sending();
+        desk.outside(desk.paymentOf(fence.jobId()), 500, true);
+        assertThat(desk.reasons()).isEmpty();
+
+        store.answered(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+        store.writes.write(fence);
+
+        assertThat(desk.reasons()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void money_that_two_operators_have_called_another_debt_is_no_case() {
+        long job = desk.inReview();
+        desk.outside(desk.paymentOf(job), 1_500, true);
+        desk.apply(desk.proposal(job, BOTH_OWED));
+
+        desk.apply(desk.proposal(job, CONFIRM_SUCCEEDED));
+
+        assertThat(desk.reasons()).isEmpty();
+    }
+
+    @Test
+    void after_the_booking_a_lost_dispute_is_a_case_but_not_a_refund_of_another_amount() {
+        String payment = desk.paymentOf(desk.succeeded());
+        desk.outside(payment, 500, true);
+        desk.dispute(payment, Dispute.Status.OPEN);
+        assertThat(desk.reasons()).isEmpty();
+
+        desk.dispute(payment, Dispute.Status.LOST);
+
+        assertThat(desk.reasons()).containsExactly("paid_twice");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1499, 1, 1", "1500, 1, 0", "2999, 2, 2", "3000, 2, 0"})
+    void outflow_must_cover_all_refunds_that_it_is_said_to_have_paid(long minor, int refunds, int cases) {
+        String payment = store.payment();
+        List<Long> jobs =
+                Stream.generate(() -> desk.inReview(payment)).limit(refunds).toList();
+        Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, minor, true));
+
+        jobs.forEach(job -> desk.apply(store.proposal(job, ALREADY_PAID, outflow)));
+
+        assertThat(desk.reasons()).isEqualTo(Collections.nCopies(cases, "not_paid_after_all"));
+    }
+
+    @Test
+    void booking_under_an_unproven_id_is_a_case_once_the_provider_names_another() {
+        long job = desk.inReview();
+        desk.apply(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("mistyped", null)));
+        assertThat(desk.reasons()).isEmpty();
+
+        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), false);
+
+        assertThat(desk.reasons()).containsExactly("booking_differs");
+    }
+}

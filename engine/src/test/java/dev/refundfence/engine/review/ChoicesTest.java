@@ -1,0 +1,210 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.review.ReviewFixture.obstacle;
+import static dev.refundfence.engine.types.Resolution.ACCEPT_DIFFERENCE;
+import static dev.refundfence.engine.types.Resolution.ALREADY_PAID;
+import static dev.refundfence.engine.types.Resolution.CONFIRM_OUTFLOW;
+import static dev.refundfence.engine.types.Resolution.CONFIRM_SUCCEEDED;
+import static dev.refundfence.engine.types.Resolution.DISMISS_OUTFLOW;
+import static dev.refundfence.engine.types.Resolution.PAID_ANOTHER_WAY;
+import static dev.refundfence.engine.types.Resolution.RECORD_TRANSFER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.report.ConsistencyCheck;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ResolutionAnswer.Applied;
+import dev.refundfence.engine.review.ResolutionAnswer.AwaitingApproval;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.refund.Fence;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a {@link ReviewState} offers, and that a decision gets the answer that was announced. */
+@Tag("service")
+class ChoicesTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final ReviewFixture desk = new ReviewFixture(store);
+
+    /** A star marks what needs two operators, and a colon is followed by the obstacle. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        no answer         | look_up_again send_again* confirm_succeeded* confirm_nothing_moved paid_another_way*
+        never sent        | look_up_again send_again* confirm_succeeded* confirm_nothing_moved paid_another_way*
+        in flight         | look_up_again send_again:TOO_EARLY confirm_succeeded:TOO_EARLY \
+        confirm_nothing_moved:TOO_EARLY paid_another_way:TOO_EARLY
+        not looked up     | look_up_again send_again* confirm_succeeded:LOOK_UP_FIRST \
+        confirm_nothing_moved:LOOK_UP_FIRST paid_another_way:LOOK_UP_FIRST
+        look-up not begun | look_up_again send_again* confirm_succeeded:LOOK_UP_FIRST \
+        confirm_nothing_moved:LOOK_UP_FIRST paid_another_way:LOOK_UP_FIRST
+        look-up failed    | look_up_again send_again* confirm_succeeded* confirm_nothing_moved* paid_another_way*
+        flag cleared      | look_up_again send_again* confirm_succeeded* confirm_nothing_moved \
+        paid_another_way:PAYMENT_DISPUTED
+        old key           | look_up_again send_again:KEY_TOO_OLD confirm_succeeded* confirm_nothing_moved paid_another_way*
+        paid              | look_up_again send_again:OUTFLOW_COUNTS confirm_succeeded \
+        confirm_nothing_moved:OUTFLOW_COUNTS paid_another_way:OUTFLOW_COUNTS
+        suspect           | look_up_again send_again:MAY_BE_PAID already_paid* both_owed* confirm_succeeded* \
+        confirm_nothing_moved paid_another_way:MAY_BE_PAID
+        hinted suspect    | look_up_again send_again* confirm_succeeded* confirm_nothing_moved paid_another_way:MAY_BE_PAID
+        later refund      | look_up_again send_again* both_owed* confirm_succeeded* confirm_nothing_moved \
+        paid_another_way:MAY_BE_PAID
+        disputed          | look_up_again send_again* confirm_succeeded* confirm_nothing_moved \
+        paid_another_way:PAYMENT_DISPUTED
+        transfer proposed | look_up_again send_again:OUTFLOW_COUNTS confirm_succeeded* \
+        confirm_nothing_moved:OUTFLOW_COUNTS paid_another_way*
+        ready             | ''
+        succeeded         | ''
+        failed            | paid_another_way*
+        returned          | paid_another_way*
+        failed but paid   | confirm_succeeded paid_another_way:OUTFLOW_COUNTS
+        failed, suspect   | already_paid* both_owed* paid_another_way:MAY_BE_PAID
+        payment           | record_transfer*
+        payment, hint     | confirm_outflow* dismiss_outflow* record_transfer*
+        payment, exceeded | dismiss_outflow* accept_difference* record_transfer*
+        """)
+    void every_offered_choice_is_accepted_and_every_other_is_refused_as_announced(String scene, String expected) {
+        Subject subject = subject(scene);
+        ReviewState standing = store.resolutions.reviewState(subject);
+        assertThat(standing.choices().stream().map(ChoicesTest::brief).collect(Collectors.joining(" ")))
+                .isEqualTo(expected);
+
+        for (Resolution resolution : Resolution.values()) {
+            ReviewState.Choice choice = standing.choices().stream()
+                    .filter(listed -> listed.resolution() == resolution)
+                    .findAny()
+                    .orElse(null);
+            if (choice != null && choice.obstacle() == null) {
+                accept(subject(scene), choice);
+            } else if (resolution.isAboutPayment() == subject instanceof Subject.OfPayment) {
+                assertThat(obstacle(propose(subject, resolution)))
+                        .as(resolution.word())
+                        .isEqualTo(
+                                choice == null
+                                        ? Obstacle.NOT_APPLICABLE
+                                        : choice.obstacle().obstacle());
+            }
+        }
+
+        assertThat(store.resolutions.reviewState(subject).version()).isEqualTo(standing.version());
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
+                .isEmpty();
+    }
+
+    private void accept(Subject subject, ReviewState.Choice choice) {
+        ResolutionAnswer answer = propose(subject, choice.resolution());
+        if (choice.needsApproval()) {
+            assertThat(answer).as(brief(choice)).isInstanceOf(AwaitingApproval.class);
+            answer = store.approve(((AwaitingApproval) answer).id(), "bob");
+        }
+        assertThat(answer).as(brief(choice)).isInstanceOf(Applied.class);
+    }
+
+    private static String brief(ReviewState.Choice choice) {
+        String word = choice.resolution().word();
+        return choice.obstacle() == null
+                ? word + (choice.needsApproval() ? "*" : "")
+                : word + ":" + choice.obstacle().obstacle();
+    }
+
+    /** Names what the page would have filled in. */
+    private ResolutionAnswer propose(Subject subject, Resolution resolution) {
+        ReviewState standing = store.resolutions.reviewState(subject);
+        List<PaymentBooks.OutflowEntry> shown = Stream.concat(
+                        standing.outflows().stream(), standing.suspects().stream())
+                .toList();
+        Details details = switch (resolution) {
+            case CONFIRM_SUCCEEDED ->
+                Details.forConfirmSucceeded(
+                        shown.stream()
+                                .filter(entry -> entry.outflow().state() == Outflow.State.CONFIRMED)
+                                .map(entry -> entry.outflow().reference())
+                                .findFirst()
+                                .orElse("typed-" + UUID.randomUUID()),
+                        null);
+            case ALREADY_PAID, CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
+                ProposalDetails.ofOutflow(shown.isEmpty() ? 0 : shown.getFirst().id());
+            case ACCEPT_DIFFERENCE ->
+                ProposalDetails.ofCase(
+                        standing.cases().isEmpty()
+                                ? 0
+                                : standing.cases().getFirst().id());
+            case CLOSE_DISPUTE -> ProposalDetails.ofDispute("none", null);
+            case RECORD_TRANSFER -> new Details(null, 700L, null, null, null, null);
+            default -> Details.NONE;
+        };
+        return desk.propose(desk.proposal(subject, resolution, details, "ann"));
+    }
+
+    private Subject subject(String scene) {
+        if (!scene.startsWith("payment")) {
+            return new Subject.OfRefund(store.rows.key(refund(scene)));
+        }
+        String payment = store.payment();
+        if (!scene.equals("payment")) {
+            desk.outside(payment, 10_001, scene.endsWith("exceeded"));
+        }
+        return new Subject.OfPayment(StoreFixture.SHOP, payment);
+    }
+
+    private long refund(String scene) {
+        return switch (scene) {
+            case "no answer" -> desk.inReview();
+            case "never sent" -> store.toReview(store.held()).jobId();
+            case "in flight" -> after(desk.inReview(), job -> store.rows.sendsWereBegun(job, "1 MINUTE"));
+            case "not looked up" -> store.toReview(store.sending()).jobId();
+            case "look-up not begun" ->
+                store.toReview(store.takenOver(store.sending())).jobId();
+            case "look-up failed" -> afterFailedLookUp();
+            case "flag cleared" -> after(desk.inReview(), job -> disputeWithoutFlag(desk.paymentOf(job)));
+            case "old key" -> after(desk.inReview(), job -> store.rows.sendsWereBegun(job, "23 HOUR"));
+            case "paid" -> desk.paidInReview(1_500);
+            case "suspect" -> after(desk.inReview(), job -> desk.outside(desk.paymentOf(job), 1_500, true));
+            case "hinted suspect" -> after(desk.inReview(), job -> desk.outside(desk.paymentOf(job), 1_500, false));
+            case "later refund" -> after(desk.inReview(), job -> store.accepted(desk.paymentOf(job)));
+            case "disputed" -> after(desk.inReview(), job -> store.rows.dispute(desk.paymentOf(job)));
+            case "transfer proposed" ->
+                after(desk.inReview(), job -> desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY)));
+            case "ready" -> store.accepted();
+            case "succeeded" -> desk.succeeded();
+            case "failed" -> desk.failed();
+            case "returned" -> store.returned(desk.succeeded());
+            case "failed but paid" ->
+                after(desk.failed(), job -> store.evidenceArrived(job, new Succeeded("pr-" + job), true));
+            case "failed, suspect" -> after(desk.failed(), job -> desk.outside(desk.paymentOf(job), 900, true));
+            default -> throw new IllegalArgumentException(scene);
+        };
+    }
+
+    private long afterFailedLookUp() {
+        Fence asker = store.takenOver(store.sending());
+        store.begin(asker, NextAction.RECONCILE);
+        store.answered(asker, NextAction.RECONCILE, new ProviderOutcome.Unknown("http_500"));
+        return store.toReview(asker).jobId();
+    }
+
+    private void disputeWithoutFlag(String payment) {
+        desk.dispute(payment, Dispute.Status.OPEN);
+        store.disputes.setDisputed(StoreFixture.SHOP, payment, false);
+    }
+
+    private static long after(long job, LongConsumer step) {
+        step.accept(job);
+        return job;
+    }
+}

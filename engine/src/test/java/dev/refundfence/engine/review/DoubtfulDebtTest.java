@@ -1,0 +1,50 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.types.Resolution.CONFIRM_NOTHING_MOVED;
+import static dev.refundfence.engine.types.Resolution.PAID_ANOTHER_WAY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ReviewReason;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** While the customer may have the money, or may never have paid it, two operators must look before anybody pays in another way. */
+@Tag("service")
+class DoubtfulDebtTest {
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    @ParameterizedTest
+    @CsvSource({"REFUSAL_UNCLEAR, true", "NOT_CAPTURED, true", "CAPTURED_LESS, true", "INSUFFICIENT_BALANCE, false"})
+    void no_transfer_is_offered_and_one_operator_cannot_end_the_refund(ReviewReason reason, boolean isDoubtful) {
+        var refused = store.refused();
+        store.write(refused, new Decision.ManualReview(reason, Decision.Explanation.because("refused")));
+        store.rows.sendsWereBegun(refused.jobId(), "2 HOUR");
+
+        ReviewState standing = store.standing(refused.jobId());
+
+        assertThat(standing.offered().stream().anyMatch(choice -> choice.resolution() == PAID_ANOTHER_WAY))
+                .isEqualTo(!isDoubtful);
+        assertThat(standing.offered()).contains(new ReviewState.Choice(CONFIRM_NOTHING_MOVED, isDoubtful, null));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DECLINED_AFTER_UNKNOWN", "LOST_COMMITS", "PROVIDER_UNREACHABLE"})
+    void an_unclear_refusal_stops_a_transfer_in_a_review_for_another_reason(ReviewReason reason) {
+        var sender = store.sending();
+        store.answered(sender, NextAction.SEND, new Declined("new_code", ReviewReason.REFUSAL_UNCLEAR, false));
+        store.write(sender, new Decision.ManualReview(reason, Decision.Explanation.because("refused")));
+        store.rows.sendsWereBegun(sender.jobId(), "2 HOUR");
+
+        assertThat(store.standing(sender.jobId()).offered())
+                .noneMatch(choice -> choice.resolution() == PAID_ANOTHER_WAY)
+                .contains(new ReviewState.Choice(CONFIRM_NOTHING_MOVED, true, null));
+    }
+}

@@ -1,0 +1,147 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.review.ReviewFixture.obstacle;
+import static dev.refundfence.engine.types.Resolution.CONFIRM_NOTHING_MOVED;
+import static dev.refundfence.engine.types.Resolution.CONFIRM_SUCCEEDED;
+import static dev.refundfence.engine.types.Resolution.DISMISS_OUTFLOW;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.report.ConsistencyCheck;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ResolutionAnswer.Applied;
+import dev.refundfence.engine.review.ResolutionAnswer.AwaitingApproval;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.refund.AcceptAnswer;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * The amount that operators confirm is booked as it is, whatever was requested and whatever is left of the payment.
+ */
+@Tag("service")
+class MovedMoneyTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final ReviewFixture desk = new ReviewFixture(store);
+
+    private void confirm(long job, Long moved) {
+        desk.apply(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-" + job, moved)));
+    }
+
+    /** Reserved, refunded, excess. */
+    private List<Long> balance(long job) {
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
+                .isEmpty();
+        PaymentsRecord payment = store.rows.paymentOf(job);
+        return List.of(payment.getReservedMinor(), payment.getRefundedMinor(), payment.getExcessMinor());
+    }
+
+    @Test
+    void less_than_requested_gives_the_rest_back() {
+        long job = desk.inReview(store.payment(1_500, "EUR"));
+        confirm(job, 1_000L);
+        assertThat(balance(job)).containsExactly(0L, 1_000L, 0L);
+    }
+
+    @Test
+    void more_than_requested_takes_the_room_that_the_payment_has_and_the_remainder_is_excess() {
+        long job = desk.inReview(store.payment(2_000, "EUR"));
+        confirm(job, 2_600L);
+        assertThat(balance(job)).containsExactly(0L, 2_600L, 600L);
+        assertThat(desk.reasons()).containsExactly("exceeds_captured");
+    }
+
+    @Test
+    void reservation_of_another_refund_counts_and_releasing_it_first_reduces_the_excess() {
+        String payment = store.payment(3_000, "EUR");
+        long other = store.accepted(payment);
+        long job = desk.inReview(payment);
+        confirm(job, 2_000L);
+        assertThat(balance(job)).containsExactly(1_500L, 2_000L, 500L);
+        store.cancels.cancel(store.rows.key(other));
+        assertThat(balance(job)).containsExactly(0L, 2_000L, 0L);
+        assertThat(store.acceptances.accept(StoreFixture.request(payment, 1_001)))
+                .isInstanceOf(AcceptAnswer.Refused.class);
+    }
+
+    @Test
+    void return_of_what_was_beyond_the_room_opens_no_more_than_was_captured() {
+        long job = desk.inReview(store.payment(2_000, "EUR"));
+        confirm(job, 2_600L);
+        store.returned(job);
+        assertThat(balance(job)).containsExactly(0L, 0L, 0L);
+    }
+
+    @Test
+    void success_after_a_failure_takes_the_room_that_is_left_by_then() {
+        String payment = store.payment(2_000, "EUR");
+        long job = desk.inReview(payment);
+        desk.apply(desk.proposal(job, CONFIRM_NOTHING_MOVED));
+        store.accepted(payment);
+        store.evidenceArrived(job, new Succeeded("pr-" + job), true);
+        confirm(job, null);
+        assertThat(balance(job)).containsExactly(1_500L, 1_500L, 1_000L);
+        assertThat(store.rows.job(job).getFailureCode()).isNull();
+    }
+
+    @Test
+    void success_after_a_failure_needs_an_outflow_of_this_refund_and_two_operators_if_it_is_only_reported() {
+        long job = desk.failed();
+        store.evidenceArrived(job, new Succeeded("pr-another"), true);
+        assertThat(obstacle(desk.propose(desk.proposal(job, CONFIRM_SUCCEEDED))))
+                .isEqualTo(Obstacle.NOT_APPLICABLE);
+
+        long hinted = desk.failed();
+        store.evidenceArrived(hinted, new Succeeded("pr-" + hinted), false);
+        assertThat(desk.propose(desk.proposal(hinted, CONFIRM_SUCCEEDED))).isInstanceOf(AwaitingApproval.class);
+    }
+
+    @Test
+    void refund_that_the_provider_has_proven_failed_cannot_be_booked() {
+        long job = desk.inReview();
+        store.evidenceArrived(job, new Failed("pr-" + job, "account_closed"), true);
+        store.toReview(store.claimed(job));
+
+        assertThat(obstacle(desk.propose(desk.proposal(job, CONFIRM_SUCCEEDED))))
+                .isEqualTo(Obstacle.NOT_APPLICABLE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CONFIRM_NOTHING_MOVED", "SEND_AGAIN"})
+    void hint_of_a_success_stops_what_assumes_that_nothing_moved_until_it_is_dismissed(Resolution resolution) {
+        long job = desk.inReview();
+        store.evidenceArrived(job, new Succeeded("pr-" + job), false);
+        // The look-up gets no reply, and the refund goes back to review.
+        store.toReview(store.claimed(job));
+        assertThat(obstacle(desk.propose(desk.proposal(job, resolution)))).isEqualTo(Obstacle.OUTFLOW_COUNTS);
+
+        Details hint = ProposalDetails.ofOutflow(
+                store.standing(job).outflows().getFirst().id());
+        desk.apply(desk.proposal(desk.paymentOf(job), DISMISS_OUTFLOW, hint));
+
+        assertThat(store.decide(desk.proposal(job, resolution))).isInstanceOf(Applied.class);
+    }
+
+    @Test
+    void hint_of_a_failure_is_still_looked_up_after_a_booking() {
+        long job = desk.inReview();
+        store.evidenceArrived(job, new Failed("pr-" + job, "returned"), false);
+        store.toReview(store.claimed(job));
+
+        confirm(job, null);
+
+        assertThat(store.standing(job).outflows())
+                .extracting(entry -> entry.outflow().status().hasContradictingHint())
+                .containsExactly(true);
+    }
+}

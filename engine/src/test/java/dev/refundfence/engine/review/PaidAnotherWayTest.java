@@ -1,0 +1,183 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.review.ReviewFixture.obstacle;
+import static dev.refundfence.engine.types.Resolution.ACCEPT_DIFFERENCE;
+import static dev.refundfence.engine.types.Resolution.BOTH_OWED;
+import static dev.refundfence.engine.types.Resolution.CONFIRM_SUCCEEDED;
+import static dev.refundfence.engine.types.Resolution.DISMISS_OUTFLOW;
+import static dev.refundfence.engine.types.Resolution.LOOK_UP_AGAIN;
+import static dev.refundfence.engine.types.Resolution.PAID_ANOTHER_WAY;
+import static dev.refundfence.engine.types.Resolution.SEND_AGAIN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.report.BacklogCounts;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ResolutionAnswer.Applied;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+@Tag("service")
+public class PaidAnotherWayTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final ReviewFixture desk = new ReviewFixture(store);
+
+    /** A refund that was in review, failed or returned, and was then paid another way. */
+    public static long paid(StoreFixture store, RefundState from) {
+        ReviewFixture desk = new ReviewFixture(store);
+        long job = switch (from) {
+            case RETURNED -> store.returned(desk.succeeded());
+            case FAILED -> desk.failed();
+            default -> desk.inReview();
+        };
+        desk.apply(desk.proposal(job, PAID_ANOTHER_WAY));
+        return job;
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MANUAL_REVIEW", "FAILED", "RETURNED"})
+    void amount_is_booked_once_and_the_refund_can_never_be_sent(RefundState from) {
+        long job = paid(store, from);
+
+        assertThat(store.standing(job).choices()).isEmpty();
+        assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.CLOSED);
+        assertThat(desk.refundable(desk.paymentOf(job))).isEqualTo(8_500);
+        assertThat(desk.reasons()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MANUAL_REVIEW", "FAILED", "RETURNED"})
+    void late_success_counts_from_its_hint_on_and_is_a_case_once_it_is_proven(RefundState from) {
+        long job = paid(store, from);
+
+        store.evidenceArrived(job, new Succeeded("pr-late"), false);
+        assertThat(desk.refundable(desk.paymentOf(job))).isEqualTo(7_000);
+
+        store.evidenceArrived(job, new Succeeded("pr-late"), true);
+        assertThat(desk.reasons()).containsExactly("paid_twice");
+        assertThat(new BacklogCounts(store.transactions).read().reviews()).containsEntry("paid_twice", 1L);
+    }
+
+    @Test
+    void late_success_can_be_booked_beside_the_transfer_and_stays_a_case_until_it_is_accepted() {
+        long job = paid(store, RefundState.MANUAL_REVIEW);
+        store.evidenceArrived(job, new Succeeded("pr-" + job), true);
+
+        desk.apply(desk.proposal(job, CONFIRM_SUCCEEDED));
+
+        assertThat(store.rows.paymentOf(job).getRefundedMinor()).isEqualTo(1_500);
+        assertThat(store.rows.paymentOf(job).getOutsideMinor()).isEqualTo(1_500);
+        assertThat(desk.reasons()).containsExactly("paid_twice");
+
+        Details difference =
+                ProposalDetails.ofCase(store.standing(job).cases().getFirst().id());
+        desk.apply(desk.proposal(desk.paymentOf(job), ACCEPT_DIFFERENCE, difference));
+        assertThat(desk.reasons()).isEmpty();
+    }
+
+    @Test
+    void it_is_refused_for_a_refund_that_was_never_owed() {
+        ValidRefundRequest tooMuch = StoreFixture.request(store.payment(), 10_001);
+        store.acceptances.accept(tooMuch);
+        long cancelled = store.accepted();
+        store.cancels.cancel(store.rows.key(cancelled));
+
+        assertThat(List.of(store.rows.jobId(tooMuch.key()), cancelled))
+                .map(job -> obstacle(desk.propose(desk.proposal(job, PAID_ANOTHER_WAY))))
+                .containsOnly(Obstacle.NOT_APPLICABLE);
+    }
+
+    @Test
+    void it_waits_until_two_operators_have_said_that_a_later_refund_is_for_another_debt() {
+        long job = desk.failed();
+        long later = store.accepted(desk.paymentOf(job));
+        assertThat(store.standing(job).laterRefunds())
+                .containsExactly(store.rows.job(later).getOperationKey());
+        assertThat(obstacle(desk.propose(desk.proposal(job, PAID_ANOTHER_WAY)))).isEqualTo(Obstacle.MAY_BE_PAID);
+
+        desk.apply(desk.proposal(job, BOTH_OWED));
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("failed");
+        assertThat(store.decide(desk.proposal(job, PAID_ANOTHER_WAY))).isInstanceOf(Applied.class);
+    }
+
+    @Test
+    void transfer_that_is_proposed_again_counts_once() {
+        long job = desk.failed();
+        store.resolutions.reject(desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY)), "no evidence", "bob");
+        assertThat(desk.reasons()).containsExactly("transfer_unapproved");
+
+        desk.apply(desk.proposal(job, PAID_ANOTHER_WAY));
+
+        assertThat(desk.refundable(desk.paymentOf(job))).isEqualTo(8_500);
+        assertThat(desk.reasons()).isEmpty();
+    }
+
+    @Test
+    void unapproved_transfer_stops_the_send_until_two_people_dismiss_it() {
+        long job = store.toReview(store.held()).jobId();
+        desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY));
+        desk.apply(desk.proposal(job, LOOK_UP_AGAIN));
+        store.conclude(store.claimed(job), NextAction.RECONCILE, new ProviderOutcome.NotFound("by key"));
+
+        Fence send = store.claimed(job);
+        assertThat(store.begin(send, NextAction.SEND)).extracting("reason").isEqualTo(StopReason.TRANSFER_UNAPPROVED);
+        store.writes.write(send);
+        assertThat(desk.reasons()).containsExactly("transfer_unapproved");
+
+        Details transfer = ProposalDetails.ofOutflow(
+                store.standing(job).outflows().getFirst().id());
+        desk.apply(desk.proposal(desk.paymentOf(job), DISMISS_OUTFLOW, transfer));
+        desk.apply(desk.proposal(job, SEND_AGAIN));
+        assertThat(store.begin(store.claimed(job), NextAction.SEND)).isInstanceOf(BeginAnswer.Begun.class);
+    }
+
+    @Test
+    void unapproved_transfer_stays_listed_beside_a_late_success() {
+        long job = desk.failed();
+        long id = desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY));
+
+        store.evidenceArrived(job, new Succeeded("pr-late"), true);
+
+        assertThat(desk.reasons()).containsExactlyInAnyOrder("transfer_unapproved", "succeeded_after_failed");
+        assertThat(obstacle(store.approve(id, "bob"))).isEqualTo(Obstacle.REVIEW_CHANGED);
+    }
+
+    @Test
+    void providers_failure_code_cannot_pass_for_a_transfer() {
+        Fence fence = store.sending();
+
+        store.answered(fence, NextAction.SEND, new ProviderOutcome.Failed("pr-" + fence.jobId(), "paid_another_way"));
+        store.writes.write(fence);
+
+        assertThat(store.rows.job(fence.jobId()).getFailureCode()).isEqualTo("provider_paid_another_way");
+        assertThat(desk.reasons()).isEmpty();
+    }
+
+    @Test
+    void pending_payout_forbids_a_transfer() {
+        Fence fence = store.sending();
+        store.answered(fence, NextAction.SEND, new ProviderOutcome.Pending("pr-other", "processing"));
+        store.writes.write(fence);
+        store.rows.isDue(fence.jobId());
+        long job = store.toReview(store.claimed(fence.jobId())).jobId();
+
+        assertThat(obstacle(desk.propose(desk.proposal(job, PAID_ANOTHER_WAY)))).isEqualTo(Obstacle.OUTFLOW_COUNTS);
+    }
+}

@@ -1,0 +1,155 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.review.ReviewFixture.obstacle;
+import static dev.refundfence.engine.types.Resolution.ACCEPT_DIFFERENCE;
+import static dev.refundfence.engine.types.Resolution.CONFIRM_OUTFLOW;
+import static dev.refundfence.engine.types.Resolution.DISMISS_OUTFLOW;
+import static dev.refundfence.engine.types.Resolution.RECORD_TRANSFER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ResolutionAnswer.Applied;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.ResolutionAnswer.Rejected;
+import dev.refundfence.engine.review.Resolutions.DecisionMode;
+import dev.refundfence.engine.review.Reviews.OpenReview;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Decisions about a payment's outflows and cases. */
+@Tag("service")
+class PaymentDecisionsTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final ReviewFixture desk = new ReviewFixture(store);
+    private final String payment = store.payment();
+
+    @Test
+    void hint_counts_until_two_operators_dismiss_it() {
+        Details hint = ProposalDetails.ofOutflow(desk.outside(payment, 700, false));
+        long id = desk.waiting(desk.proposal(payment, DISMISS_OUTFLOW, hint));
+        assertThat(desk.refundable(payment)).isEqualTo(9_300);
+
+        assertThat(store.resolutions.approve(id, "dismiss 7.00 EUR", "bob", DecisionMode.SINGLE))
+                .isEqualTo(new Applied(id, false));
+
+        assertThat(desk.refundable(payment)).isEqualTo(10_000);
+        assertThat(desk.reasons()).isEmpty();
+    }
+
+    @Test
+    void dismissed_outflow_can_be_confirmed_again_but_only_once() {
+        Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, 700, true));
+        desk.outside(payment, 100, false);
+        desk.apply(desk.proposal(payment, DISMISS_OUTFLOW, outflow));
+
+        desk.apply(desk.proposal(payment, CONFIRM_OUTFLOW, outflow));
+
+        assertThat(desk.refundable(payment)).isEqualTo(9_200);
+        assertThat(obstacle(desk.propose(desk.proposal(payment, CONFIRM_OUTFLOW, outflow))))
+                .isEqualTo(Obstacle.NOT_APPLICABLE);
+    }
+
+    @Test
+    void outflow_or_case_of_another_payment_is_refused() {
+        String other = store.payment();
+        Details outflow = ProposalDetails.ofOutflow(desk.outside(other, 10_001, true));
+        Details itsCase =
+                ProposalDetails.ofCase(desk.standing(other).cases().getFirst().id());
+        desk.outside(payment, 10_001, true);
+
+        assertThat(List.of(
+                        desk.proposal(payment, DISMISS_OUTFLOW, outflow),
+                        desk.proposal(payment, ACCEPT_DIFFERENCE, itsCase)))
+                .map(proposal -> obstacle(desk.propose(proposal)))
+                .containsOnly(Obstacle.NOT_APPLICABLE);
+    }
+
+    @Test
+    void dismissing_what_paid_a_succeeded_refund_returns_it() {
+        long job = desk.succeeded();
+        Details booked = ProposalDetails.ofOutflow(
+                store.standing(job).outflows().getFirst().id());
+
+        ResolutionAnswer answer = store.decide(desk.proposal(desk.paymentOf(job), DISMISS_OUTFLOW, booked));
+
+        assertThat(answer).isInstanceOf(Applied.class);
+        assertThat(store.rows.events(job)).endsWith("refund.returned");
+        assertThat(desk.refundable(desk.paymentOf(job))).isEqualTo(10_000);
+        assertThat(desk.reasons()).isEmpty();
+    }
+
+    @Test
+    void accepted_difference_is_off_the_list_until_its_facts_change() {
+        desk.outside(payment, 10_200, true);
+        assertThat(desk.reasons()).containsExactly("exceeds_captured");
+        long id = desk.waiting(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()));
+
+        store.resolutions.approve(id, "accept 2.00 EUR", "bob", DecisionMode.SINGLE);
+
+        assertThat(desk.reasons()).isEmpty();
+        assertThat(desk.standing(payment).cases())
+                .extracting(ReviewState.StoredCase::accepted)
+                .containsExactly(true);
+
+        desk.outside(payment, 100, true);
+        assertThat(desk.listed()).extracting(OpenReview::amountMinor).containsExactly(300L);
+    }
+
+    @Test
+    void recorded_transfer_counts_from_its_proposal_on_and_only_once() {
+        long id = desk.waiting(transfer());
+        assertThat(desk.refundable(payment)).isEqualTo(9_300);
+        assertThat(desk.reasons()).containsExactly("transfer_unapproved");
+
+        store.resolutions.approve(id, "record 7.00 EUR", "bob", DecisionMode.SINGLE);
+
+        assertThat(desk.refundable(payment)).isEqualTo(9_300);
+        assertThat(desk.reasons()).isEmpty();
+    }
+
+    @Test
+    void rejected_transfer_counts_until_two_operators_dismiss_it_and_cannot_be_accepted() {
+        store.resolutions.reject(desk.waiting(transfer()), "it was never made", "bob");
+        assertThat(desk.refundable(payment)).isEqualTo(9_300);
+        assertThat(obstacle(desk.propose(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()))))
+                .isEqualTo(Obstacle.NOT_APPLICABLE);
+
+        long outflow = desk.standing(payment).cases().getFirst().outflow();
+        desk.apply(desk.proposal(payment, DISMISS_OUTFLOW, ProposalDetails.ofOutflow(outflow)));
+
+        assertThat(desk.refundable(payment)).isEqualTo(10_000);
+        assertThat(desk.reasons()).isEmpty();
+    }
+
+    @Test
+    void new_outflow_voids_a_proposal_about_the_payment() {
+        desk.outside(payment, 10_200, true);
+        long id = desk.waiting(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()));
+
+        desk.outside(payment, 100, true);
+
+        assertThat(obstacle(store.approve(id, "bob"))).isEqualTo(Obstacle.REVIEW_CHANGED);
+    }
+
+    @Test
+    void proposal_about_a_case_that_is_gone_can_be_rejected() {
+        desk.outside(payment, 10_200, true);
+        long id = desk.waiting(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()));
+        desk.outside(payment, 100, true);
+
+        assertThat(store.resolutions.reject(id, "it is more now", "bob")).isEqualTo(new Rejected(id));
+    }
+
+    private Proposal transfer() {
+        return desk.proposal(payment, RECORD_TRANSFER, new Details(null, 700L, null, null, null, null));
+    }
+
+    private Details firstCase() {
+        return ProposalDetails.ofCase(desk.standing(payment).cases().getFirst().id());
+    }
+}

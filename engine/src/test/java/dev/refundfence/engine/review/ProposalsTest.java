@@ -1,0 +1,358 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.review.ReviewFixture.obstacle;
+import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
+import static dev.refundfence.engine.types.Resolution.CONFIRM_NOTHING_MOVED;
+import static dev.refundfence.engine.types.Resolution.CONFIRM_SUCCEEDED;
+import static dev.refundfence.engine.types.Resolution.DISMISS_OUTFLOW;
+import static dev.refundfence.engine.types.Resolution.LOOK_UP_AGAIN;
+import static dev.refundfence.engine.types.Resolution.PAID_ANOTHER_WAY;
+import static dev.refundfence.engine.types.Resolution.SEND_AGAIN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Blocked;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.Together;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.PausePoint;
+import dev.refundfence.engine.db.Paused;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
+import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.fence.rules.CallResult;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.Proposal.Justification;
+import dev.refundfence.engine.review.ResolutionAnswer.Applied;
+import dev.refundfence.engine.review.ResolutionAnswer.AwaitingApproval;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.ResolutionAnswer.Rejected;
+import dev.refundfence.engine.review.Resolutions.DecisionMode;
+import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.Fence;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Who may propose, approve and reject, and that each decides on what they saw. */
+@Tag("service")
+class ProposalsTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final ReviewFixture desk = new ReviewFixture(store);
+    private final long job = desk.inReview();
+    private final Subject subject = new Subject.OfRefund(store.rows.key(job));
+
+    private Resolutions withStaff(Map<String, Set<OperatorPermissions.Role>> roles, Map<String, Long> aloneUpTo) {
+        return new Resolutions(
+                store.transactions,
+                StoreFixture::contract,
+                query -> PaymentRead.NOT_READ,
+                StoreFixture.staff(roles, aloneUpTo),
+                new DailyLimits(Map.of()));
+    }
+
+    @Test
+    void proposal_changes_nothing_until_another_operator_approves_its_effect() {
+        RefundJobsRecord before = store.rows.job(job);
+        long id = desk.waiting(desk.proposal(job, CONFIRM_SUCCEEDED));
+
+        assertThat(obstacle(store.approve(id, "ANN"))).isEqualTo(Obstacle.OWN_RESOLUTION);
+        assertThat(obstacle(store.resolutions.approve(id, "book 1.50 EUR", "bob", DecisionMode.SINGLE)))
+                .isEqualTo(Obstacle.REVIEW_CHANGED);
+        assertThat(store.rows.job(job)).isEqualTo(before);
+        assertThat(store.standing(job).outflows()).isEmpty();
+        assertThat(store.standing(job).proposal()).isEqualTo(id);
+
+        assertThat(store.resolutions.approve(id, "book 15.00 EUR", "bob", DecisionMode.SINGLE))
+                .isEqualTo(new Applied(id, false));
+        assertThat(store.standing(job).proposal()).isNull();
+    }
+
+    @Test
+    void repeated_proposal_gets_the_answer_of_the_first() {
+        Proposal proposal = desk.proposal(job, CONFIRM_SUCCEEDED);
+        long id = desk.waiting(proposal);
+        assertThat(desk.propose(proposal)).isEqualTo(new AwaitingApproval(id));
+
+        store.approve(id, "bob");
+
+        assertThat(desk.propose(proposal)).isEqualTo(new Applied(id, true));
+        assertThat(store.rows.count(REVIEW_RESOLUTIONS, job)).isOne();
+    }
+
+    @Test
+    void twelve_approvals_at_the_same_time_book_once() {
+        long id = desk.waiting(desk.proposal(job, CONFIRM_SUCCEEDED));
+
+        List<Object> answers = Together.run(Collections.nCopies(12, () -> store.approve(id, "bob")));
+
+        assertThat(answers).containsOnly(new Applied(id, false), new Applied(id, true));
+        assertThat(answers).containsOnlyOnce(new Applied(id, false));
+        assertThat(store.rows.paymentOf(job).getRefundedMinor()).isEqualTo(1_500);
+    }
+
+    @Test
+    void each_step_needs_its_role() {
+        Resolutions split = withStaff(
+                Map.of(
+                        "ann",
+                        Set.of(OperatorPermissions.Role.REVIEWER),
+                        "bob",
+                        Set.of(OperatorPermissions.Role.APPROVER),
+                        "cleo",
+                        Set.of(OperatorPermissions.Role.REVIEWER)),
+                Map.of());
+        long id = desk.waiting(desk.proposal(job, SEND_AGAIN));
+
+        assertThat(List.of(
+                        split.propose(desk.proposal(subject, LOOK_UP_AGAIN, Details.NONE, "bob"), DecisionMode.SINGLE),
+                        split.approve(id, "send 15.00 EUR", "cleo", DecisionMode.SINGLE),
+                        split.reject(id, "no", "vera")))
+                .map(ReviewFixture::obstacle)
+                .containsOnly(Obstacle.ROLE_MISSING);
+        assertThat(split.approve(id, "send 15.00 EUR", "Bob", DecisionMode.SINGLE))
+                .isInstanceOf(Applied.class);
+    }
+
+    @Test
+    void proposal_of_someone_who_is_no_longer_a_reviewer_is_void() {
+        long id = desk.waiting(desk.proposal(job, SEND_AGAIN));
+        Resolutions withoutAnn = withStaff(Map.of("bob", Set.of(OperatorPermissions.Role.APPROVER)), Map.of());
+
+        assertThat(obstacle(withoutAnn.approve(id, "send 15.00 EUR", "bob", DecisionMode.SINGLE)))
+                .isEqualTo(Obstacle.AUTHOR_REMOVED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EUR, 1500, Applied", "EUR, 1499, AwaitingApproval", "USD, 1500, AwaitingApproval"})
+    void one_operator_decides_only_within_the_threshold_of_the_currency(String currency, long minor, String answer) {
+        Resolutions limited = new Resolutions(
+                store.transactions,
+                StoreFixture::contract,
+                query -> PaymentRead.NOT_READ,
+                new OperatorPermissions(StoreFixture.STAFF.roles(), Map.of(currency, minor)),
+                new DailyLimits(Map.of()));
+
+        assertThat(List.of(
+                        desk.proposal(job, CONFIRM_NOTHING_MOVED),
+                        desk.proposal(desk.paidInReview(1_500), CONFIRM_SUCCEEDED)))
+                .map(proposal -> limited.propose(proposal, DecisionMode.SINGLE)
+                        .getClass()
+                        .getSimpleName())
+                .containsOnly(answer);
+    }
+
+    @Test
+    void unanswered_send_is_not_released_alone_while_its_look_up_is_unanswered_too() {
+        Fence sender = store.sending();
+        RefundKey key = store.rows.key(sender.jobId());
+        store.rows.sendsWereBegun(sender.jobId(), "2 HOUR");
+        Fence asker = store.takenOver(sender);
+        store.begin(asker, NextAction.RECONCILE);
+        store.calls.store(new CallResult(key, asker, NextAction.RECONCILE, new ProviderOutcome.Unknown("late"), null));
+        long silent = store.toReview(asker).jobId();
+
+        assertThat(desk.propose(desk.proposal(silent, CONFIRM_NOTHING_MOVED))).isInstanceOf(AwaitingApproval.class);
+        assertThat(desk.propose(desk.proposal(job, CONFIRM_NOTHING_MOVED))).isInstanceOf(Applied.class);
+    }
+
+    @Test
+    void send_that_may_be_lost_is_not_released_alone_where_there_is_no_look_up() {
+        FailoverMonitor watch = store.watch();
+        watch.check();
+        assertThat(releaseWithoutLookUp().needsApproval()).isFalse();
+
+        store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
+        watch.adopt(new AuditInfo("ann", "the replica was behind"), true);
+
+        assertThat(releaseWithoutLookUp().needsApproval()).isTrue();
+    }
+
+    @Test
+    void a_refund_that_stays_pending_where_there_is_no_look_up_is_released_by_one_decision_of_two_operators() {
+        Fence sent = store.sending();
+        store.answered(sent, NextAction.SEND, new ProviderOutcome.Pending("pr-pending", "received"));
+        store.write(
+                sent,
+                new Decision.ManualReview(ReviewReason.PENDING_TOO_LONG, Decision.Explanation.because("no webhook")));
+        store.rows.sendsWereBegun(sent.jobId(), "2 HOUR");
+        Proposal release = desk.proposal(sent.jobId(), CONFIRM_NOTHING_MOVED);
+        Resolutions blind = withoutLookUp();
+
+        assertThat(obstacle(desk.propose(release))).isEqualTo(Obstacle.OUTFLOW_COUNTS);
+        assertThat(obstacle(blind.propose(release, DecisionMode.BULK))).isEqualTo(Obstacle.NOT_IN_BULK);
+        var waiting = (AwaitingApproval) blind.propose(release, DecisionMode.SINGLE);
+        assertThat(blind.approve(waiting.id(), "release 15.00 EUR", "bob", DecisionMode.SINGLE))
+                .isInstanceOf(Applied.class);
+
+        assertThat(store.rows.job(sent.jobId()).getState()).isEqualTo("failed");
+        assertThat(desk.standing(desk.paymentOf(sent.jobId())).outflows())
+                .extracting(PaymentBooks.OutflowEntry::countedMinor)
+                .containsExactly(0L);
+    }
+
+    private Resolutions withoutLookUp() {
+        ProviderContract blind = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.NONE);
+        return new Resolutions(
+                store.transactions,
+                any -> blind,
+                query -> PaymentRead.NOT_READ,
+                StoreFixture.STAFF,
+                new DailyLimits(Map.of()));
+    }
+
+    private ReviewState.Choice releaseWithoutLookUp() {
+        return withoutLookUp().reviewState(subject).choices().stream()
+                .filter(choice -> choice.resolution() == CONFIRM_NOTHING_MOVED)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void in_bulk_only_a_look_up_is_decided_alone() {
+        assertThat(store.resolutions.propose(desk.proposal(desk.inReview(), LOOK_UP_AGAIN), DecisionMode.BULK))
+                .isInstanceOf(Applied.class);
+
+        var waiting = (AwaitingApproval)
+                store.resolutions.propose(desk.proposal(job, CONFIRM_NOTHING_MOVED), DecisionMode.BULK);
+
+        assertThat(store.resolutions.approve(waiting.id(), "release 15.00 EUR", "bob", DecisionMode.BULK))
+                .isInstanceOf(Applied.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CONFIRM_SUCCEEDED, book 15.00 EUR", "PAID_ANOTHER_WAY, close 15.00 EUR"})
+    void what_rests_on_one_refunds_facts_is_neither_proposed_nor_approved_in_bulk(
+            Resolution resolution, String effect) {
+        Proposal proposal = desk.proposal(job, resolution);
+
+        assertThat(obstacle(store.resolutions.propose(proposal, DecisionMode.BULK)))
+                .isEqualTo(Obstacle.NOT_IN_BULK);
+        assertThat(obstacle(store.resolutions.approve(desk.waiting(proposal), effect, "bob", DecisionMode.BULK)))
+                .isEqualTo(Obstacle.NOT_IN_BULK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ann", "bob"})
+    void rejected_or_withdrawn_proposal_is_never_applied(String operator) {
+        Proposal proposal = desk.proposal(job, CONFIRM_SUCCEEDED);
+        long id = desk.waiting(proposal);
+
+        assertThat(store.resolutions.reject(id, "the wrong id", operator)).isEqualTo(new Rejected(id));
+
+        assertThat(store.resolutions.reject(id, "the wrong id", operator)).isEqualTo(new Rejected(id));
+        assertThat(obstacle(store.approve(id, "cleo"))).isEqualTo(Obstacle.REVIEW_CHANGED);
+        assertThat(obstacle(desk.propose(proposal))).isEqualTo(Obstacle.REVIEW_CHANGED);
+        assertThat(store.standing(job).proposal()).isNull();
+        assertThat(desk.waiting(desk.proposal(job, CONFIRM_SUCCEEDED))).isNotEqualTo(id);
+    }
+
+    @Test
+    void applied_proposal_cannot_be_rejected() {
+        long id = desk.waiting(desk.proposal(job, CONFIRM_SUCCEEDED));
+        store.approve(id, "bob");
+
+        assertThat(obstacle(store.resolutions.reject(id, "too late", "cleo"))).isEqualTo(Obstacle.REVIEW_CHANGED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"new refund", "evidence", "new attempt", "outside refund", "dispute", "proposal", "decision"})
+    void change_voids_the_page_that_was_open_and_the_proposal_that_waited(String change) {
+        long waiting = desk.waiting(desk.proposal(job, SEND_AGAIN));
+        Proposal fromOpenPage = desk.proposal(job, LOOK_UP_AGAIN);
+
+        switch (change) {
+            case "new refund" -> store.accepted(desk.paymentOf(job));
+            case "evidence" -> store.evidenceArrived(job, new ProviderOutcome.NotFound("by key"), true);
+            case "new attempt" -> store.toReview(store.claimed(store.reopened(job)));
+            case "outside refund" -> desk.outside(desk.paymentOf(job), 100, false);
+            case "dispute" -> store.rows.dispute(desk.paymentOf(job));
+            case "proposal" -> desk.waiting(desk.proposal(subject, SEND_AGAIN, Details.NONE, "cleo"));
+            default -> desk.apply(desk.proposal(subject, CONFIRM_NOTHING_MOVED, Details.NONE, "cleo"));
+        }
+
+        RefundJobsRecord before = store.rows.job(job);
+        assertThat(Stream.ofNullable(store.standing(job).proposal())).doesNotContain(waiting);
+        assertThat(obstacle(desk.propose(fromOpenPage))).isEqualTo(Obstacle.REVIEW_CHANGED);
+        assertThat(obstacle(store.approve(waiting, "bob"))).isEqualTo(Obstacle.REVIEW_CHANGED);
+        assertThat(store.rows.job(job)).isEqualTo(before);
+        assertThat(desk.listed()).extracting(OpenReview::awaitingApproval).doesNotContain(waiting);
+    }
+
+    @Test
+    void approval_waits_for_a_refund_that_is_being_accepted_and_is_then_refused() {
+        long id = desk.waiting(desk.proposal(job, PAID_ANOTHER_WAY));
+        String payment = desk.paymentOf(job);
+
+        try (var accepting = Paused.at(PausePoint.BEFORE_COMMIT, () -> store.accepted(payment))) {
+            var approving = CompletableFuture.supplyAsync(() -> store.approve(id, "bob"));
+            Blocked.untilWaiting(store, approving);
+            accepting.goOn();
+            assertThat(obstacle(approving.join())).isEqualTo(Obstacle.REVIEW_CHANGED);
+        }
+    }
+
+    @Test
+    void version_of_one_refund_decides_no_other() {
+        Proposal mine = desk.proposal(job, LOOK_UP_AGAIN);
+        Subject other = new Subject.OfRefund(store.rows.key(desk.inReview()));
+
+        assertThat(obstacle(desk.propose(new Proposal(
+                        other, mine.seenVersion(), LOOK_UP_AGAIN, Details.NONE, mine.justification(), "ann"))))
+                .isEqualTo(Obstacle.REVIEW_CHANGED);
+    }
+
+    @Test
+    void unknown_refund_payment_or_proposal_is_not_found() {
+        Subject refund = new Subject.OfRefund(new RefundKey(StoreFixture.SHOP, new OperationKey("nobody-asked")));
+        Subject payment = new Subject.OfPayment(new Caller("another"), desk.paymentOf(job));
+        Justification grounds = new Justification("ticket 7", "seen");
+
+        assertThat(store.resolutions.reviewState(refund)).isNull();
+        assertThat(store.resolutions.reviewState(payment)).isNull();
+        assertThat(List.of(
+                        desk.propose(new Proposal(refund, "v", LOOK_UP_AGAIN, Details.NONE, grounds, "ann")),
+                        desk.propose(new Proposal(
+                                payment, "v", DISMISS_OUTFLOW, ProposalDetails.ofOutflow(1), grounds, "ann")),
+                        store.resolutions.approve(0, "none", "bob", DecisionMode.SINGLE),
+                        store.resolutions.reject(0, "no", "bob")))
+                .map(ReviewFixture::obstacle)
+                .containsOnly(Obstacle.NOT_FOUND);
+    }
+
+    @Test
+    void nothing_is_offered_or_decided_for_a_provider_that_is_not_configured() {
+        Resolutions elsewhere = new Resolutions(
+                store.transactions,
+                provider -> null,
+                query -> PaymentRead.NOT_READ,
+                StoreFixture.STAFF,
+                new DailyLimits(Map.of()));
+
+        assertThat(elsewhere.reviewState(subject).choices()).isEmpty();
+        assertThat(obstacle(elsewhere.propose(desk.proposal(job, LOOK_UP_AGAIN), DecisionMode.SINGLE)))
+                .isEqualTo(Obstacle.PROVIDER_UNKNOWN);
+    }
+}

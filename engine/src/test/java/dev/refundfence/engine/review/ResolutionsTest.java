@@ -1,0 +1,267 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.review.ReviewFixture.obstacle;
+import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
+import static dev.refundfence.engine.types.Resolution.ALREADY_PAID;
+import static dev.refundfence.engine.types.Resolution.BOTH_OWED;
+import static dev.refundfence.engine.types.Resolution.CONFIRM_NOTHING_MOVED;
+import static dev.refundfence.engine.types.Resolution.CONFIRM_SUCCEEDED;
+import static dev.refundfence.engine.types.Resolution.DISMISS_OUTFLOW;
+import static dev.refundfence.engine.types.Resolution.SEND_AGAIN;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.report.RefundQueries;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ResolutionAnswer.Applied;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.ResolutionAnswer.Refused;
+import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.Fence;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What the resolutions of a refund write. */
+@Tag("service")
+class ResolutionsTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final ReviewFixture desk = new ReviewFixture(store);
+
+    @Test
+    void confirmed_success_books_its_outflow_and_tells_the_caller() {
+        long job = desk.inReview();
+
+        desk.apply(desk.proposal(job, CONFIRM_SUCCEEDED));
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.job(job).getProviderRefundId()).isEqualTo("pr-" + job);
+        assertThat(store.rows.paymentOf(job).getRefundedMinor()).isEqualTo(1_500);
+        assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
+        assertThat(store.rows.events(job)).endsWith("refund.manual_review", "refund.succeeded");
+        assertThat(store.rows.transitions(job).getLast().getActor()).isEqualTo("ann, approved by bob");
+        assertThat(store.standing(job).outflows())
+                .as("an id that only operators have named is looked up")
+                .extracting(
+                        entry -> entry.outflow().state(),
+                        entry -> entry.outflow().status().hasContradictingHint())
+                .containsExactly(tuple(Outflow.State.CONFIRMED, true));
+    }
+
+    @Test
+    void success_over_another_amount_publishes_what_moved() {
+        long job = desk.inReview();
+
+        desk.apply(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-" + job, 1_000L)));
+
+        assertThat(store.rows.lastEvent(job))
+                .containsIgnoringWhitespaces("\"amount_minor\": 1500", "\"moved_minor\": 1000");
+        assertThat(new RefundQueries(store.transactions)
+                        .find(store.rows.key(job))
+                        .refund()
+                        .movedMinor())
+                .isEqualTo(1_000);
+    }
+
+    @Test
+    void booking_must_name_the_amount_that_the_provider_has_proven() {
+        long job = desk.paidInReview(1_400);
+
+        assertThat(Stream.of(null, 1_500L, 1_399L))
+                .map(moved -> store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-" + job, moved)))
+                .map(proposal -> obstacle(desk.propose(proposal)))
+                .containsOnly(Obstacle.MOVED_MINOR_INVALID);
+        assertThat(desk.propose(
+                        store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-" + job, 1_400L))))
+                .isInstanceOf(Applied.class);
+    }
+
+    @Test
+    void provider_refund_of_another_refund_or_payment_books_nothing() {
+        String other = store.payment();
+        desk.outside(other, 1_500, true);
+        long job = desk.inReview();
+
+        assertThat(List.of(
+                        "pr-" + desk.succeeded(),
+                        desk.standing(other).outflows().getFirst().outflow().reference()))
+                .map(id -> obstacle(
+                        desk.propose(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(id, null)))))
+                .containsOnly(Obstacle.PROVIDER_REFUND_ID_TAKEN);
+        assertThat(store.rows.job(job).getState()).isEqualTo("manual_review");
+        assertThat(store.rows.count(REVIEW_RESOLUTIONS, job)).isZero();
+    }
+
+    @Test
+    void id_that_another_refund_has_got_since_the_proposal_is_refused_at_the_approval() {
+        long job = desk.inReview();
+        long other = desk.inReview();
+        long waiting =
+                desk.waiting(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-" + other, null)));
+        desk.apply(desk.proposal(other, CONFIRM_SUCCEEDED));
+
+        assertThat(obstacle(store.approve(waiting, "bob"))).isEqualTo(Obstacle.PROVIDER_REFUND_ID_TAKEN);
+    }
+
+    @Test
+    void confirmed_that_nothing_moved_fails_the_refund_and_gives_its_amount_back() {
+        long job = desk.inReview();
+
+        desk.apply(desk.proposal(job, CONFIRM_NOTHING_MOVED));
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("failed");
+        assertThat(store.rows.job(job).getFailureCode()).isEqualTo("confirm_nothing_moved");
+        assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
+        assertThat(store.rows.events(job)).endsWith("refund.failed");
+        assertThat(store.rows.transitions(job).getLast().getActor()).isEqualTo("ann");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LOOK_UP_AGAIN, reconcile", "SEND_AGAIN, send"})
+    void look_up_again_and_send_again_are_due_at_once_and_keep_the_reservation(Resolution resolution, String action) {
+        long job = desk.inReview();
+
+        desk.apply(desk.proposal(job, resolution));
+
+        assertThat(store.rows.job(job).getNextAction()).isEqualTo(action);
+        assertThat(store.rows.job(job).getPendingReason())
+                .as("what callers read")
+                .isEqualTo("reviewed: " + resolution.word());
+        assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(1_500);
+        assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CONFIRM_SUCCEEDED", "SEND_AGAIN"})
+    void as_long_as_a_send_may_still_be_carried_out_it_is_too_early_at_proposal_and_at_approval(Resolution resolution) {
+        long job = desk.inReview();
+        long waiting = desk.waiting(desk.proposal(job, resolution));
+        store.rows.sendsWereBegun(job, "50 MINUTE");
+
+        Refused early = (Refused) desk.propose(desk.proposal(job, resolution));
+
+        assertThat(early.obstacle()).isEqualTo(Obstacle.TOO_EARLY);
+        assertThat(early.retryAfter()).isBetween(Duration.ofMinutes(1), Duration.ofMinutes(10));
+        assertThat(obstacle(store.approve(waiting, "bob"))).isEqualTo(Obstacle.TOO_EARLY);
+        assertThat(store.rows.job(job).getState()).isEqualTo("manual_review");
+    }
+
+    @Test
+    void send_again_is_refused_at_its_approval_once_the_provider_may_have_forgotten_the_key() {
+        long job = desk.inReview();
+        long waiting = desk.waiting(desk.proposal(job, SEND_AGAIN));
+        store.rows.sendsWereBegun(job, "23 HOUR");
+
+        assertThat(obstacle(store.approve(waiting, "bob"))).isEqualTo(Obstacle.KEY_TOO_OLD);
+    }
+
+    @Test
+    void old_key_does_not_matter_where_no_send_can_have_arrived() {
+        Fence fence = store.sending();
+        store.endedWithoutReply(fence, new ProviderOutcome.NotSent("connection refused"));
+        long job = store.toReview(fence).jobId();
+        store.rows.sendsWereBegun(job, "23 HOUR");
+
+        assertThat(store.decide(desk.proposal(job, SEND_AGAIN))).isInstanceOf(Applied.class);
+    }
+
+    /** A refund whose first send was stopped by a refund of the same amount that was made at the provider. */
+    private long stoppedBySuspect() {
+        long job = store.accepted();
+        desk.outside(desk.paymentOf(job), 1_500, true);
+        assertThat(send(job)).isInstanceOf(BeginAnswer.Refused.class);
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo("refunded_outside");
+        return job;
+    }
+
+    private BeginAnswer send(long job) {
+        Fence fence = store.claimed(job);
+        BeginAnswer answer = store.begin(fence, NextAction.SEND);
+        if (answer instanceof BeginAnswer.Refused) {
+            store.writes.write(fence);
+        }
+        return answer;
+    }
+
+    @Test
+    void both_owed_lets_the_send_pass() {
+        long job = stoppedBySuspect();
+
+        desk.apply(desk.proposal(job, BOTH_OWED));
+
+        assertThat(send(job)).isInstanceOf(BeginAnswer.Begun.class);
+    }
+
+    @Test
+    void both_owed_does_not_cover_a_later_suspect() {
+        long job = stoppedBySuspect();
+        desk.apply(desk.proposal(job, BOTH_OWED));
+
+        long later = desk.outside(desk.paymentOf(job), 1_500, true);
+
+        assertThat(send(job)).isInstanceOf(BeginAnswer.Refused.class);
+        assertThat(store.standing(job).suspects())
+                .extracting(PaymentBooks.OutflowEntry::id)
+                .containsExactly(later);
+    }
+
+    @Test
+    void already_paid_ends_the_refund_without_new_money_and_is_a_case_if_that_money_comes_back() {
+        long job = stoppedBySuspect();
+        String payment = desk.paymentOf(job);
+        Details suspect = ProposalDetails.ofOutflow(
+                store.standing(job).suspects().getFirst().id());
+
+        desk.apply(store.proposal(job, ALREADY_PAID, suspect));
+
+        assertThat(store.rows.job(job).getFailureCode()).isEqualTo("paid_another_way");
+        assertThat(desk.refundable(payment)).isEqualTo(8_500);
+        assertThat(desk.reasons()).isEmpty();
+
+        desk.apply(desk.proposal(payment, DISMISS_OUTFLOW, suspect));
+        assertThat(desk.reasons()).containsExactly("not_paid_after_all");
+
+        desk.apply(desk.proposal(job, CONFIRM_NOTHING_MOVED));
+        assertThat(store.rows.job(job).getFailureCode()).isEqualTo("confirm_nothing_moved");
+        assertThat(desk.reasons()).isEmpty();
+    }
+
+    @Test
+    void already_paid_must_name_a_confirmed_suspect_of_this_refund() {
+        long job = stoppedBySuspect();
+
+        assertThat(List.of(desk.outside(desk.paymentOf(job), 1_500, false), desk.outside(store.payment(), 1_500, true)))
+                .map(id -> obstacle(desk.propose(store.proposal(job, ALREADY_PAID, ProposalDetails.ofOutflow(id)))))
+                .containsOnly(Obstacle.NOT_APPLICABLE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CONFIRM_SUCCEEDED, , confirm_succeeded needs provider_refund_id",
+        "SEND_AGAIN, pr-1, send_again does not take provider_refund_id",
+        "ALREADY_PAID, , already_paid needs outflow",
+        "RECORD_TRANSFER, , resolution: record_transfer is about a payment"
+    })
+    void proposal_with_the_wrong_details_names_the_field(Resolution resolution, String id, String message) {
+        long job = store.accepted();
+
+        assertThatThrownBy(() -> store.proposal(job, resolution, Details.forConfirmSucceeded(id, null)))
+                .hasMessage(message);
+    }
+}

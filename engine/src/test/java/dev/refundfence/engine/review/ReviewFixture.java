@@ -1,0 +1,159 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.types.Resolution.CONFIRM_SUCCEEDED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.report.ConsistencyCheck;
+import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.Proposal.Justification;
+import dev.refundfence.engine.review.ResolutionAnswer.Applied;
+import dev.refundfence.engine.review.ResolutionAnswer.AwaitingApproval;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.ResolutionAnswer.Refused;
+import dev.refundfence.engine.review.Resolutions.DecisionMode;
+import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+/** Shortcuts for operators' decisions, and for the money that they are about. Ann proposes, and Bob approves. */
+public record ReviewFixture(StoreFixture store) {
+
+    public String paymentOf(long job) {
+        return store.rows.job(job).getPaymentId();
+    }
+
+    /** A refund of 15.00 EUR in review, whose send was never answered, and which was looked up long after it. */
+    public long inReview(String payment) {
+        return store.inReview(payment).jobId();
+    }
+
+    public long inReview() {
+        return inReview(store.payment());
+    }
+
+    /** A refund in review of which the provider has proven that it paid this amount. */
+    public long paidInReview(long minor) {
+        long job = inReview();
+        report(store.rows.job(job).getProviderKey(), paymentOf(job), "pr-" + job, minor, true, null);
+        return store.toReview(store.claimed(job)).jobId();
+    }
+
+    /** A refund that was declined long ago. */
+    public long failed() {
+        return longAgo(store.closedAsFailed().jobId());
+    }
+
+    public long succeeded() {
+        return longAgo(store.closedAsSucceeded().jobId());
+    }
+
+    private long longAgo(long job) {
+        store.rows.sendsWereBegun(job, "2 HOUR");
+        return job;
+    }
+
+    /** Stores a webhook of a refund that was made at the provider. Returns its outflow's id. */
+    public long outside(String payment, long minor, boolean proof) {
+        report(null, payment, "outside-" + UUID.randomUUID(), minor, proof, null);
+        return standing(payment).outflows().getLast().id();
+    }
+
+    /** Stores the provider's proof of a refund that we did not send, with the time at which it was made. */
+    public void outside(String payment, long minor, Instant madeAt) {
+        report(null, payment, "outside-" + UUID.randomUUID(), minor, true, madeAt);
+    }
+
+    /** Stores the provider's report of a dispute of 15.00 EUR. */
+    public void dispute(String payment, Dispute.Status status) {
+        var at = new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-" + payment);
+        var dispute =
+                new Dispute("dp-" + payment, List.of(at.providerPaymentId()), status, new Money(1_500, "EUR"), null);
+        new EvidenceInbox(store.transactions).store(Reports.webhooks(at.provider(), at.account(), false), dispute);
+    }
+
+    private void report(String key, String payment, String id, long minor, boolean proof, Instant madeAt) {
+        Money amount = new Money(minor, "EUR");
+        var refund =
+                new ReportedRefund(id, List.of("debit-" + payment), amount, ReportedRefund.Status.SUCCEEDED, madeAt);
+        var event = new ProviderEvent(
+                UUID.randomUUID().toString(),
+                new ProviderEvent.RefundRef(key, id),
+                send -> refund.outcome(),
+                new Reply("succeeded", amount, "{}"),
+                refund);
+        new EvidenceInbox(store.transactions)
+                .store(Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);
+    }
+
+    public ReviewState standing(String payment) {
+        return store.resolutions.reviewState(new Subject.OfPayment(StoreFixture.SHOP, payment));
+    }
+
+    /** A proposal on the subject as it stands now. */
+    public Proposal proposal(Subject subject, Resolution resolution, Details details, String operator) {
+        String version = store.resolutions.reviewState(subject).version();
+        return new Proposal(
+                subject, version, resolution, details, new Justification("the dashboard", "seen there"), operator);
+    }
+
+    public Proposal proposal(String payment, Resolution resolution, Details details) {
+        return proposal(new Subject.OfPayment(StoreFixture.SHOP, payment), resolution, details, "ann");
+    }
+
+    /** A booking names the id that the fixture's provider gives this refund. */
+    public Proposal proposal(long job, Resolution resolution) {
+        return store.proposal(
+                job,
+                resolution,
+                resolution == CONFIRM_SUCCEEDED ? Details.forConfirmSucceeded("pr-" + job, null) : Details.NONE);
+    }
+
+    public ResolutionAnswer propose(Proposal proposal) {
+        return store.resolutions.propose(proposal, DecisionMode.SINGLE);
+    }
+
+    /** Submits a proposal that must wait for its approval, and returns its id. */
+    public long waiting(Proposal proposal) {
+        ResolutionAnswer answer = propose(proposal);
+        assertThat(answer).isInstanceOf(AwaitingApproval.class);
+        return ((AwaitingApproval) answer).id();
+    }
+
+    /** Has it decided, by two operators if need be. */
+    public void apply(Proposal proposal) {
+        assertThat(store.decide(proposal)).isInstanceOf(Applied.class);
+    }
+
+    /** The obstacle of an answer that must be a refusal. */
+    public static Obstacle obstacle(ResolutionAnswer answer) {
+        assertThat(answer).isInstanceOf(Refused.class);
+        return ((Refused) answer).obstacle();
+    }
+
+    public long refundable(String payment) {
+        return store.payments.find(StoreFixture.SHOP, payment).orElseThrow().refundableMinor();
+    }
+
+    public List<OpenReview> listed() {
+        return new WorkList(store.transactions).awaitingDecision(null, null, null, Reviews.MAX_PAGE_SIZE);
+    }
+
+    /** The reasons of all that is listed, after a check that our records add up. */
+    public List<String> reasons() {
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
+                .isEmpty();
+        return listed().stream().map(OpenReview::reason).toList();
+    }
+}

@@ -1,0 +1,253 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.review.ReviewFixture.obstacle;
+import static dev.refundfence.engine.types.Resolution.ALREADY_PAID;
+import static dev.refundfence.engine.types.Resolution.CONFIRM_SUCCEEDED;
+import static dev.refundfence.engine.types.Resolution.DISMISS_OUTFLOW;
+import static dev.refundfence.engine.types.Resolution.PAID_ANOTHER_WAY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.ExpectedVersion;
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.inbox.EvidenceInbox.InboxAnswer;
+import dev.refundfence.engine.report.RefundDetails;
+import dev.refundfence.engine.report.RefundQueries;
+import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.refund.Fence;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What the review desk lists and shows. */
+@Tag("service")
+class ReviewsTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final ReviewFixture desk = new ReviewFixture(store);
+    private final Reviews reviews = new Reviews(store.transactions);
+    private final WorkList work = new WorkList(store.transactions);
+    private final RefundQueries refunds = new RefundQueries(store.transactions);
+
+    @Test
+    void review_is_listed_with_its_reason_and_its_age() {
+        ExpectedVersion review = store.inReview();
+        store.rows.execute(
+                "UPDATE refund_jobs SET waiting_since = waiting_since - INTERVAL 2 HOUR WHERE id = " + review.jobId());
+        OpenReview listed = listed(review.jobId());
+        assertThat(listed.reason()).isEqualTo("outcome_unknown");
+        assertThat(listed.state()).isEqualTo("manual_review");
+        assertThat(listed.attempt()).isEqualTo(2);
+        assertThat(listed.amountMinor()).isEqualTo(1_500);
+        assertThat(listed.currency()).isEqualTo("EUR");
+        assertThat(listed.ageSeconds()).isBetween(7_200L, 7_500L);
+        assertThat(listed.awaitingApproval()).isNull();
+    }
+
+    @Test
+    void proposal_that_waits_for_a_second_operator_is_part_of_the_review_as_long_as_it_fits() {
+        ExpectedVersion review = store.inReview();
+        long proposed = desk.waiting(desk.proposal(review.jobId(), CONFIRM_SUCCEEDED));
+        assertThat(listed(review.jobId()).awaitingApproval()).isEqualTo(proposed);
+        store.reopened(review.jobId());
+        store.toReview(store.claimed(review.jobId()));
+        assertThat(listed(review.jobId()).awaitingApproval()).isNull();
+    }
+
+    @Test
+    void failed_refund_of_which_the_provider_proved_a_success_is_listed_until_an_operator_books_it() {
+        long job = desk.failed();
+        store.evidenceArrived(job, new Succeeded("pr-" + job), false);
+        assertThat(desk.reasons()).isEmpty();
+
+        store.evidenceArrived(job, new Succeeded("pr-" + job), true);
+        assertThat(desk.listed())
+                .extracting(OpenReview::subject, OpenReview::state, OpenReview::reason)
+                .containsExactly(tuple(new Subject.OfRefund(store.rows.key(job)), "failed", "succeeded_after_failed"));
+
+        desk.apply(desk.proposal(job, CONFIRM_SUCCEEDED));
+        assertThat(desk.reasons()).isEmpty();
+    }
+
+    @Test
+    void success_beside_another_one_is_listed() {
+        long job = desk.succeeded();
+        store.evidenceArrived(job, new Succeeded("pr-second"), true);
+        assertThat(listed(job).reason()).isEqualTo("paid_twice");
+    }
+
+    @Test
+    void returned_success_is_not_listed() {
+        long job = desk.failed();
+        store.evidenceArrived(job, new Succeeded("pr-" + job), true);
+        store.returned(job);
+
+        assertThat(desk.reasons()).isEmpty();
+        assertThat(obstacle(desk.propose(desk.proposal(job, CONFIRM_SUCCEEDED))))
+                .isEqualTo(Obstacle.NOT_APPLICABLE);
+    }
+
+    @Test
+    void refund_in_review_is_listed_once_whatever_cases_it_has() {
+        long id = desk.waiting(desk.proposal(desk.inReview(), PAID_ANOTHER_WAY));
+
+        assertThat(desk.listed())
+                .extracting(OpenReview::reason, OpenReview::awaitingApproval)
+                .containsExactly(tuple("outcome_unknown", id));
+    }
+
+    @Test
+    void case_of_a_payment_is_listed_once_with_its_amount_and_its_proposal() {
+        String payment = store.payment();
+        Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, 10_200, true));
+
+        long id = desk.waiting(desk.proposal(payment, DISMISS_OUTFLOW, outflow));
+
+        assertThat(desk.listed())
+                .extracting(
+                        OpenReview::subject, OpenReview::reason, OpenReview::amountMinor, OpenReview::awaitingApproval)
+                .containsExactly(
+                        tuple(new Subject.OfPayment(StoreFixture.SHOP, payment), "exceeds_captured", 200L, id));
+        assertThat(reviews.proposals(List.of(id)))
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("proposedAt")
+                .containsExactly(new Reviews.ProposalSummary(
+                        id,
+                        "shop",
+                        null,
+                        payment,
+                        "ledger",
+                        "dismiss_outflow",
+                        "dismiss 102.00 EUR",
+                        "dismiss",
+                        10_200L,
+                        "EUR",
+                        null,
+                        "the dashboard",
+                        "seen there",
+                        "ann",
+                        Instant.EPOCH,
+                        ProposalStatus.WAITING.word()));
+    }
+
+    @Test
+    void proposal_without_a_review_or_a_case_is_listed_until_it_is_decided() {
+        long job = desk.failed();
+        String payment = desk.paymentOf(job);
+        Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, 1_500, true));
+        long ofRefund = desk.waiting(store.proposal(job, ALREADY_PAID, outflow));
+        long ofPayment = desk.waiting(desk.proposal(payment, DISMISS_OUTFLOW, outflow));
+        assertThat(desk.listed())
+                .extracting(OpenReview::id, OpenReview::reason, OpenReview::awaitingApproval)
+                .containsExactly(tuple(job, "proposed", ofRefund), tuple(0L, "proposed", ofPayment));
+
+        store.resolutions.reject(ofPayment, "it is real", "bob");
+        store.approve(ofRefund, "bob");
+
+        assertThat(desk.listed()).isEmpty();
+    }
+
+    @Test
+    void list_is_read_page_by_page_and_names_nothing_twice() {
+        List<Long> made = List.of(
+                store.inReview().jobId(),
+                store.inReview().jobId(),
+                store.inReview().jobId());
+        List<Long> read = new ArrayList<>();
+        List<OpenReview> page = work.awaitingDecision(null, null, null, 2);
+        while (!page.isEmpty()) {
+            assertThat(page).hasSizeLessThanOrEqualTo(2);
+            page.forEach(open -> read.add(open.id()));
+            OpenReview last = page.getLast();
+            page = work.awaitingDecision(null, null, new PageCursor(last.since(), last.id()), 2);
+        }
+        assertThat(read).doesNotHaveDuplicates().containsSubsequence(made);
+    }
+
+    @Test
+    void list_can_be_asked_for_one_reason_and_one_provider() {
+        ExpectedVersion review = store.inReview();
+        assertThat(all("outcome_unknown")).anyMatch(open -> open.id() == review.jobId());
+        assertThat(all("amount_mismatch")).noneMatch(open -> open.id() == review.jobId());
+        assertThat(work.awaitingDecision(null, "nobody", null, 100)).isEmpty();
+    }
+
+    @Test
+    void details_of_a_refund_have_its_claims_evidence_transitions_and_resolutions() {
+        Fence fence = store.sending();
+        store.evidenceArrived(fence.jobId(), StoreFixture.succeeded(fence), false);
+        ExpectedVersion review = store.toReview(fence);
+        desk.apply(desk.proposal(review.jobId(), CONFIRM_SUCCEEDED));
+        RefundDetails file = refunds.details(store.rows.key(review.jobId()));
+        assertThat(file.refund().state()).isEqualTo("succeeded");
+        assertThat(file.claims())
+                .singleElement()
+                .satisfies(claim -> assertThat(claim.kind()).isEqualTo("send"));
+        assertThat(file.evidence()).extracting(RefundDetails.Observation::kind).containsExactly("event");
+        assertThat(file.evidence().getFirst().isProof()).isFalse();
+        assertThat(file.transitions())
+                .extracting(RefundDetails.Transition::toState)
+                .startsWith("ready", "running", "manual_review")
+                .endsWith("succeeded");
+        assertThat(file.transitions())
+                .allMatch(change -> change.toState().equals("manual_review") == (change.reviewReason() != null));
+        assertThat(file.resolutions()).singleElement().satisfies(resolved -> {
+            assertThat(resolved.proposedBy()).isEqualTo("ann");
+            assertThat(resolved.appliedAt()).isNotNull();
+        });
+        assertThat(refunds.details(new RefundKey(StoreFixture.SHOP, new OperationKey("nobody-asked"))))
+                .isNull();
+    }
+
+    @Test
+    void unevaluated_evidence_shows_as_unread() {
+        Fence fence = store.sending();
+        store.evidenceArrived(fence.jobId(), StoreFixture.succeeded(fence), false);
+        assertThat(refunds.details(store.rows.key(fence.jobId())).evidence())
+                .singleElement()
+                .satisfies(heard -> assertThat(heard.unread()).isTrue());
+    }
+
+    @Test
+    void evidence_about_an_unknown_refund_is_an_orphan() {
+        String words = "x".repeat(Reviews.MAX_PAYLOAD_LENGTH + 1);
+        ProviderEvent event = new ProviderEvent(
+                "stranger-" + UUID.randomUUID(),
+                new ProviderEvent.RefundRef("not-ours", null),
+                send -> new Succeeded("never asked"),
+                new Reply("OK", null, words));
+        InboxAnswer.Unmatched told = (InboxAnswer.Unmatched) new EvidenceInbox(store.transactions)
+                .store(Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), event);
+        assertThat(reviews.orphans(told.observationId() - 1, 10).items())
+                .singleElement()
+                .satisfies(orphan -> {
+                    assertThat(orphan.providerKey()).isEqualTo("not-ours");
+                    assertThat(orphan.payload()).hasSize(Reviews.MAX_PAYLOAD_LENGTH);
+                });
+        assertThat(reviews.orphans(told.observationId(), 10).items()).isEmpty();
+    }
+
+    private OpenReview listed(long job) {
+        return all(null).stream().filter(open -> open.id() == job).findFirst().orElseThrow();
+    }
+
+    private List<OpenReview> all(String reason) {
+        return work.awaitingDecision(reason, null, null, Reviews.MAX_PAGE_SIZE);
+    }
+}

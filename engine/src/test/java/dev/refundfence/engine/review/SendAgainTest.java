@@ -1,0 +1,76 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.review.ReviewFixture.obstacle;
+import static dev.refundfence.engine.types.Resolution.SEND_AGAIN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.ExpectedVersion;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ResolutionAnswer.AwaitingApproval;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.Resolutions.DecisionMode;
+import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.stripe.StripeContract;
+import dev.refundfence.refund.Fence;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** An operator's send_again after declines, at a provider that evaluates a declined request again. */
+@Tag("service")
+class SendAgainTest {
+    private static final ProviderContract CONTRACT = StripeContract.DEFAULT.with(StoreFixture.CONTRACT.capabilities());
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final FencedCalls calls =
+            new FencedCalls(store.transactions, provider -> CONTRACT, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
+
+    private ResolutionAnswer sendAgain(ExpectedVersion review, ProviderContract contract) {
+        return decide(review, SEND_AGAIN, contract);
+    }
+
+    private ResolutionAnswer decide(ExpectedVersion review, Resolution resolution, ProviderContract contract) {
+        var resolutions = new Resolutions(
+                store.transactions,
+                provider -> contract,
+                query -> PaymentRead.NOT_READ,
+                StoreFixture.STAFF,
+                new DailyLimits(Map.of()));
+        ResolutionAnswer answer =
+                resolutions.propose(store.proposal(review.jobId(), resolution, Details.NONE), DecisionMode.SINGLE);
+        return answer instanceof AwaitingApproval(long id)
+                ? resolutions.approve(id, "send 15.00 EUR", "bob", DecisionMode.SINGLE)
+                : answer;
+    }
+
+    @Test
+    void age_of_the_key_does_not_matter_as_long_as_every_send_was_refused() {
+        ExpectedVersion review = store.toReview(store.refused());
+        store.rows.goesBy(review.jobId(), "3 DAY");
+        assertThat(obstacle(sendAgain(review, StoreFixture.CONTRACT)))
+                .as("where refusals are final")
+                .isEqualTo(Obstacle.KEY_TOO_OLD);
+        assertThat(sendAgain(review, CONTRACT)).isInstanceOf(ResolutionAnswer.Applied.class);
+
+        Fence unheard = store.claimed(review.jobId());
+        var read = new PaymentRead.Described(
+                new Money(Money.MAX_MINOR, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED);
+        assertThat(calls.begin(unheard, NextAction.SEND, read, 0, send -> "request"))
+                .isInstanceOf(BeginAnswer.Begun.class);
+        ExpectedVersion again = store.toReview(unheard);
+        store.rows.goesBy(review.jobId(), "3 DAY");
+
+        assertThat(obstacle(sendAgain(again, CONTRACT))).isEqualTo(Obstacle.KEY_TOO_OLD);
+    }
+}

@@ -1,0 +1,148 @@
+package dev.refundfence.engine.scenarios;
+
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.review.Proposal;
+import dev.refundfence.engine.review.ProposalDetails;
+import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ReportedRefund;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Two operators close a dispute of 30.00 whose last event never came, while a refund of 20.00 is held. */
+@Tag("service")
+class ClosingDisputesTest extends ReadablePayment {
+    private static final Instant OPENED = Instant.parse("2026-01-01T00:00:00Z");
+
+    private final Subject payment = new Subject.OfPayment(SHOP, provider.name);
+    private final long job = books.accept(2_000);
+
+    @BeforeEach
+    void openDispute() {
+        report(Dispute.Status.OPEN, 0);
+    }
+
+    @Test
+    void a_win_needs_two_operators_and_lifts_the_hold() {
+        var proposed = (ResolutionAnswer.AwaitingApproval)
+                store.resolutions.propose(closing("dp", null), Resolutions.DecisionMode.SINGLE);
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("held_disputed");
+
+        store.approve(proposed.id(), "bob");
+
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("provider");
+        assertThat(turn(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_loss_fails_the_held_refund() {
+        store.decide(closing("dp", 3_000L));
+
+        assertThat(turn(job)).isEqualTo("failed");
+        assertThat(provider.refunds).isEmpty();
+    }
+
+    @Test
+    void a_loss_counts_as_decided_although_a_file_and_an_event_have_shown_it_as_open() {
+        books.importChargeback(
+                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+        report(Dispute.Status.OPEN, 1);
+
+        store.decide(closing("dp", 3_000L));
+
+        assertThat(turn(job)).isEqualTo("failed");
+    }
+
+    @Test
+    void a_loss_that_the_caller_has_reported_too_is_put_in_doubt() {
+        store.disputes.reportLoss(SHOP, provider.name, "cb-1", 3_000L, false);
+
+        store.decide(closing("dp", 3_000L));
+
+        assertThat(store.resolutions.reviewState(payment).outflows())
+                .filteredOn(entry -> entry.outflow().source() == Outflow.Source.CALLER)
+                .extracting(entry -> entry.outflow().status().hasContradictingHint())
+                .containsExactly(true);
+    }
+
+    /** Each event is dated long before the decision, as a replayed one is. Day 0 is a repeat of the event that operators saw. */
+    @ParameterizedTest
+    @CsvSource({
+        "    , OPEN, 0, false, 0",
+        "    , OPEN, 1, true,  0",
+        "    , LOST, 0, false, 3000",
+        "    , LOST, 1, false, 3000",
+        "2500, LOST, 1, false, 3000",
+        "3000, WON,  1, false, 0"
+    })
+    void a_report_that_operators_did_not_see_beats_their_decision(
+            Long lostMinor, Dispute.Status status, int day, boolean disputed, long outsideMinor) {
+        store.decide(closing("dp", lostMinor));
+
+        report(status, day);
+
+        assertThat(books.balance().disputed()).isEqualTo(disputed);
+        assertThat(books.balance().outsideMinor()).isEqualTo(outsideMinor);
+    }
+
+    @Test
+    void a_report_between_proposal_and_approval_voids_the_proposal() {
+        var proposed = (ResolutionAnswer.AwaitingApproval)
+                store.resolutions.propose(closing("dp", null), Resolutions.DecisionMode.SINGLE);
+        report(Dispute.Status.OPEN, 1);
+
+        assertThat(store.approve(proposed.id(), "bob")).isInstanceOf(ResolutionAnswer.Refused.class);
+    }
+
+    @Test
+    void only_an_open_dispute_can_be_closed_and_the_callers_mark_stays() {
+        store.disputes.setDisputed(SHOP, provider.name, true);
+        assertThat(store.resolutions.propose(closing("other", 3_000L), Resolutions.DecisionMode.SINGLE))
+                .isInstanceOf(ResolutionAnswer.Refused.class);
+
+        store.decide(closing("dp", null));
+
+        assertThat(store.resolutions.reviewState(payment).openDisputes()).isEmpty();
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("held_disputed");
+    }
+
+    @Test
+    void a_chargeback_that_operators_confirm_wakes_the_held_refund() {
+        books.importChargeback(
+                new ReportedRefund("second", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+
+        confirm(Outflow.Kind.DISPUTE);
+
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("provider");
+
+        assertThat(turn(job)).isEqualTo("failed");
+    }
+
+    private Proposal closing(String disputeId, Long lostMinor) {
+        return new Proposal(
+                payment,
+                store.resolutions.reviewState(payment).version(),
+                Resolution.CLOSE_DISPUTE,
+                ProposalDetails.ofDispute(disputeId, lostMinor),
+                new Proposal.Justification("the dashboard", "decided there"),
+                "ann");
+    }
+
+    private void report(Dispute.Status status, int day) {
+        books.inbox.store(
+                books.source(),
+                new Dispute("dp", List.of(provider.name), status, THIRTY, OPENED.plus(Duration.ofDays(day))));
+    }
+}

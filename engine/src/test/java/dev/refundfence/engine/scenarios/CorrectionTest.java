@@ -1,0 +1,224 @@
+package dev.refundfence.engine.scenarios;
+
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.refund.RefusalCode.PAYMENT_CONFLICT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.review.Proposal;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidPaymentRequest;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A registration can grow or be corrected, and no refund then leaves twice or leaves the wrong payment. */
+@Tag("service")
+class CorrectionTest extends PaymentWithAPast {
+
+    private final String wrongId = key("wrong");
+
+    private RegisterAnswer correct(long minor) {
+        return registrations.correct(payment(id, euros(minor)));
+    }
+
+    @Test
+    void a_further_capture_raises_the_amount_and_a_late_repeat_does_not_lower_it() {
+        registrations.register(payment(id, euros(4_000)));
+        register();
+        registrations.register(payment(id, euros(4_000)));
+
+        assertThat(books.balance().refundableMinor()).isEqualTo(10_000);
+    }
+
+    @Test
+    void the_provider_is_asked_for_a_further_capture_before_a_refund_is_refused() {
+        registrations.register(payment(id, euros(4_000)));
+
+        assertThat(work(accepted("second-parcel", 6_000))).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_refund_is_not_refused_for_good_while_the_provider_cannot_be_asked() {
+        registrations.register(payment(id, euros(4_000)));
+        isDown = true;
+        assertThat(ask("second-parcel", 6_000)).isInstanceOf(AcceptAnswer.Refused.class);
+        isDown = false;
+
+        assertThat(ask("second-parcel", 6_000)).isInstanceOf(AcceptAnswer.Accepted.class);
+    }
+
+    @Test
+    void a_registration_does_not_change_the_currency_or_the_id() {
+        register();
+
+        assertRefusedWhole(
+                () -> registrations.register(payment(id, new Money(20_000, "USD"))), PAYMENT_CONFLICT, "correction");
+        assertRefusedWhole(
+                () -> registrations.register(payment(wrongId, euros(20_000))), PAYMENT_CONFLICT, "correction");
+    }
+
+    @Test
+    void a_waiting_refund_follows_the_corrected_id() {
+        registrations.register(payment(wrongId, euros(10_000)));
+        long job = accepted("waits", 3_000);
+
+        correct(10_000);
+
+        assertThat(work(job)).isEqualTo("succeeded");
+        assertThat(sentTo).containsExactly(id);
+    }
+
+    @Test
+    void a_read_of_the_wrong_payment_allows_no_send_to_the_right_one() {
+        provider.make(null, 3_000);
+        registrations.register(payment(wrongId, euros(10_000)));
+        long job = accepted("paid-in-the-dashboard", 3_000);
+        duringRead = () -> correct(10_000);
+
+        assertThat(work(job)).isEqualTo("manual_review");
+        assertThat(sentTo).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void operators_overrule_a_stop_only_for_the_id_that_caused_it(boolean decidesFirst) {
+        captured = 9_000;
+        registrations.register(payment(wrongId, euros(10_000)));
+        long job = accepted("waits", 3_000);
+        assertThat(work(job)).isEqualTo("manual_review");
+        Runnable sendAgain = () -> books.resolve(job, Resolution.SEND_AGAIN, Proposal.Details.NONE);
+        List<Runnable> steps = List.of(sendAgain, () -> correct(10_000));
+
+        (decidesFirst ? steps : steps.reversed()).forEach(Runnable::run);
+
+        assertThat(work(job)).isEqualTo("manual_review");
+        assertThat(sentTo).isEmpty();
+
+        sendAgain.run();
+        assertThat(work(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void the_payment_gives_up_the_wrong_ids_money_and_takes_over_the_right_ones() {
+        registrations.register(payment(wrongId, euros(10_000)));
+        webhook(provider.make(null, 3_000));
+
+        correct(10_000);
+        assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
+
+        registrations.correct(payment(wrongId, euros(10_000)));
+        assertThat(books.balance().refundableMinor()).isEqualTo(10_000);
+    }
+
+    @Test
+    void the_id_stays_once_a_refund_was_sent() {
+        registrations.register(payment(wrongId, euros(10_000)));
+        work(accepted("sent", 3_000));
+
+        assertRefusedWhole(() -> correct(10_000), PAYMENT_CONFLICT, "was sent");
+    }
+
+    @Test
+    void the_id_stays_once_it_has_a_history() {
+        isReadable = false;
+        registrations.register(payment(wrongId, euros(10_000), new EarlierRefund(3_000, null, null, null)));
+
+        assertRefusedWhole(() -> correct(10_000), PAYMENT_CONFLICT, "earlier refunds");
+    }
+
+    @Test
+    void the_id_stays_once_an_earlier_refund_has_paid_a_waiting_one() {
+        DashboardProvider.Refund old = provider.make(null, 3_000);
+        register();
+        long job = accepted("old", 3_000);
+        work(job);
+        register(new EarlierRefund(3_000, null, old.id, key("old")));
+
+        RegisterAnswer answer = registrations.correct(payment(key("second-capture"), euros(10_000)));
+
+        work(job);
+        assertThat(provider.refunds).containsExactly(old);
+        assertThat(answer).isInstanceOf(RegisterAnswer.Refused.class);
+    }
+
+    @Test
+    void an_open_dispute_follows_its_id_through_corrections() {
+        isReadable = false;
+        register();
+        books.inbox.store(books.source(), new Dispute("dp", List.of(id), Dispute.Status.OPEN, euros(3_000), null));
+
+        registrations.correct(payment(wrongId, euros(10_000)));
+        assertThat(books.balance().disputed()).isFalse();
+
+        correct(10_000);
+        assertThat(books.balance().disputed()).isTrue();
+    }
+
+    @Test
+    void the_currency_stays_while_a_refund_is_open() {
+        register();
+        accepted("open", 3_000);
+
+        assertRefusedWhole(
+                () -> registrations.correct(payment(id, new Money(10_000, "USD"))), PAYMENT_CONFLICT, "open refund");
+    }
+
+    @Test
+    void the_amount_does_not_fall_below_what_has_left() {
+        register();
+        work(accepted("sent", 3_000));
+
+        assertRefusedWhole(() -> correct(2_999), RefusalCode.AMOUNT_INVALID, "1 too low");
+        assertThat(correct(3_000)).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+    }
+
+    @Test
+    void a_waiting_refund_that_no_longer_fits_is_sent_only_after_the_amount_has_grown_again() {
+        register();
+        long job = accepted("waits", 3_000);
+
+        correct(2_000);
+        assertThat(work(job)).isEqualTo("manual_review");
+
+        register();
+        assertThat(work(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_correction_cannot_take_another_callers_payment_by_its_charge_id() {
+        register();
+        var stranger = new Caller("stranger");
+        registrations.register(new ValidPaymentRequest(stranger, id, at(wrongId), euros(10_000)));
+
+        assertRefusedWhole(
+                () -> registrations.correct(new ValidPaymentRequest(stranger, id, at(charge), euros(99_999))),
+                PAYMENT_CONFLICT,
+                "another caller");
+    }
+
+    @Test
+    void only_a_registered_payment_can_be_corrected() {
+        assertRefusedWhole(() -> correct(10_000), RefusalCode.PAYMENT_UNKNOWN, "register it first");
+        assertThat(store.payments.find(SHOP, id)).isEmpty();
+    }
+
+    @Test
+    void refund_that_was_asked_for_by_the_providers_id_alone_does_not_follow_a_correction_of_that_id() {
+        String wrong = key("wrong");
+        registrations.register(payment(wrong, euros(10_000)));
+        assertThat(ask("k", 3_000, new ValidPaymentRequest(SHOP, wrong, at(wrong), null)))
+                .isInstanceOf(AcceptAnswer.Accepted.class);
+
+        assertRefusedWhole(
+                () -> correct(10_000), RefusalCode.PAYMENT_CONFLICT, "was asked for by the old provider_payment_id");
+    }
+}

@@ -1,0 +1,255 @@
+package dev.refundfence.engine.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.inbox.OutflowLookUps;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ProposalDetails;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Changes that an equal total, an earlier report or an accepted case could hide. */
+@Tag("service")
+class HiddenChangesTest extends ReadablePayment {
+    @Test
+    void a_slow_reply_of_success_does_not_hide_that_the_refund_is_pending_again() {
+        pends = true;
+        long job = books.accept(3_000);
+        turn(job);
+        var refund = provider.refunds.getFirst();
+        refund.status = Status.SUCCEEDED;
+        duringLookUp = () -> refund.status = Status.PENDING;
+
+        assertThat(turn(job)).isEqualTo("succeeded");
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void nor_does_a_late_webhook_of_the_success_during_a_slow_send() {
+        duringSend = () -> {
+            var refund = provider.refunds.getFirst();
+            var older = provider.event(refund, DashboardProvider.Form.FULL);
+            refund.status = Status.PENDING;
+            books.tell(provider.event(refund, DashboardProvider.Form.FULL));
+            books.tell(older);
+        };
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void a_slow_look_up_that_says_pending_after_the_booking_causes_another() {
+        List<OutflowLookUps.Claim> slow = new ArrayList<>();
+        duringSend = () -> {
+            books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
+            long due =
+                    store.rows.dueOutflows(StoreFixture.LEDGER, provider.name).getFirst();
+            slow.add(books.lookUps.claim(due, provider.contract()).orElseThrow());
+        };
+        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
+        var refund = provider.refunds.getFirst();
+        refund.status = Status.PENDING;
+
+        books.lookUps.storeFoundRefund(slow.getFirst(), provider.event(refund, DashboardProvider.Form.FULL));
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void the_report_of_the_dashboard_refund_causes_a_read_that_finds_the_return() {
+        long job = books.accept(3_000);
+        turn(job);
+        provider.refunds.getFirst().status = Status.FAILED;
+
+        refundInDashboard();
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+    }
+
+    @Test
+    void a_send_does_not_expect_a_refund_in_the_total_whose_return_was_reported() {
+        turn(books.accept(3_000));
+        provider.refunds.getFirst().status = Status.FAILED;
+        books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
+
+        turn(books.accept(3_000));
+
+        assertThat(lastQuery.knownRefundedMinor()).isZero();
+    }
+
+    @Test
+    void a_read_is_still_made_after_operators_have_accepted_its_case() {
+        long job = books.accept(3_000);
+        turn(job);
+        provider.refunds.getFirst().status = Status.FAILED;
+        hint(0);
+        PaymentRead answered = answer;
+        answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("busy"));
+        unlisted = 1;
+        books.aDayPasses();
+        books.lookUp();
+        assertThat(books.cases()).containsExactly("payment_unread");
+        acceptCases();
+        answer = answered;
+        unlisted = 0;
+        readsAfter(7);
+
+        books.lookUp();
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        assertThat(books.lookUp()).isFalse();
+    }
+
+    @Test
+    void a_refund_that_is_booked_with_more_than_its_request_is_a_suspect_of_another_refunds_retry() {
+        failed();
+        long job = books.accept(2_000);
+        var forBoth = provider.make(null, 5_000);
+        store.rows.execute(
+                "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown', next_run_at = NULL WHERE id = "
+                        + job);
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(forBoth.id, 5_000L));
+        books.lookUp();
+        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("manual_review");
+    }
+
+    @Test
+    void a_refund_by_hand_under_the_key_of_a_refund_that_we_never_sent_is_a_suspect() {
+        long unsent = books.accept(3_000);
+        books.tell(provider.event(
+                provider.make(store.rows.job(unsent).getProviderKey(), 3_000), DashboardProvider.Form.FULL));
+        books.lookUp();
+        assertThat(turn(unsent)).isEqualTo("succeeded");
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("manual_review");
+    }
+
+    @Test
+    void a_list_shows_each_time_that_a_refund_is_pending_again() {
+        turn(books.accept(3_000));
+
+        for (Status status : List.of(Status.PENDING, Status.SUCCEEDED, Status.PENDING)) {
+            provider.refunds.getFirst().status = status;
+            hint(0);
+            books.lookUp();
+
+            assertThat(books.cases()).hasSize(status == Status.PENDING ? 1 : 0);
+        }
+    }
+
+    @Test
+    void an_accepted_difference_opens_again_when_its_money_is_pending_again() {
+        long job = failed();
+        books.tell(provider.event(provider.make(null, 2_950), DashboardProvider.Form.FULL));
+        books.lookUp();
+        books.resolve(
+                job,
+                Resolution.ALREADY_PAID,
+                ProposalDetails.ofOutflow(
+                        store.standing(job).suspects().getFirst().id()));
+        recordTransfer(50);
+        acceptCases();
+
+        provider.refunds.getFirst().status = Status.PENDING;
+        books.lookUp();
+
+        assertThat(books.cases()).contains("not_paid_after_all");
+    }
+
+    @Test
+    void so_does_one_whose_money_is_then_booked_for_another_debt() {
+        long first = failed();
+        var outside = provider.make(null, 2_950);
+        books.tell(provider.event(outside, DashboardProvider.Form.FULL));
+        books.lookUp();
+        books.resolve(
+                first,
+                Resolution.ALREADY_PAID,
+                ProposalDetails.ofOutflow(
+                        store.standing(first).suspects().getFirst().id()));
+        recordTransfer(50);
+        acceptCases();
+        long second = books.accept(2_950);
+        turn(second);
+
+        books.resolve(second, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(outside.id, null));
+
+        assertThat(books.cases()).contains("not_paid_after_all");
+    }
+
+    @Test
+    void a_further_cent_does_not_close_the_case_of_money_that_is_said_to_have_paid_two_debts() {
+        long first = failed();
+        long second = failed();
+        refundInDashboard();
+        books.tell(provider.event(provider.make(null, 1), DashboardProvider.Form.FULL));
+        books.lookUp();
+        var outside = store.standing(first).suspects();
+        books.resolve(
+                first,
+                Resolution.ALREADY_PAID,
+                ProposalDetails.ofOutflow(outside.getFirst().id()));
+
+        outside.forEach(paid -> books.resolve(second, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(paid.id())));
+
+        assertThat(store.standing(second).cases())
+                .map(open -> open.reason().word())
+                .contains("not_paid_after_all");
+    }
+
+    @Test
+    void and_one_whose_other_money_grows() {
+        turn(books.accept(3_000));
+        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 100L, false);
+        acceptCases();
+
+        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_100L, false);
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PENDING", "FAILED"})
+    void a_send_waits_for_the_look_up_of_a_success_that_may_have_come_back(ReportedRefund.Status reported) {
+        turn(books.accept(3_000));
+        var first = provider.refunds.getFirst();
+        books.tell(provider.event("late", first, reported, DashboardProvider.Form.FULL));
+        long second = books.accept(3_000);
+
+        assertThat(turn(second)).isEqualTo("ready");
+        first.status = reported;
+        books.lookUp();
+        assertThat(turn(second)).isEqualTo(reported == ReportedRefund.Status.PENDING ? "manual_review" : "succeeded");
+    }
+
+    @Test
+    void a_dismissed_transfer_that_is_confirmed_after_the_retry_was_paid_is_a_case() {
+        proposeTransfer(failed());
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.TRANSFER);
+        refusal = null;
+        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
+
+        confirm(Outflow.Kind.TRANSFER);
+
+        assertThat(books.cases()).contains("paid_twice");
+    }
+}

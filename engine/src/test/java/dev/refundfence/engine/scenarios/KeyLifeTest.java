@@ -1,0 +1,115 @@
+package dev.refundfence.engine.scenarios;
+
+import static dev.refundfence.refund.ClaimAnswer.Result.PAUSED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.calls.Worker;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The key's age is checked at begin-call, because backoff, the queue and pauses can delay a resend after it was decided. This
+ * provider ignores keys, so a second send would pay again.
+ */
+@Tag("service")
+class KeyLifeTest {
+    static StoreFixture store;
+
+    private final ScriptedGateway provider = new ScriptedGateway();
+    private final Worker worker = new Worker(store.pool, provider);
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @Test
+    void key_that_grew_too_old_after_the_decision_is_not_sent_again_and_an_operator_decides() {
+        long job = toBeSentAgain();
+        store.rows.goesBy(job, "1 DAY");
+        Fence late = claimed(job, NextAction.SEND);
+        assertThat(worker.sendAndWrite(late).refund().reason())
+                .isEqualTo("outcome unknown: the provider may have forgotten the key");
+        isReviewedAfterItsLookUps(job);
+    }
+
+    @Test
+    void send_that_was_paused_beyond_its_keys_life_is_not_sent_when_sends_are_resumed() {
+        long job = toBeSentAgain();
+        store.rows.pauseSends("maintenance");
+        try {
+            store.rows.goesBy(job, "1 DAY");
+            assertThat(store.claim(job).result()).isEqualTo(PAUSED);
+        } finally {
+            store.rows.resumeSends();
+        }
+        Fence late = claimed(job, NextAction.SEND);
+        worker.sendAndWrite(late);
+        isReviewedAfterItsLookUps(job);
+    }
+
+    @Test
+    void key_that_is_young_is_sent_again() {
+        long job = toBeSentAgain();
+        store.rows.goesBy(job, "1 HOUR");
+        Fence again = claimed(job, NextAction.SEND);
+        worker.sendAndWrite(again);
+        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(sends()).isEqualTo(2);
+    }
+
+    /** Its reply was lost, two look-ups did not find it, and the contract says that it may be sent again. */
+    private long toBeSentAgain() {
+        Fence first = store.held();
+        provider.losesNextReply();
+        worker.sendAndWrite(first);
+        assertThat(notFound(first.jobId()).nextAction()).isEqualTo(NextAction.RECONCILE);
+        assertThat(notFound(first.jobId()).nextAction()).isEqualTo(NextAction.SEND);
+        return first.jobId();
+    }
+
+    private RefundStatus notFound(long job) {
+        store.rows.goesBy(job, "1 MINUTE");
+        Fence lookUp = claimed(job, NextAction.RECONCILE);
+        provider.answersNext(send -> new ProviderResult(new NotFound("by_key"), new Reply("404", null, "{}")));
+        return worker.lookUpAndWrite(lookUp).refund();
+    }
+
+    private Fence claimed(long job, NextAction action) {
+        store.rows.isDue(job);
+        ClaimAnswer claimed = store.claim(job);
+        assertThat(claimed.refund().nextAction()).isEqualTo(action);
+        return claimed.fence();
+    }
+
+    private void isReviewedAfterItsLookUps(long job) {
+        assertThat(notFound(job).state()).isEqualTo(RefundState.MANUAL_REVIEW);
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.NO_RESEND_GUARANTEE.word());
+        assertThat(sends()).isEqualTo(1);
+        assertThat(provider.movements(store.rows.job(job).getProviderKey())).isEqualTo(1);
+    }
+
+    private long sends() {
+        return provider.requests().stream()
+                .filter(request -> request.startsWith("send"))
+                .count();
+    }
+}

@@ -1,0 +1,178 @@
+package dev.refundfence.engine.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.calls.OutflowCalls;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.calls.WithoutTemporal;
+import dev.refundfence.engine.calls.Worker;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.inbox.OutflowLookUps;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Webhooks that contradict a closed refund, looked up and decided by the real activities. */
+@Tag("service")
+class LateEvidenceTest {
+    static StoreFixture store;
+    private final ScriptedGateway provider = new ScriptedGateway();
+    private final Worker worker = new Worker(store.pool, provider);
+    private final Fence first = store.held();
+    private final long job = first.jobId();
+    private final String payment = store.rows.job(job).getPaymentId();
+    private final Succeeded success = StoreFixture.succeeded(first);
+    private final Failed failure = new Failed(success.providerRefundId(), "account_closed");
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @Test
+    void proof_about_a_refund_that_waits_completes_it_without_a_call() {
+        send(new Unknown("http_500"));
+        store.evidenceArrived(job, success, true);
+        assertThat(worker.lookUpAndWrite(store.claimed(job)).refund().state()).isEqualTo(RefundState.SUCCEEDED);
+        assertThat(provider.requests()).hasSize(1);
+        assertThat(store.rows.unread(job)).isEmpty();
+    }
+
+    @Test
+    void hint_about_a_refund_that_waits_is_looked_up_and_not_believed() {
+        send(new Unknown("http_500"));
+        store.evidenceArrived(job, failure, false);
+        assertThat(lookUp(new NotFound("by_key"))).isEqualTo("rescheduled");
+        assertThat(store.rows.unread(job)).isEmpty();
+    }
+
+    @Test
+    void provider_that_cannot_be_asked_is_not_called_and_its_proof_decides() {
+        send(new Unknown("http_500"));
+        provider.cannotLookUp();
+        assertThat(lookUp(success)).isEqualTo("rescheduled");
+        store.evidenceArrived(job, success, true);
+        assertThat(lookUp(failure)).isEqualTo("completed");
+        assertThat(provider.requests()).hasSize(1);
+    }
+
+    @Test
+    void return_that_is_reported_and_looked_up_opens_the_balance() {
+        send(success);
+        store.evidenceArrived(job, failure, false);
+
+        assertThat(lookUpOutflow(failure)).isEqualTo("returned");
+        assertThat(store.rows.paymentOf(job).getRefundedMinor()).isZero();
+    }
+
+    @Test
+    void hint_of_a_return_that_look_ups_deny_changes_nothing_and_is_a_case_after_the_time_limit() {
+        send(success);
+        store.evidenceArrived(job, failure, false);
+        assertThat(lookUpOutflow(success)).isEqualTo("succeeded");
+        assertThat(store.rows.openCases(payment)).isEmpty();
+
+        store.rows.hintsAge(payment, "25 HOUR");
+
+        assertThat(lookUpOutflow(success)).isEqualTo("succeeded");
+        assertThat(store.rows.openCases(payment)).containsExactly("hint_unproven");
+        assertThat(store.rows.paymentOf(job).getRefundedMinor()).isEqualTo(1_500);
+    }
+
+    @Test
+    void second_success_that_was_reported_while_the_send_was_on_its_way_is_not_taken_for_an_echo() {
+        succeedsWhileTelling(new Succeeded("second-" + job));
+
+        assertThat(store.rows.paymentOf(job).getOutsideMinor()).isEqualTo(1_500);
+        assertThat(store.rows.outflow("second-" + job).getNextLookUpAt()).isNotNull();
+    }
+
+    @Test
+    void return_that_was_reported_while_the_success_was_being_booked_is_looked_up() {
+        succeedsWhileTelling(failure);
+
+        assertThat(lookUpOutflow(failure)).isEqualTo("returned");
+    }
+
+    @Test
+    void return_that_was_reported_before_a_look_up_which_does_not_know_it_yet_is_looked_up_once_more() {
+        send(new Unknown("http_500"));
+        store.evidenceArrived(job, failure, false);
+
+        assertThat(lookUp(success)).isEqualTo("completed");
+        assertThat(lookUpOutflow(failure)).isEqualTo("returned");
+    }
+
+    @Test
+    void success_after_a_failure_is_confirmed_for_an_operator_and_books_nothing() {
+        send(new Declined("card_gone"));
+        store.evidenceArrived(job, success, false);
+
+        assertThat(lookUpOutflow(success)).isEqualTo("failed");
+        assertThat(store.rows.openCases(payment)).containsExactly("succeeded_after_failed");
+        assertThat(store.rows.paymentOf(job).getRefundedMinor()).isZero();
+        assertThat(store.rows.paymentOf(job).getOutsideMinor()).isEqualTo(1_500);
+    }
+
+    private void send(ProviderOutcome answer) {
+        provider.answersNext(send -> reply(answer));
+        worker.sendAndWrite(first);
+    }
+
+    private void succeedsWhileTelling(ProviderOutcome hint) {
+        provider.answersNext(send -> {
+            store.evidenceArrived(job, hint, false);
+            return reply(success);
+        });
+        assertThat(worker.sendAndWrite(first).refund().state()).isEqualTo(RefundState.SUCCEEDED);
+    }
+
+    /** Makes the look-up that is planned, and returns how its claim ended. */
+    private String lookUp(ProviderOutcome answer) {
+        assertThat(store.rows.job(job).getNextRunAt()).isNotNull();
+        store.rows.isDue(job);
+        provider.answersNext(send -> reply(answer));
+        Fence fence = store.claimed(job);
+        worker.lookUpAndWrite(fence);
+        return store.rows.attempt(fence).getEndedAs();
+    }
+
+    /** Makes the planned look-up of the refund's outflow, and returns the refund's state. */
+    private String lookUpOutflow(ProviderOutcome answer) {
+        assertThat(store.rows.outflow(success.providerRefundId()).getNextLookUpAt())
+                .isNotNull();
+        store.rows.execute("UPDATE outflows SET next_look_up_at = IF(job_id = " + job + ", UTC_TIMESTAMP(6), NULL)");
+        provider.answersNext(send -> reply(answer));
+        var lookUps = new OutflowLookUps(store.transactions, Duration.ofHours(1));
+        var calls = new OutflowCalls(
+                lookUps,
+                new EvidenceInbox(store.transactions),
+                provider.alone(),
+                new ProviderControls(store.transactions));
+        WithoutTemporal.lookUpDue(calls, store.transactions, StoreFixture.LEDGER, StoreFixture.ACCOUNT);
+        return store.rows.job(job).getState();
+    }
+
+    private static ProviderResult reply(ProviderOutcome outcome) {
+        return new ProviderResult(outcome, new Reply("200", null, "{}"));
+    }
+}

@@ -1,0 +1,378 @@
+package dev.refundfence.engine.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.review.Proposal;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ProposalDetails;
+import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Money that arrives or comes back after a decision or a proof. */
+@Tag("service")
+class LateMoneyTest extends ReadablePayment {
+
+    @Test
+    void an_accepted_overlap_opens_again_when_the_refund_that_had_bounced_arrives() {
+        turn(books.accept(3_000));
+        change(0, Status.PENDING);
+        refundInDashboard();
+        acceptAll();
+
+        change(0, Status.SUCCEEDED);
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void closing_a_retry_with_a_pending_refund_leaves_a_case_until_it_arrives() {
+        turn(books.accept(3_000));
+        change(0, Status.PENDING);
+        closeAsAlreadyPaid(books.accept(3_000));
+        assertThat(books.cases()).containsExactly("not_paid_after_all", "not_paid_after_all");
+
+        change(0, Status.SUCCEEDED);
+
+        assertThat(books.cases()).doesNotContain("paid_twice");
+    }
+
+    @Test
+    void an_accepted_shortfall_opens_again_when_the_money_that_stood_in_comes_back() {
+        shortfall();
+        refundInDashboard();
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+        acceptCases();
+
+        change(1, Status.FAILED);
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void closing_a_retry_leaves_the_case_of_the_refund_that_was_paid_by_a_transfer() {
+        books.resolve(failed(), Resolution.PAID_ANOTHER_WAY, Details.NONE);
+        refundInDashboard();
+
+        closeAsAlreadyPaid(books.accept(3_000));
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void a_failed_refund_that_is_paid_after_its_retry_is_paid_twice() {
+        long first = failed();
+        refusal = null;
+        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
+
+        provider.make(store.rows.job(first).getProviderKey(), 3_000);
+        change(1, Status.SUCCEEDED);
+
+        assertThat(books.cases()).containsExactlyInAnyOrder("succeeded_after_failed", "paid_twice");
+    }
+
+    @Test
+    void a_dismissed_refund_counts_again_when_the_provider_reports_its_success_again() {
+        refundInDashboard();
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+
+        change(0, Status.SUCCEEDED);
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    @Test
+    void a_dismissed_dispute_counts_again_when_a_newer_event_reports_its_loss() {
+        Instant now = Instant.now();
+        books.inbox.store(books.source(), new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, now));
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+
+        books.inbox.store(
+                books.source(),
+                new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, now.plusSeconds(60)));
+
+        assertThat(books.entries()).contains("confirmed 3000");
+    }
+
+    @Test
+    void a_second_refund_in_the_dashboard_causes_the_read_that_shows_the_return_of_the_first() {
+        refundInDashboard();
+        provider.refunds.getFirst().status = Status.FAILED;
+
+        refundInDashboard();
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("confirmed 3000", "reversed 0");
+    }
+
+    @Test
+    void a_total_that_equals_the_books_during_a_send_causes_a_read() {
+        long first = books.accept(3_000);
+        turn(first);
+        duringSend = () -> {
+            provider.refunds.getFirst().status = Status.FAILED;
+            hint(3_000);
+        };
+
+        turn(books.accept(3_000));
+        books.lookUp();
+        books.lookUp();
+
+        assertThat(store.rows.job(first).getState()).isEqualTo("returned");
+    }
+
+    @Test
+    void a_failure_that_a_list_shows_before_the_slow_success_arrives_is_followed_up() {
+        duringSend = () -> {
+            provider.refunds.getFirst().status = Status.FAILED;
+            hint(3_000);
+            books.lookUp();
+        };
+        long job = books.accept(3_000);
+
+        turn(job);
+        books.lookUp();
+
+        assertThat(turn(job)).isIn("returned", "failed");
+    }
+
+    @Test
+    void an_accepted_excess_opens_again_when_the_refund_that_had_bounced_arrives() {
+        turn(books.accept(10_000));
+        change(0, Status.PENDING);
+        provider.make(null, 10_000);
+        change(1, Status.SUCCEEDED);
+        acceptCases();
+
+        change(0, Status.SUCCEEDED);
+
+        assertThat(books.cases()).containsExactly("exceeds_captured");
+    }
+
+    @Test
+    void a_second_recorded_transfer_is_a_case() {
+        var payment = new Subject.OfPayment(StoreFixture.SHOP, provider.name);
+        for (String receipt : List.of("receipt 1", "receipt 2")) {
+            assertThat(books.cases()).isEmpty();
+            store.decide(new Proposal(
+                    payment,
+                    store.resolutions.reviewState(payment).version(),
+                    Resolution.RECORD_TRANSFER,
+                    new Details(null, 3_000L, null, null, null, null),
+                    new Proposal.Justification(receipt, "paid by bank"),
+                    "ann"));
+        }
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void one_operator_cannot_book_a_refund_that_two_have_dismissed_and_a_late_webhook_has_revived() {
+        long job = books.accept(3_000);
+        turn(job);
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+        change(0, Status.SUCCEEDED);
+
+        var booking = Details.forConfirmSucceeded(provider.refunds.getFirst().id, null);
+        books.resolutions.propose(
+                store.proposal(job, Resolution.CONFIRM_SUCCEEDED, booking), Resolutions.DecisionMode.SINGLE);
+
+        assertThat(books.cases()).containsExactly("succeeded_after_failed");
+    }
+
+    @Test
+    void a_webhook_that_is_a_proof_also_revives_a_dismissed_refund() {
+        refundInDashboard();
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+
+        books.inbox.store(
+                Reports.webhooks(StoreFixture.LEDGER, provider.name, true),
+                provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    @Test
+    void a_refund_that_is_dismissed_against_its_proof_stays_a_suspect() {
+        refundInDashboard();
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+
+        long job = books.accept(3_000);
+
+        assertThat(turn(job)).isEqualTo("manual_review");
+        books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
+        assertThat(turn(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_dismissed_dispute_is_polled_so_that_its_next_loss_is_news() {
+        disputes = List.of(dispute(Dispute.Status.LOST));
+        hint(0);
+        books.lookUp();
+        disputes = List.of(dispute(Dispute.Status.WON));
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+        books.lookUp();
+
+        disputes = List.of(dispute(Dispute.Status.LOST));
+        assertThat(turn(books.accept(3_000))).isEqualTo("failed");
+
+        assertThat(books.entries()).contains("confirmed 3000");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_refusal_under_a_key_that_an_operator_used_first_makes_later_money_a_suspect(boolean callerAsksToo) {
+        store.disputes.setDisputed(StoreFixture.SHOP, provider.name, true);
+        ValidRefundRequest shared = StoreFixture.request(provider.name, 2_500);
+        store.acceptances.accept(shared, "ann");
+        store.disputes.setDisputed(StoreFixture.SHOP, provider.name, false);
+        if (callerAsksToo) {
+            store.acceptances.accept(shared);
+            turn(books.askAsOperator(3_000));
+        } else {
+            refundInDashboard();
+        }
+
+        assertThat(turn(books.accept(2_500))).isEqualTo("manual_review");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"event, true", "file, true", "file, false"})
+    void the_callers_loss_is_in_doubt_whether_the_win_comes_before_or_after_it(String source, boolean winFirst) {
+        Runnable win = source.equals("event")
+                ? () -> books.inbox.store(books.source(), dispute(Dispute.Status.WON))
+                : () -> books.importChargeback(new ReportedRefund("dp", List.of(provider.name), THIRTY, Status.FAILED));
+        Runnable loss = () -> store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false);
+        (winFirst ? List.of(win, loss) : List.of(loss, win)).forEach(Runnable::run);
+
+        books.aDayPasses();
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("hint_unproven");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"dashboard", "plain refund"})
+    void an_accepted_shortfall_opens_again_when_its_money_comes_back_without_a_webhook(String money) {
+        shortfall();
+        if (money.equals("dashboard")) {
+            refundInDashboard();
+        } else {
+            assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
+        }
+        acceptCases();
+        store.transactions.write(sql -> StoreFixture.recount(sql, StoreFixture.SHOP.value(), provider.name));
+        assertThat(books.cases()).as("while the money is there").isEmpty();
+        provider.refunds.get(1).status = Status.FAILED;
+
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void an_accepted_shortfall_opens_again_when_a_part_of_its_money_fails() {
+        shortfall();
+        provider.make(null, 100);
+        change(1, Status.SUCCEEDED);
+        provider.make(null, 2_900);
+        change(2, Status.SUCCEEDED);
+        acceptCases();
+
+        change(2, Status.FAILED);
+
+        assertThat(books.cases()).contains("not_paid_after_all");
+    }
+
+    @Test
+    void a_shortfall_cannot_be_accepted_without_money_in_the_books_or_during_a_dispute() {
+        shortfall();
+        proposeToAcceptCases();
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+        refundInDashboard();
+        books.inbox.store(books.source(), dispute(Dispute.Status.OPEN));
+
+        proposeToAcceptCases();
+
+        assertThat(books.cases()).contains("not_paid_after_all");
+    }
+
+    @Test
+    void a_dismissed_dispute_that_was_open_again_counts_when_a_read_shows_its_second_loss() {
+        for (Dispute.Status status : List.of(Dispute.Status.LOST, Dispute.Status.OPEN)) {
+            books.show(dispute(status));
+        }
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+
+        books.show(dispute(Dispute.Status.LOST));
+
+        assertThat(books.entries()).contains("confirmed 3000");
+    }
+
+    @Test
+    void an_accepted_shortfall_opens_again_when_a_dispute_is_won_whose_opening_was_not_reported() {
+        shortfall();
+        refundInDashboard();
+        acceptCases();
+
+        books.inbox.store(books.source(), dispute(Dispute.Status.WON));
+
+        assertThat(books.cases()).contains("not_paid_after_all");
+    }
+
+    @Test
+    void the_event_of_a_second_loss_revives_a_dismissed_dispute_even_after_a_read() {
+        books.show(dispute(Dispute.Status.LOST));
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+        Instant lostAgain = books.transactions.read(DatabaseClock::read);
+        books.show(dispute(Dispute.Status.LOST));
+        assertThat(books.entries()).containsExactly("reversed 0");
+
+        books.inbox.store(
+                books.source(), new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, lostAgain));
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    /** A refund is closed with one made in the dashboard, which then comes back. */
+    private void shortfall() {
+        refundInDashboard();
+        closeAsAlreadyPaid(books.accept(3_000));
+        change(0, Status.FAILED);
+    }
+
+    private void change(int refund, Status status) {
+        provider.refunds.get(refund).status = status;
+        books.tell(provider.event(provider.refunds.get(refund), DashboardProvider.Form.FULL));
+        books.lookUp();
+        books.lookUp();
+    }
+
+    private void closeAsAlreadyPaid(long job) {
+        assertThat(turn(job)).isEqualTo("manual_review");
+        long suspect = store.standing(job).suspects().getLast().id();
+        assertThat(books.resolve(job, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(suspect)))
+                .isInstanceOf(ResolutionAnswer.Applied.class);
+    }
+
+    private void acceptAll() {
+        assertThat(books.cases()).containsExactlyInAnyOrder("not_paid_after_all", "paid_twice");
+        acceptCases();
+    }
+}

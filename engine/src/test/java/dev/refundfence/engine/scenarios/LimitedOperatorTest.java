@@ -1,0 +1,50 @@
+package dev.refundfence.engine.scenarios;
+
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.review.Subject;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidPaymentRequest;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** An operator who is limited to the caller {@code outlet} reaches no payment of {@code shop}, even with its ids. */
+@Tag("service")
+class LimitedOperatorTest extends PaymentWithAPast {
+
+    @AfterEach
+    void liftTheLimit() {
+        VisibleCallers.reset();
+    }
+
+    @Test
+    void a_look_up_by_the_providers_id_neither_shows_nor_changes_the_payment() {
+        register();
+        var request = new ValidPaymentRequest(new Caller("outlet"), charge, at(charge), null);
+        assertThat(registrations.lookUpAndRegister(request, "ann"))
+                .isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+        captured += 1_000;
+
+        VisibleCallers.limitTo(Set.of("outlet"));
+
+        assertRefusedWhole(
+                () -> registrations.lookUpAndRegister(request, "ann"), RefusalCode.PAYMENT_CONFLICT, "another caller");
+    }
+
+    @Test
+    void the_first_read_of_the_payments_page_finds_nothing() {
+        register();
+        var payment = new Subject.OfPayment(SHOP, id);
+        assertThat(store.resolutions.reviewState(payment)).isNotNull();
+
+        VisibleCallers.limitTo(Set.of("outlet"));
+
+        assertThat(store.resolutions.reviewState(payment)).isNull();
+    }
+}

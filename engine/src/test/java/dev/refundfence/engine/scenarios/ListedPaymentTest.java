@@ -1,0 +1,108 @@
+package dev.refundfence.engine.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.SendRequest;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A payment that cannot be read, but whose refunds can be listed. The provider refuses our refund of 30.00 EUR. */
+@Tag("service")
+class ListedPaymentTest {
+    private final StoreFixture store = StoreFixture.shared();
+    private PaymentHint hint;
+    private boolean silent;
+
+    private final DashboardProvider provider = new DashboardProvider("listed") {
+        @Override
+        public ProviderResult send(SendRequest send) {
+            return new ProviderResult(new Declined("refused"), new Reply("400", null, "{}", null, null, hint, null));
+        }
+
+        @Override
+        public ProviderResult lookUp(SendRequest send, LookupWay way) {
+            return silent ? silence() : super.lookUp(send, way);
+        }
+    };
+    private final OnePayment books = new OnePayment(store, provider).register();
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    @Test
+    void a_refusal_that_tells_of_other_money_is_followed_up_in_the_list() {
+        hint = new PaymentHint(List.of(), new Money(0, "EUR"));
+        provider.make(null, 10_000);
+        refused();
+
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("confirmed 10000");
+        assertThat(books.lookUp()).isFalse();
+    }
+
+    @Test
+    void a_transfer_needs_the_list_and_is_stopped_by_a_refund_that_only_the_list_shows() {
+        long job = refused();
+        provider.make(null, 2_000);
+
+        silent = true;
+        assertThat(obstacleToTransfer(job)).isEqualTo(Obstacle.PAYMENT_UNREAD);
+        silent = false;
+        assertThat(List.of(obstacleToTransfer(job), obstacleToTransfer(job)))
+                .containsExactly(Obstacle.REVIEW_CHANGED, Obstacle.MAY_BE_PAID);
+    }
+
+    @Test
+    void a_return_in_a_list_is_looked_up_although_the_entry_is_named_by_its_key_only() {
+        var outside = provider.make(null, 2_000);
+        books.tell(provider.event(outside, DashboardProvider.Form.FULL));
+        books.lookUp();
+        outside.status = ReportedRefund.Status.FAILED;
+        ProviderEvent full = provider.event(outside, DashboardProvider.Form.FULL);
+
+        books.inbox.storeListedRefunds(
+                StoreFixture.LEDGER,
+                provider.name,
+                provider.contract(),
+                List.of(new ProviderEvent(
+                        full.id(),
+                        new ProviderEvent.RefundRef(outside.id, null),
+                        full.outcomeFor(),
+                        full.reply(),
+                        full.refund())));
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("reversed 0");
+    }
+
+    private long refused() {
+        long job = books.accept(3_000);
+        books.turn(job);
+        store.rows.sendsWereBegun(job, "2 HOUR");
+        return job;
+    }
+
+    private Obstacle obstacleToTransfer(long job) {
+        ResolutionAnswer answer = books.resolutions.propose(
+                store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE), Resolutions.DecisionMode.SINGLE);
+        return answer instanceof ResolutionAnswer.Refused refused ? refused.obstacle() : null;
+    }
+}

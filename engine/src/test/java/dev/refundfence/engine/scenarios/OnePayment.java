@@ -1,0 +1,211 @@
+package dev.refundfence.engine.scenarios;
+
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.StoreFixture.SHOP;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.calls.OutflowCalls;
+import dev.refundfence.engine.calls.PaymentReader;
+import dev.refundfence.engine.calls.ProviderCall;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.calls.WithoutTemporal;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.engine.fence.FencedWrites;
+import dev.refundfence.engine.inbox.DisputeInbox;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.inbox.OutflowLookUps;
+import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.intake.PaymentIntake;
+import dev.refundfence.engine.review.Approver;
+import dev.refundfence.engine.review.Proposal;
+import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** The real store and activities, for the one payment of 100.00 EUR at a {@link DashboardProvider}. */
+final class OnePayment {
+    static final long CAPTURED = 10_000;
+
+    final Transactions transactions;
+    final EvidenceInbox inbox;
+    final OutflowLookUps lookUps;
+    final OutflowCalls outflowCalls;
+    final Resolutions resolutions;
+
+    private final StoreFixture store;
+    private final String name;
+    private final Claims claims;
+    private final ProviderCall call;
+    private final FencedWrites writes;
+
+    OnePayment(StoreFixture store, DashboardProvider provider) {
+        this.store = store;
+        name = provider.name;
+        transactions = store.transactions;
+        Providers providers = new Providers(Map.of(LEDGER, provider));
+        inbox = new EvidenceInbox(transactions);
+        claims = new Claims(transactions, new Claims.Holder("worker-1", any -> Duration.ofHours(1)), any -> name);
+        FencedCalls calls =
+                new FencedCalls(transactions, any -> provider.contract(), any -> name, StoreFixture.BEGIN_WITHIN);
+        call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
+        writes = new FencedWrites(transactions, "worker-1", any -> provider.contract());
+        lookUps = new OutflowLookUps(transactions, Duration.ofHours(1));
+        outflowCalls = new OutflowCalls(lookUps, inbox, providers, new ProviderControls(transactions));
+        var reader = new PaymentReader(providers, new ProviderControls(transactions), inbox);
+        resolutions = new Resolutions(
+                transactions,
+                any -> provider.contract(),
+                reader::readBeforePaying,
+                StoreFixture.STAFF,
+                new DailyLimits(Map.of()));
+    }
+
+    OnePayment register() {
+        new PaymentIntake(transactions)
+                .register(new Payment(
+                        SHOP, name, new Payment.ProviderRef(LEDGER, name, name), new Money(CAPTURED, "EUR")));
+        return this;
+    }
+
+    /** The refund's id; 0 if it was refused. */
+    long accept(long minor) {
+        return store.acceptances.accept(StoreFixture.request(name, minor)) instanceof AcceptAnswer.Accepted accepted
+                ? accepted.refund().jobId()
+                : 0;
+    }
+
+    /** An operator asks for a refund, and another approves it. Returns its id. */
+    long askAsOperator(long minor) {
+        return askAsOperator(minor, () -> {});
+    }
+
+    long askAsOperator(long minor, Runnable beforeApproval) {
+        ValidRefundRequest request = StoreFixture.request(name, minor);
+        long job = ((AcceptAnswer.Accepted) store.acceptances.accept(request, "ann"))
+                .refund()
+                .jobId();
+        beforeApproval.run();
+        var approvals = new Approver(transactions);
+        approvals.approve(approvals.look(request.key()), "bob");
+        return job;
+    }
+
+    Origin source() {
+        return Reports.webhooks(LEDGER, name, false);
+    }
+
+    void tell(ProviderEvent event) {
+        inbox.store(source(), event);
+    }
+
+    /** As a read shows it that nothing has overtaken. */
+    void show(Dispute dispute) {
+        inbox.storeDisputeFromPaymentRead(LEDGER, name, dispute, Duration.ZERO);
+    }
+
+    /** Hands a line of a settlement file over as an import does. */
+    void importLine(ReportedRefund line) {
+        var settled = new SettlementLine(
+                1,
+                null,
+                line.providerRefundId(),
+                line.amount(),
+                SettlementLine.Status.of(line.status().word()),
+                line.providerPaymentIds(),
+                "",
+                false,
+                null);
+        inbox.store(LEDGER, name, settled);
+    }
+
+    /** The same for a line about a dispute. */
+    void importChargeback(ReportedRefund line) {
+        new DisputeInbox(transactions).storeChargeback(LEDGER, name, line);
+    }
+
+    /** Skips the refund's wait, then claims, calls and writes once. Returns the answer to the claim. */
+    ClaimAnswer.Result turn(long job) {
+        RefundKey key = store.rows.key(job);
+        ClaimAnswer answer = claims.claim(key, UUID.randomUUID(), null);
+        if (answer.result() == ClaimAnswer.Result.NOT_DUE) {
+            store.rows.isDue(job);
+            answer = claims.claim(key, UUID.randomUUID(), null);
+        }
+        if (answer.fence() != null) {
+            call.make(answer.fence(), answer.refund().nextAction());
+            writes.write(answer.fence());
+        }
+        return answer.result();
+    }
+
+    /** Skips the waits and leases of the outflows' look-ups and makes them. Returns whether any was planned. */
+    boolean lookUp() {
+        int planned = transactions.write(sql -> sql.execute(
+                "UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6) WHERE provider = ? AND provider_account = ? AND next_look_up_at IS NOT NULL",
+                LEDGER,
+                name));
+        // The poll of a dispute is left out: it is no answer to a report, and never ends.
+        planned += transactions.write(sql -> sql.execute(
+                "UPDATE payments p SET read_due_at = UTC_TIMESTAMP(6) WHERE provider = ? AND provider_account = ? AND read_due_at IS NOT NULL"
+                        + " AND (read_due_at < UTC_TIMESTAMP() + INTERVAL 5 HOUR OR EXISTS (SELECT 1 FROM read_requests r"
+                        + " WHERE r.provider_account = p.provider_account AND r.provider_payment_id = p.provider_payment_id))",
+                LEDGER,
+                name));
+        if (planned > 0) {
+            lookUpDue();
+        }
+        return planned > 0;
+    }
+
+    /** Makes only the look-ups that are due. */
+    void lookUpDue() {
+        WithoutTemporal.lookUpDue(outflowCalls, transactions, LEDGER, name);
+    }
+
+    /** Two operators decide. */
+    ResolutionAnswer resolve(long job, Resolution resolution, Proposal.Details details) {
+        return store.decide(store.proposal(job, resolution, details));
+    }
+
+    void aDayPasses() {
+        store.rows.hintsAge(name, "25 HOUR");
+        store.asOwner(
+                "UPDATE read_requests SET requested_at = requested_at - INTERVAL 25 HOUR WHERE provider_account = '"
+                        + name + "'");
+    }
+
+    StoredPayment balance() {
+        return store.payments.find(SHOP, name).orElseThrow();
+    }
+
+    /** The state and the counted amount of each outflow that no refund accounts for, the newest first. */
+    List<String> entries() {
+        return store.payments.outsideMoney(SHOP, name, 100).stream()
+                .map(entry -> entry.outflow().state().word() + " " + entry.countedMinor())
+                .toList();
+    }
+
+    List<String> cases() {
+        return store.rows.openCases(name);
+    }
+}

@@ -1,0 +1,110 @@
+package dev.refundfence.engine.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ProposalDetails;
+import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Two operators decide on less than the product knows, or soon learns. */
+@Tag("service")
+class OutdatedDecisionTest extends ReadablePayment {
+
+    @Test
+    void the_list_before_a_send_lowers_a_files_amount_that_operators_confirmed() {
+        var byHand = provider.make(null, 3_000);
+        books.importLine(
+                new ReportedRefund(byHand.id, List.of(provider.name), new Money(4_000, "EUR"), Status.SUCCEEDED));
+        confirm(Outflow.Kind.REFUND);
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("manual_review");
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_list_before_a_send_lowers_an_amount_that_operators_booked(boolean listedBefore) {
+        var byHand = provider.make(null, 3_000);
+        long other = books.accept(4_000);
+        if (listedBefore) {
+            PaymentRead whole = answer;
+            // The list of a read that breaks off is only a hint.
+            answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("broke off"));
+            turn(other);
+            answer = whole;
+        }
+        putInReview(other);
+        assertThat(books.resolve(other, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(byHand.id, 4_000L)))
+                .isInstanceOf(ResolutionAnswer.Applied.class);
+
+        turn(books.accept(3_000));
+
+        assertThat(provider.refunds).containsExactly(byHand);
+        assertThat(books.cases()).contains("booking_differs");
+    }
+
+    @Test
+    void a_refund_that_was_closed_with_its_retry_does_not_fail_again_while_a_retry_is_paid() {
+        long first = failed();
+        refusal = null;
+        turn(books.accept(3_000));
+        long outflow = store.standing(first).suspects().getLast().id();
+        books.resolve(first, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(outflow));
+        provider.refunds.getLast().status = Status.FAILED;
+        books.tell(provider.event(provider.refunds.getLast(), DashboardProvider.Form.FULL));
+        books.lookUp();
+        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
+
+        assertThat(books.resolve(first, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE))
+                .isInstanceOfSatisfying(
+                        ResolutionAnswer.Refused.class,
+                        refused -> assertThat(refused.obstacle()).isEqualTo(Obstacle.MAY_BE_PAID));
+
+        books.resolve(first, Resolution.BOTH_OWED, Details.NONE);
+        assertThat(books.resolve(first, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE))
+                .isInstanceOf(ResolutionAnswer.Applied.class);
+    }
+
+    @Test
+    void a_refund_gives_up_a_mistaken_id_when_operators_dismiss_it() {
+        long job = books.accept(3_000);
+        putInReview(job);
+        books.resolve(
+                job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("re_mistake_" + provider.name, 3_000L));
+
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        assertThat(store.rows.job(job).getProviderRefundId()).startsWith("local:");
+    }
+
+    @Test
+    void a_further_chargeback_in_a_file_outdates_what_operators_saw_of_a_lost_dispute() {
+        String dispute = "dp-" + provider.name;
+        books.show(new Dispute(dispute, List.of(provider.name), Dispute.Status.LOST, THIRTY, null));
+        var payment = new Subject.OfPayment(StoreFixture.SHOP, provider.name);
+        String seen = store.resolutions.reviewState(payment).version();
+
+        store.asOwner("INSERT INTO settlement_lines (file_id, line, provider_refund_id, provider_payment_ids, entry,"
+                + " status, amount_minor, currency, may_be_converted)"
+                + " VALUES (-1, 1, '" + dispute + "', '', 'txn_2', 'chargeback', 3000, 'EUR', FALSE)");
+
+        assertThat(store.resolutions.reviewState(payment).version()).isNotEqualTo(seen);
+    }
+}

@@ -1,0 +1,345 @@
+package dev.refundfence.engine.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.SettlementLine;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Money that moves while a report about it is lost, repeated or vague. */
+@Tag("service")
+class OverlookedMoneyTest extends ReadablePayment {
+
+    @Test
+    void a_return_in_a_file_is_looked_up_although_the_same_line_was_refuted_before() {
+        long job = books.accept(3_000);
+        turn(job);
+        var paid = provider.refunds.getFirst();
+        var line = new SettlementLine(1, null, paid.id, THIRTY, SettlementLine.Status.RETURNED);
+        books.inbox.store(StoreFixture.LEDGER, provider.name, line);
+        books.lookUp();
+        assertThat(books.lookUp()).as("the false line is refuted").isFalse();
+
+        paid.status = Status.FAILED;
+        books.inbox.store(StoreFixture.LEDGER, provider.name, line);
+        books.lookUp();
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+    }
+
+    @Test
+    void a_total_that_operators_have_confirmed_is_read_until_the_provider_names_its_money() {
+        hint(3_000);
+        confirm(Outflow.Kind.UNEXPLAINED);
+        answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("busy"));
+        books.lookUp();
+        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+
+        provider.make(null, 3_000).status = Status.FAILED;
+        provider.make(null, 2_000);
+        answer = shown("EUR", PaymentRead.RefundCoverage.EXPLAINED);
+        books.lookUp();
+
+        assertThat(books.balance().outsideMinor()).isEqualTo(2_000);
+        assertThat(books.lookUp()).isFalse();
+        assertThat(decide(Resolution.CONFIRM_OUTFLOW, Outflow.Kind.UNEXPLAINED))
+                .isInstanceOf(ResolutionAnswer.Refused.class);
+    }
+
+    @Test
+    void an_entry_that_was_taken_for_no_refund_counts_when_it_turns_out_to_be_one() {
+        var entry = provider.make(null, 3_000);
+        showsNoRefund = true;
+        books.tell(provider.event(entry, DashboardProvider.Form.FULL));
+        books.lookUp();
+        assertThat(books.entries()).containsExactly("reversed 0");
+
+        showsNoRefund = false;
+        long job = books.accept(3_000);
+        turn(job);
+        books.lookUp();
+
+        assertThat(turn(job)).isEqualTo("manual_review");
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    @Test
+    void a_refund_that_only_operators_have_confirmed_is_still_looked_up() {
+        var pending = provider.make(null, 3_000);
+        books.tell(provider.event(pending, DashboardProvider.Form.FULL));
+        confirm(Outflow.Kind.REFUND);
+        pending.status = Status.FAILED;
+
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("reversed 0");
+    }
+
+    @Test
+    void a_look_up_that_gets_no_answer_holds_up_no_other() {
+        for (int i = 0; i < 25; i++) {
+            var refund = provider.make(null, 100);
+            books.tell(provider.event(refund, DashboardProvider.Form.FULL));
+            unanswered = refund.id;
+        }
+        unlisted = 25;
+
+        books.lookUpDue();
+
+        assertThat(books.entries()).filteredOn("confirmed 100"::equals).hasSize(24);
+    }
+
+    @Test
+    void a_total_of_zero_is_read_and_a_transfer_waits_for_that() {
+        long job = failed();
+        provider.make(null, 3_000);
+
+        hint(0);
+        assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    @Test
+    void a_total_below_the_books_is_read_and_shows_a_return() {
+        long job = books.accept(3_000);
+        turn(job);
+        provider.refunds.getFirst().status = Status.FAILED;
+        provider.make(null, 1_000);
+
+        hint(1_000);
+        books.lookUp();
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        assertThat(books.balance().refundableMinor()).isEqualTo(9_000);
+    }
+
+    @Test
+    void after_a_lost_dispute_a_refund_whose_sends_were_all_refused_fails_instead_of_waiting() {
+        refusal = new Declined("balance_insufficient", ReviewReason.REFUSED_FOR_NOW, false);
+        long job = books.accept(3_000);
+        assertThat(turn(job)).isEqualTo("manual_review");
+        store.rows.sendsWereBegun(job, "2 HOUR");
+        books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
+        books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
+        books.resolve(job, Resolution.SEND_AGAIN, Details.NONE);
+
+        assertThat(turn(job)).isEqualTo("failed");
+        assertThat(store.rows.job(job).getFailureCode()).isEqualTo("dispute_lost");
+    }
+
+    @Test
+    void a_reported_return_that_operators_have_overruled_is_still_looked_up() {
+        long job = books.accept(3_000);
+        turn(job);
+        provider.refunds.getFirst().status = Status.FAILED;
+        books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
+        confirm(Outflow.Kind.REFUND);
+
+        books.lookUp();
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+    }
+
+    @Test
+    void a_total_that_came_while_our_refund_was_pending_is_a_case_although_it_is_named_after_the_booking() {
+        pends = true;
+        long job = books.accept(3_000);
+        turn(job);
+        provider.refunds.getFirst().status = Status.SUCCEEDED;
+        provider.make(null, 3_000);
+        hint(6_000);
+        assertThat(turn(job)).isEqualTo("succeeded");
+
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void a_dashboard_refund_of_another_amount_is_a_case_only_if_it_was_made_before_our_booking() {
+        long job = books.accept(3_000);
+        turn(job);
+        var later = provider.make(null, 1_000);
+        later.madeBy = store.rows.job(job).getClosedAt();
+        books.tell(provider.event(later, DashboardProvider.Form.FULL));
+        books.lookUp();
+        assertThat(books.cases()).isEmpty();
+
+        var earlier = provider.make(null, 2_000);
+        earlier.madeBy = store.rows.job(job).getFirstSentAt();
+        books.tell(provider.event(earlier, DashboardProvider.Form.FULL));
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void a_total_that_comes_during_the_read_of_a_send_stops_it_although_it_counts_as_nothing() {
+        long job = books.accept(3_000);
+        duringRead = () -> {
+            provider.make(null, 3_000);
+            hint(0);
+        };
+
+        assertThat(turn(job)).isEqualTo("ready");
+        assertThat(provider.refunds).hasSize(1);
+    }
+
+    @Test
+    void a_succeeded_refund_is_a_case_while_the_provider_shows_it_as_pending_again() {
+        turn(books.accept(3_000));
+        var paid = provider.refunds.getFirst();
+        paid.status = Status.PENDING;
+        books.tell(provider.event(paid, DashboardProvider.Form.FULL));
+        books.lookUp();
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+
+        paid.status = Status.SUCCEEDED;
+        books.lookUp();
+
+        assertThat(books.cases()).isEmpty();
+    }
+
+    @Test
+    void a_dashboard_refund_while_ours_is_pending_again_stays_a_case_when_ours_succeeds() {
+        long job = books.accept(3_000);
+        turn(job);
+        change(provider.refunds.getFirst(), Status.PENDING);
+        assertThat(books.resolutions.propose(
+                        store.proposal(
+                                job,
+                                Resolution.CONFIRM_SUCCEEDED,
+                                Details.forConfirmSucceeded(provider.refunds.getFirst().id, null)),
+                        Resolutions.DecisionMode.SINGLE))
+                .as("booking it again would change nothing")
+                .isInstanceOf(ResolutionAnswer.Refused.class);
+        refundInDashboard();
+
+        change(provider.refunds.getFirst(), Status.SUCCEEDED);
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void what_operators_have_confirmed_is_polled_after_a_proof_and_until_a_last_look_up_is_answered() {
+        var refund = provider.make(null, 3_000);
+        books.tell(provider.event(refund, DashboardProvider.Form.FULL));
+        confirm(Outflow.Kind.REFUND);
+        books.lookUp();
+        store.rows.execute("UPDATE outflows SET counted_at = counted_at - INTERVAL 8 DAY WHERE payment_id = '"
+                + provider.name + "'");
+
+        unanswered = refund.id;
+        assertThat(books.lookUp()).isTrue();
+        unanswered = null;
+        assertThat(List.of(books.lookUp(), books.lookUp())).containsExactly(true, false);
+    }
+
+    @Test
+    void a_hint_of_pending_outlasts_a_success_that_may_be_older() {
+        long job = books.accept(3_000);
+        var ours = provider.make(store.rows.job(job).getProviderKey(), 3_000);
+        books.tell(provider.event("bounced", ours, Status.PENDING, DashboardProvider.Form.FULL));
+        assertThat(turn(job)).isEqualTo("succeeded");
+
+        ours.status = Status.FAILED;
+        books.lookUp();
+
+        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+    }
+
+    @Test
+    void a_refund_that_was_proven_pending_is_not_taken_for_a_released_rest_later() {
+        var refund = provider.make(null, 3_000);
+        change(refund, Status.PENDING);
+
+        showsNoRefund = true;
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    @Test
+    void a_slow_reply_does_not_end_the_polling_of_a_refund_that_is_pending_again() {
+        long job = books.accept(3_000);
+        duringSend = () -> change(provider.refunds.getFirst(), Status.PENDING);
+        assertThat(turn(job)).isEqualTo("succeeded");
+
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void a_mistyped_id_is_found_out_after_an_outage_of_any_length() {
+        refusal = new Declined("balance_insufficient", ReviewReason.REFUSED_FOR_NOW, false);
+        long job = books.accept(3_000);
+        turn(job);
+        unanswered = "mistyped";
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("mistyped", null));
+        books.aDayPasses();
+        books.lookUp();
+
+        unanswered = null;
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("hint_unproven");
+    }
+
+    @Test
+    void a_line_that_came_before_our_booking_is_a_case_although_its_payment_is_found_later() {
+        var outside = new DashboardProvider.Refund("re-unlisted", null, 3_000);
+        books.importLine(new ReportedRefund(outside.id, List.of(), THIRTY, Status.SUCCEEDED));
+        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
+
+        provider.refunds.add(outside);
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void a_refund_that_is_pending_again_is_a_suspect_of_the_next() {
+        turn(books.accept(3_000));
+        change(provider.refunds.getFirst(), Status.PENDING);
+
+        assertThat(turn(books.askAsOperator(2_500))).isEqualTo("manual_review");
+    }
+
+    @Test
+    void a_line_without_a_payment_is_looked_up_after_an_outage_of_any_length() {
+        var outside = provider.make(null, 3_000);
+        unanswered = outside.id;
+        books.importLine(new ReportedRefund(outside.id, List.of(), THIRTY, Status.SUCCEEDED));
+        books.aDayPasses();
+        books.lookUp();
+
+        unanswered = null;
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    private void change(DashboardProvider.Refund refund, Status status) {
+        refund.status = status;
+        books.tell(provider.event(refund, DashboardProvider.Form.FULL));
+        books.lookUp();
+    }
+}

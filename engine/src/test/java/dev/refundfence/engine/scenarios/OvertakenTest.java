@@ -1,0 +1,162 @@
+package dev.refundfence.engine.scenarios;
+
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ReportedRefund;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** News that comes while a payment is being read, or between an operator's look and the decision. */
+@Tag("service")
+class OvertakenTest extends ReadablePayment {
+
+    private final Instant now = Instant.now();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"the provider", "the caller"})
+    void a_dispute_that_opens_during_the_read_stops_the_send_although_the_caller_clears_the_flag(String toldBy) {
+        long job = books.accept(3_000);
+        duringRead = () -> {
+            if (toldBy.equals("the caller")) {
+                store.disputes.setDisputed(SHOP, provider.name, true);
+            } else {
+                tell(Dispute.Status.OPEN, 0);
+            }
+            store.disputes.setDisputed(SHOP, provider.name, false);
+        };
+
+        turn(job);
+
+        assertThat(lastQuery).isNotNull();
+        assertThat(provider.refunds).isEmpty();
+    }
+
+    @Test
+    void a_read_of_a_win_does_not_close_a_dispute_that_has_opened_again_meanwhile() {
+        tell(Dispute.Status.OPEN, 60);
+        tell(Dispute.Status.WON, 30);
+        readsAfter(2);
+        tell(Dispute.Status.OPEN, 0);
+
+        books.inbox.storeDisputeFromPaymentRead(
+                StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON), Duration.ofHours(1));
+
+        assertThat(books.balance().disputed()).isTrue();
+    }
+
+    @Test
+    void nor_does_a_read_of_a_smaller_loss_lower_one_that_was_reported_meanwhile() {
+        tell(Dispute.Status.LOST, 0);
+        var smaller = new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(1_000, "EUR"), null);
+
+        books.inbox.storeDisputeFromPaymentRead(StoreFixture.LEDGER, provider.name, smaller, Duration.ofHours(1));
+
+        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+    }
+
+    @Test
+    void nor_does_a_read_of_a_win_overturn_what_operators_have_confirmed_meanwhile() {
+        tell(Dispute.Status.LOST, 60);
+        tell(Dispute.Status.WON, 30);
+        disputes = List.of(dispute(Dispute.Status.WON));
+        readsAfter(0);
+        readsAfter(2);
+        confirm(Outflow.Kind.DISPUTE);
+
+        books.inbox.storeDisputeFromPaymentRead(
+                StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON), Duration.ofHours(1));
+
+        assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
+    }
+
+    @Test
+    void a_further_chargeback_in_a_file_stops_a_send_that_operators_have_allowed_beside_the_first() {
+        tell(Dispute.Status.LOST, 60);
+        long job = books.accept(2_000);
+        assertThat(turn(job)).isEqualTo("manual_review");
+        books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
+        lastQuery = null;
+        duringRead = () -> books.importChargeback(
+                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
+
+        turn(job);
+
+        assertThat(lastQuery).isNotNull();
+        assertThat(provider.refunds).isEmpty();
+    }
+
+    @Test
+    void a_second_loss_outdates_what_an_operator_saw() {
+        tell(Dispute.Status.LOST, 60);
+        String seen = version();
+
+        tell(Dispute.Status.LOST, 0);
+
+        assertThat(version()).isNotEqualTo(seen);
+    }
+
+    @Test
+    void so_does_a_webhook_that_agrees_with_the_books() {
+        turn(books.accept(3_000));
+        String seen = version();
+
+        books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
+
+        assertThat(version()).isNotEqualTo(seen);
+    }
+
+    @Test
+    void and_a_refund_that_reads_show_as_pending_and_then_as_arrived_again() {
+        turn(books.accept(3_000));
+        String seen = version();
+
+        for (var status : List.of(ReportedRefund.Status.PENDING, ReportedRefund.Status.SUCCEEDED)) {
+            provider.refunds.getFirst().status = status;
+            store.rows.execute("UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6) WHERE payment_id = '"
+                    + provider.name + "'");
+            books.lookUp();
+        }
+
+        assertThat(version()).isNotEqualTo(seen);
+    }
+
+    @Test
+    void a_refunds_own_outflow_that_was_dismissed_against_proof_is_a_suspect_of_its_transfer() {
+        long job = books.accept(3_000);
+        turn(job);
+        store.rows.sendsWereBegun(job, "2 HOUR");
+        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+
+        assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
+
+        books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
+        assertThat(proposeTransfer(job)).isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+    }
+
+    private void tell(Dispute.Status status, long secondsAgo) {
+        books.inbox.store(
+                books.source(),
+                new Dispute("dp", List.of(provider.name), status, THIRTY, now.minusSeconds(secondsAgo)));
+    }
+
+    private String version() {
+        return store.resolutions
+                .reviewState(new Subject.OfPayment(SHOP, provider.name))
+                .version();
+    }
+}

@@ -1,0 +1,287 @@
+package dev.refundfence.engine.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.review.Proposal;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentRead.RefundCoverage;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.SendRequest;
+import dev.refundfence.provider.StopReason;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A payment of 100.00 EUR at a provider that must be asked about it before a send. */
+@Tag("service")
+class PaymentReadTest {
+    private static final AtomicInteger NUMBER = new AtomicInteger();
+    private static StoreFixture store;
+
+    /** For each read, the refunded total in our records. */
+    private final List<Long> reads = new ArrayList<>();
+
+    private final List<Dispute> disputes = new ArrayList<>();
+    private PaymentRead answer = shown(OnePayment.CAPTURED, null, RefundCoverage.EXPLAINED);
+    private boolean losesRequests;
+    private boolean refusesAsRefunded;
+
+    private final DashboardProvider provider = new DashboardProvider("read-" + NUMBER.incrementAndGet()) {
+        @Override
+        public ProviderContract contract() {
+            return CONTRACT.with(new ProviderContract.Capabilities(false, true, Map.of(), true));
+        }
+
+        @Override
+        public PaymentResult readPayment(PaymentQuery query) {
+            reads.add(query.knownRefundedMinor());
+            return new PaymentResult(
+                    answer,
+                    refunds.stream()
+                            .map(refund -> event(refund.id, refund, refund.status, Form.FULL))
+                            .toList(),
+                    disputes);
+        }
+
+        @Override
+        public ProviderResult send(SendRequest send) {
+            if (refusesAsRefunded) {
+                var reply = new Reply("400", null, "{}", null, null, new PaymentHint(List.of(), null), null);
+                return new ProviderResult(new ProviderOutcome.Declined("already_refunded"), reply);
+            }
+            return losesRequests ? silence() : super.send(send);
+        }
+    };
+    private final OnePayment books = new OnePayment(store, provider).register();
+
+    @BeforeAll
+    static void open() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @AfterEach
+    void resume() {
+        store.rows.execute("UPDATE provider_controls SET sends_paused = FALSE");
+    }
+
+    @Test
+    void our_own_refunds_do_not_stop_each_other_and_only_booked_ones_explain_the_total() {
+        long first = books.accept(3_000);
+        long second = books.accept(3_000);
+
+        assertThat(List.of(turn(first), turn(second))).containsOnly("succeeded");
+        assertThat(reads).containsExactly(0L, 3_000L);
+        assertThat(books.entries()).isEmpty();
+    }
+
+    @Test
+    void a_resend_is_stopped_by_a_refund_that_only_its_own_read_shows() {
+        long job = books.accept(3_000);
+        losesRequests = true;
+        turn(job);
+        losesRequests = false;
+        store.rows.sendsWereBegun(job, "2 HOUR");
+        turn(job);
+        provider.make(null, 3_000);
+
+        assertThat(turn(job)).isEqualTo("manual_review refunded_outside");
+        assertThat(provider.refunds).hasSize(1);
+    }
+
+    @Test
+    void a_refund_that_only_the_read_shows_is_confirmed_and_stops_the_send() {
+        provider.make(null, 2_000);
+        long job = books.accept(3_000);
+
+        assertThat(turn(job)).isEqualTo("manual_review refunded_outside");
+        assertThat(provider.refunds).hasSize(1);
+
+        books.resolve(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
+        assertThat(turn(job)).isEqualTo("succeeded");
+        assertThat(reads).containsExactly(0L, 2_000L);
+    }
+
+    @Test
+    void a_refund_that_is_listed_under_its_key_before_its_first_send_is_looked_up_instead() {
+        long job = books.accept(3_000);
+        provider.make(store.rows.job(job).getProviderKey(), 3_000);
+        answer = shown(OnePayment.CAPTURED, null, RefundCoverage.CONTAINS_THIS_REFUND);
+
+        assertThat(List.of(turn(job), turn(job))).containsExactly("ready", "succeeded");
+        assertThat(store.rows.job(job).getFirstSentAt()).isNull();
+    }
+
+    @Test
+    void a_lost_dispute_that_only_the_read_shows_is_booked_and_fails_the_refund() {
+        disputes.add(new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(500, "EUR"), null));
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("failed dispute_lost");
+        assertThat(books.balance().refundableMinor()).isEqualTo(9_500);
+        assertThat(provider.refunds).isEmpty();
+    }
+
+    @Test
+    void operators_overrule_only_what_they_were_shown() {
+        answer = shown(9_000, "its numbers are not confirmed", RefundCoverage.EXPLAINED);
+        long job = books.accept(3_000);
+
+        assertThat(turn(job)).isEqualTo("manual_review captured_less");
+        sendAgain(job);
+        assertThat(turn(job)).isEqualTo("manual_review payment_unsupported");
+        assertThat(provider.refunds).isEmpty();
+        sendAgain(job);
+        assertThat(turn(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void without_an_answer_nothing_is_sent_and_the_providers_wait_is_kept() {
+        answer = new PaymentRead.NoAnswer(new NotSent("busy", Duration.ofMinutes(5)));
+        long job = books.accept(3_000);
+
+        assertThat(turn(job)).isEqualTo("ready");
+        var row = store.rows.job(job);
+        assertThat(row.getNextAction() + ", " + row.getPendingReason()).isEqualTo("send, not sent: busy");
+        assertThat(row.getNextRunAt()).isAfterOrEqualTo(row.getUpdatedAt().plusSeconds(300));
+        assertThat(provider.refunds).isEmpty();
+    }
+
+    @Test
+    void a_missing_permission_pauses_the_provider_and_is_named() {
+        answer = new PaymentRead.NoAnswer(new NotSent(StopReason.CREDENTIALS_REFUSED, "needs Disputes", null));
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("ready");
+        assertThat(new ProviderControls(store.transactions)
+                        .get(StoreFixture.LEDGER)
+                        .pauseReason())
+                .isEqualTo("needs Disputes");
+        assertThat(provider.refunds).isEmpty();
+    }
+
+    @Test
+    void a_reported_total_counts_until_the_read_has_named_its_refunds() {
+        provider.make(null, 2_000);
+        hint(new Money(2_000, "EUR"));
+        long job = books.accept(3_000);
+        assertThat(books.entries()).containsExactly("reported 2000");
+
+        books.lookUp();
+
+        assertThat(reads).containsExactly((Long) null);
+        assertThat(books.entries()).containsExactly("confirmed 2000");
+        assertThat(turn(job)).isEqualTo("manual_review refunded_outside");
+    }
+
+    @Test
+    void only_the_part_of_a_total_that_our_refunds_do_not_explain_counts() {
+        turn(books.accept(3_000));
+
+        hint(new Money(3_000, "EUR"));
+        assertThat(books.lookUp()).isFalse();
+
+        hint(new Money(3_500, "EUR"));
+        hint(new Money(3_200, "EUR"));
+        assertThat(books.entries()).containsExactly("reported 500");
+    }
+
+    @Test
+    void a_total_that_the_read_does_not_explain_stops_sends_and_is_a_case_after_a_day() {
+        hint(new Money(2_000, "EUR"));
+        answer = new PaymentRead.NoAnswer(new NotSent("busy"));
+        books.lookUp();
+        answer = shown(OnePayment.CAPTURED, null, RefundCoverage.UNEXPLAINED);
+        books.lookUp();
+        assertThat(turn(books.accept(3_000))).isEqualTo("ready");
+        assertThat(books.cases()).isEmpty();
+
+        books.aDayPasses();
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("hint_unproven");
+        assertThat(books.entries()).containsExactly("reported 2000");
+        assertThat(provider.refunds).isEmpty();
+    }
+
+    @Test
+    void a_refusal_as_already_refunded_closes_the_balance_until_the_read_shows_the_refund() {
+        refusesAsRefunded = true;
+        assertThat(turn(books.accept(3_000))).isEqualTo("failed already_refunded");
+        assertThat(books.entries()).containsExactly("reported 10000");
+
+        provider.make(null, 8_000);
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("confirmed 8000");
+        assertThat(books.balance().refundableMinor()).isEqualTo(2_000);
+        assertThat(books.lookUp()).isFalse();
+    }
+
+    @Test
+    void a_refusal_as_already_refunded_is_not_settled_by_a_read_that_shows_nothing() {
+        refusesAsRefunded = true;
+        turn(books.accept(3_000));
+
+        books.aDayPasses();
+        books.lookUp();
+
+        assertThat(books.balance().refundableMinor()).isZero();
+        assertThat(books.cases()).containsExactly("hint_unproven");
+    }
+
+    @Test
+    void a_chargeback_in_a_file_is_confirmed_or_refuted_by_the_read() {
+        Money lost = new Money(500, "EUR");
+        for (String id : List.of("dp-real", "dp-mistyped")) {
+            books.importChargeback(
+                    new ReportedRefund(id, List.of(provider.name), lost, ReportedRefund.Status.SUCCEEDED));
+        }
+        assertThat(books.balance().outsideMinor()).isEqualTo(1_000);
+        disputes.add(new Dispute("dp-real", List.of(provider.name), Dispute.Status.LOST, lost, null));
+
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("reversed 0", "confirmed 500");
+    }
+
+    private void hint(Money total) {
+        books.inbox.store(books.source(), new PaymentHint(List.of(provider.name), total));
+    }
+
+    private static PaymentRead shown(long captured, String unsupported, RefundCoverage refunds) {
+        return new PaymentRead.Described(new Money(captured, "EUR"), unsupported, false, refunds);
+    }
+
+    private void sendAgain(long job) {
+        books.resolve(job, Resolution.SEND_AGAIN, Proposal.Details.NONE);
+    }
+
+    /** Returns the state after one claim, with the reason of a review or a failure. */
+    private String turn(long job) {
+        books.turn(job);
+        var row = store.rows.job(job);
+        String reason = row.getReviewReason() == null ? row.getFailureCode() : row.getReviewReason();
+        return row.getState() + (reason == null ? "" : " " + reason);
+    }
+}

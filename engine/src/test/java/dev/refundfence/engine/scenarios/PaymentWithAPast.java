@@ -1,0 +1,198 @@
+package dev.refundfence.engine.scenarios;
+
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.intake.RefundRequests;
+import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.scenarios.DashboardProvider.Form;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentReadException;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway.FoundPayment;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.SendRequest;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidPaymentRequest;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+
+/** The set-up of tests about a payment of 100.00 EUR that is not registered yet, at a provider that also knows it by a charge id. */
+abstract class PaymentWithAPast {
+
+    private static final AtomicInteger NUMBER = new AtomicInteger();
+
+    static StoreFixture store;
+
+    /** The shop's id of the payment, the provider's id of it, and the provider account. */
+    final String id = "past-" + NUMBER.incrementAndGet();
+
+    final String charge = "charge-" + id;
+
+    /** The provider's id of the payment that each send was for. */
+    final List<String> sentTo = new ArrayList<>();
+
+    long captured = OnePayment.CAPTURED;
+
+    /** False for a provider like Adyen, which cannot be asked about a payment. */
+    boolean isReadable = true;
+
+    boolean isDown;
+
+    /** Runs once, when the next read has its answer and has not returned it. */
+    Runnable duringRead = () -> {};
+
+    Runnable duringSend = () -> {};
+
+    final DashboardProvider provider = new DashboardProvider(id) {
+        @Override
+        public ProviderContract contract() {
+            ProviderContract contract = CONTRACT.with(
+                            new ProviderContract.Capabilities(true, true, Map.of(), isReadable))
+                    .with(new ProviderContract.HttpLimits(Duration.ofSeconds(1), Duration.ofSeconds(1), 10_000));
+            return isReadable ? contract : contract.with(ProviderContract.LookupPromise.NONE);
+        }
+
+        @Override
+        public boolean isOtherFormOfId(String given) {
+            return given.equals(charge);
+        }
+
+        @Override
+        public FoundPayment findPayment(String given) throws PaymentReadException {
+            if (isDown) {
+                throw new PaymentReadException(new NotSent("timeout"));
+            }
+            return new FoundPayment(given.equals(charge) ? id : given, euros(captured));
+        }
+
+        @Override
+        public PaymentResult readPayment(PaymentQuery query) {
+            if (isDown) {
+                return new PaymentResult(new PaymentRead.NoAnswer(new NotSent("timeout")));
+            }
+            var result = new PaymentResult(
+                    new PaymentRead.Described(euros(captured), null, false, PaymentRead.RefundCoverage.EXPLAINED),
+                    refunds.stream()
+                            .filter(refund -> query.providerPaymentId().equals(id))
+                            .map(refund -> event(refund.id, refund, refund.status, Form.FULL))
+                            .toList(),
+                    List.of());
+            Runnable once = duringRead;
+            duringRead = () -> {};
+            once.run();
+            return result;
+        }
+
+        @Override
+        public ProviderResult send(SendRequest send) {
+            sentTo.add(send.providerPaymentId());
+            duringSend.run();
+            return super.send(send);
+        }
+    };
+
+    final OnePayment books = new OnePayment(store, provider);
+    final Registrations registrations = new Registrations(store.transactions, new Providers(Map.of(LEDGER, provider)));
+    final RefundRequests requests = new RefundRequests(store.acceptances, store.payments, registrations);
+
+    @BeforeAll
+    static void open() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    static Money euros(long minor) {
+        return new Money(minor, "EUR");
+    }
+
+    static ValidPaymentRequest.ProviderRef at(String providerPaymentId) {
+        return new ValidPaymentRequest.ProviderRef(LEDGER, null, providerPaymentId);
+    }
+
+    ValidPaymentRequest payment(String providerPaymentId, Money amount, EarlierRefund... history) {
+        return new ValidPaymentRequest(SHOP, id, at(providerPaymentId), amount, List.of(history));
+    }
+
+    RegisterAnswer register(EarlierRefund... history) {
+        return registrations.register(payment(id, euros(OnePayment.CAPTURED), history));
+    }
+
+    /** Operation keys are unique among all tests. */
+    String key(String name) {
+        return id + "-" + name;
+    }
+
+    AcceptAnswer ask(String name, long minor) {
+        return ask(name, minor, null);
+    }
+
+    AcceptAnswer ask(String name, long minor, ValidPaymentRequest carried) {
+        var key = new RefundKey(carried == null ? SHOP : carried.caller(), new OperationKey(key(name)));
+        String paymentId = carried == null ? id : carried.paymentId();
+        return requests.accept(
+                new ValidRefundRequest(key, paymentId, euros(minor), ValidRefundRequest.Extras.NONE, carried), null);
+    }
+
+    long accepted(String name, long minor) {
+        return ((AcceptAnswer.Accepted) ask(name, minor)).refund().jobId();
+    }
+
+    /** Works on the refund until it has ended or is in review, and returns its state. */
+    String work(long job) {
+        for (int turn = 0; turn < 3 && store.rows.job(job).getState().equals("ready"); turn++) {
+            books.lookUpDue();
+            books.turn(job);
+        }
+        RefundJobsRecord row = store.rows.job(job);
+        return row.getState().equals("ready") ? "ready: " + row.getPendingReason() : row.getState();
+    }
+
+    void webhook(DashboardProvider.Refund refund) {
+        books.inbox.store(Reports.webhooks(LEDGER, id, true), provider.event(refund, DashboardProvider.Form.FULL));
+    }
+
+    /** Asserts the refusal, and that no row of this account has changed. */
+    void assertRefusedWhole(Supplier<RegisterAnswer> registration, RefusalCode code, String message) {
+        List<String> before = rows();
+
+        assertThat(registration.get()).isInstanceOfSatisfying(RegisterAnswer.Refused.class, refused -> {
+            assertThat(refused.message()).contains(message);
+            assertThat(refused.code()).isEqualTo(code);
+        });
+        assertThat(rows()).isEqualTo(before);
+    }
+
+    private List<String> rows() {
+        return store.transactions.read(sql -> Stream.of("payments", "refund_jobs", "outflows")
+                .map(table -> sql.fetch("SELECT * FROM " + table + " WHERE provider_account = ?", id)
+                        .formatCSV())
+                .toList());
+    }
+}

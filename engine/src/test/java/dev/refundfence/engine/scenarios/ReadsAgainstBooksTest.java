@@ -1,0 +1,134 @@
+package dev.refundfence.engine.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.ReportedRefund.Status;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A read of a payment is compared with our books, and counts only if no report has overtaken it. */
+@Tag("service")
+class ReadsAgainstBooksTest extends ReadablePayment {
+
+    @Test
+    void a_failed_refund_that_only_the_next_read_lists_as_succeeded_is_not_paid_again() {
+        var first = returned();
+        first.status = Status.SUCCEEDED;
+        long again = books.accept(3_000);
+
+        assertThat(turn(again)).isEqualTo("ready");
+        books.lookUp();
+
+        assertThat(turn(again)).isEqualTo("manual_review");
+        assertThat(books.cases()).containsExactly("succeeded_after_failed");
+        assertThat(provider.refunds).hasSize(1);
+    }
+
+    @Test
+    void a_look_up_that_may_be_stale_does_not_overturn_a_failure() {
+        var first = returned();
+        visibilityDelay = Duration.ofHours(1);
+        first.status = Status.SUCCEEDED;
+        books.tell(provider.event(first, DashboardProvider.Form.FULL));
+        books.lookUp();
+        assertThat(books.cases()).isEmpty();
+
+        first.status = Status.FAILED;
+        books.lookUp();
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_success_after_a_failure_that_no_look_up_answers_is_a_case() {
+        var first = returned();
+        unanswered = first.id;
+        books.tell(provider.event("late", first, Status.SUCCEEDED, DashboardProvider.Form.FULL));
+        books.aDayPasses();
+        books.lookUp();
+
+        assertThat(books.cases()).containsExactly("hint_unproven");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"25, 500, succeeded", "23, 500, manual_review", "25, 3000, manual_review"})
+    void an_unreported_payout_is_judged_by_its_date_at_the_provider(int hoursAgo, long minor, String state) {
+        provider.make(null, minor).madeBy = Instant.now().minus(Duration.ofHours(hoursAgo));
+
+        assertThat(turn(books.accept(3_000))).isEqualTo(state);
+        assertThat(books.cases()).isEmpty();
+    }
+
+    @Test
+    void a_list_confirms_dashboard_refunds_but_not_against_a_hint_of_a_failure() {
+        provider.make(null, 100);
+        var doubted = provider.make(null, 200);
+        books.tell(provider.event("failed", doubted, Status.FAILED, DashboardProvider.Form.FULL));
+
+        turn(books.accept(3_000));
+
+        assertThat(books.entries()).containsExactlyInAnyOrder("confirmed 100", "reported 200");
+        assertThat(store.rows.dueOutflows(StoreFixture.LEDGER, provider.name)).hasSize(1);
+    }
+
+    @Test
+    void webhooks_that_repeat_our_own_refunds_stop_no_send() {
+        turn(books.accept(1_000));
+        turn(books.accept(1_000));
+        duringRead = () -> hint(1_000);
+
+        assertThat(turn(books.accept(1_000))).isEqualTo("succeeded");
+        assertThat(store.rows.dueReads(StoreFixture.LEDGER, provider.name)).hasSize(1);
+    }
+
+    @Test
+    void a_request_stops_sends_and_transfers_until_a_read_that_began_after_it() {
+        long job = failed();
+        hint(0);
+        duringRead = () -> hint(0);
+        books.outflowCalls.readPaymentIfDueAndGetPause(StoreFixture.LEDGER, StoreFixture.SHOP.value(), provider.name);
+
+        assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
+        refusal = null;
+        long again = books.accept(3_000);
+        assertThat(turn(again)).isEqualTo("ready");
+        assertThat(books.entries()).isEmpty();
+
+        books.lookUpDue();
+        assertThat(turn(again)).isEqualTo("succeeded");
+    }
+
+    /** A refund of 30.00 whose failure the provider has proven. */
+    private DashboardProvider.Refund returned() {
+        long job = books.accept(3_000);
+        turn(job);
+        var refund = provider.refunds.getFirst();
+        refund.status = Status.FAILED;
+        books.tell(provider.event(refund, DashboardProvider.Form.FULL));
+        books.lookUp();
+        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        return refund;
+    }
+
+    /** As at PayPal for a capture without an order: every read is too short, so a request for a read would never end. */
+    @Test
+    void a_short_list_that_shows_no_new_money_leaves_no_request_for_a_read() {
+        var query =
+                new PaymentQuery(books.source().provider(), provider.name, provider.name, THIRTY, null, null, THIRTY);
+
+        books.inbox.followUpIncompleteList(
+                books.source(), query, List.of(), new PaymentHint(List.of(provider.name), new Money(0, "EUR")));
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
+    }
+}

@@ -1,0 +1,90 @@
+package dev.refundfence.engine.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReportedRefund.Status;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Our send is slow. A refund that support made by hand under its key is taken for it, and fails. Then the shop asks again. */
+@Tag("service")
+class UnansweredSendTest extends ReadablePayment {
+
+    @ParameterizedTest
+    @EnumSource(names = {"FAILED", "SUCCEEDED"})
+    void the_retry_waits_for_the_slow_send_and_is_not_sent_once_that_has_arrived(Status firstSeenAs) {
+        long first = endedByAnotherRefund(firstSeenAs);
+        long retry = books.accept(3_000);
+        assertThat(turn(retry)).isEqualTo("ready");
+
+        provider.make(store.rows.job(first).getProviderKey(), 3_000);
+        store.rows.sendsWereBegun(first, "61 MINUTE");
+        assertThat(turn(retry)).isEqualTo("ready");
+        books.lookUp();
+
+        assertThat(turn(retry)).isEqualTo("manual_review");
+        assertThat(paid()).isEqualTo(3_000);
+    }
+
+    @Test
+    void the_retry_is_sent_when_the_slow_send_can_no_longer_arrive_unseen() {
+        visibilityDelay = Duration.ofMinutes(5);
+        long first = endedByAnotherRefund(Status.FAILED);
+        long retry = books.accept(3_000);
+
+        store.rows.sendsWereBegun(first, "61 MINUTE");
+        assertThat(turn(retry)).isEqualTo("ready");
+
+        store.rows.sendsWereBegun(first, "66 MINUTE");
+        assertThat(turn(retry)).isEqualTo("succeeded");
+        assertThat(paid()).isEqualTo(3_000);
+    }
+
+    @Test
+    void a_transfer_for_the_retry_waits_too() {
+        long first = endedByAnotherRefund(Status.FAILED);
+        long retry = books.accept(3_000);
+        putInReview(retry);
+
+        assertTransferIsRefused(retry, Obstacle.MAY_BE_PAID);
+
+        store.rows.sendsWereBegun(first, "61 MINUTE");
+        assertThat(proposeTransfer(retry)).isNotInstanceOf(ResolutionAnswer.Refused.class);
+    }
+
+    @Test
+    void a_retry_after_an_answered_send_does_not_wait() {
+        refusal = new ProviderOutcome.Declined("card_gone");
+        assertThat(turn(books.accept(3_000))).isEqualTo("failed");
+        refusal = null;
+
+        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
+    }
+
+    private long endedByAnotherRefund(Status firstSeenAs) {
+        refusal = new ProviderOutcome.Unknown("timeout");
+        long job = books.accept(3_000);
+        turn(job);
+        refusal = null;
+        var byHand = provider.make(store.rows.job(job).getProviderKey(), 3_000);
+        byHand.status = firstSeenAs;
+        turn(job);
+        byHand.status = Status.FAILED;
+        books.tell(provider.event(byHand, DashboardProvider.Form.FULL));
+        books.lookUp();
+        assertThat(store.rows.job(job).getEndedUnpaid()).isTrue();
+        return job;
+    }
+
+    private long paid() {
+        return provider.refunds.stream()
+                .mapToLong(DashboardProvider.Refund::gone)
+                .sum();
+    }
+}

@@ -1,0 +1,51 @@
+package dev.refundfence.engine.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.scenarios.DashboardProvider.Form;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidRefundRequest;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A webhook reports a dashboard refund of 30.00 EUR, and the shop then asks for the whole payment of 100.00 EUR. */
+@Tag("service")
+class UndecidedBalanceTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final DashboardProvider provider = new DashboardProvider("undecided");
+    private final OnePayment books = new OnePayment(store, provider).register();
+    private final DashboardProvider.Refund reported = provider.make(null, 3_000);
+    private final RefundIntake intake = StoreFixture.intake(store.transactions, name -> StoreFixture.CONTRACT);
+    private final ValidRefundRequest whole =
+            StoreFixture.request(books.balance().payment().paymentId(), 10_000);
+
+    @Test
+    void same_key_is_accepted_once_the_report_is_refuted() {
+        books.tell(provider.event(reported, Form.FULL));
+        assertThat(refusal()).isEqualTo(RefusalCode.BALANCE_UNDECIDED);
+
+        reported.status = Status.FAILED;
+        books.lookUp();
+
+        assertThat(intake.accept(whole)).isInstanceOf(AcceptAnswer.Accepted.class);
+    }
+
+    @Test
+    void refusal_is_final_once_the_report_is_confirmed() {
+        books.tell(provider.event(reported, Form.FULL));
+        books.lookUp();
+
+        assertThat(refusal()).isEqualTo(RefusalCode.EXCEEDS_REFUNDABLE);
+    }
+
+    private RefusalCode refusal() {
+        return ((AcceptAnswer.Refused) intake.accept(whole)).code();
+    }
+}

@@ -1,0 +1,185 @@
+package dev.refundfence.engine.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.LookupPromise;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.SendRequest;
+import dev.refundfence.refund.AcceptAnswer;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A provider that is not asked before each send, such as the ledger. Its payment is of 100.00 EUR. */
+@Tag("service")
+class UnreadPaymentTest {
+    private static final AtomicInteger NUMBER = new AtomicInteger();
+
+    private final StoreFixture store = StoreFixture.shared();
+    private List<LookupWay> ways = List.of(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT);
+    private boolean refuses;
+    private int reads;
+
+    private final DashboardProvider provider = new DashboardProvider("unread-" + NUMBER.incrementAndGet()) {
+        @Override
+        public ProviderContract contract() {
+            return CONTRACT.with(new LookupPromise(ways, Duration.ZERO, 1, Duration.ZERO, 1));
+        }
+
+        @Override
+        public ProviderResult send(SendRequest send) {
+            return refuses
+                    ? new ProviderResult(new Declined("refused"), new Reply("400", null, "{}"))
+                    : super.send(send);
+        }
+
+        @Override
+        public PaymentResult readPayment(PaymentQuery query) {
+            reads++;
+            return super.readPayment(query);
+        }
+    };
+    private final OnePayment books = new OnePayment(store, provider).register();
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    @Test
+    void plain_refunds_are_sent_without_a_read() {
+        assertThat(List.of(turn(books.accept(3_000)), turn(books.accept(3_000))))
+                .containsOnly("succeeded");
+        assertThat(reads).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"failed", "refused", "conflict"})
+    void a_request_after_an_unpaid_one_is_stopped_by_a_pending_refund_that_nobody_has_reported(String first) {
+        switch (first) {
+            case "failed" -> {
+                refuses = true;
+                assertThat(turn(books.accept(3_000))).isEqualTo("failed");
+                refuses = false;
+            }
+            case "refused" -> assertThat(books.accept(10_001)).isZero();
+            default -> {
+                store.acceptances.accept(
+                        StoreFixture.request("used-" + provider.name, provider.name, new Money(1, "EUR")));
+                store.acceptances.accept(
+                        StoreFixture.request("used-" + provider.name, provider.name, new Money(3_000, "EUR")));
+            }
+        }
+        provider.make(null, 3_000).status = Status.PENDING;
+
+        assertThat(stateAfterLookUps(books.accept(3_000))).isEqualTo("manual_review");
+        assertThat(provider.refunds).hasSize(1);
+    }
+
+    @Test
+    void an_operators_refund_is_stopped_by_a_refund_that_nobody_has_reported() {
+        provider.make(null, 3_000);
+
+        assertThat(stateAfterLookUps(books.askAsOperator(3_000))).isEqualTo("manual_review");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, true, manual_review",
+        "false, true, manual_review",
+        "true, false, succeeded",
+        "false, false, succeeded"
+    })
+    void a_line_without_a_payment_stops_a_send_of_its_amount_until_we_know_whose_it_is(
+            boolean lists, boolean real, String end) {
+        ways = lists ? ways : List.of(LookupWay.PROVIDER_ID);
+        String id = real ? provider.make(null, 3_000).id : "re-false-" + provider.name;
+        books.importLine(new ReportedRefund(id, List.of(), new Money(3_000, "EUR"), Status.SUCCEEDED));
+
+        assertThat(stateAfterLookUps(books.accept(3_000))).isEqualTo(end);
+    }
+
+    @Test
+    void a_refund_that_has_waited_is_stopped_by_a_refund_that_nobody_has_reported() {
+        long job = books.accept(3_000);
+        store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL 11 MINUTE WHERE id = " + job);
+        provider.make(null, 3_000);
+
+        assertThat(stateAfterLookUps(job)).isEqualTo("manual_review");
+    }
+
+    @Test
+    void without_a_list_a_retry_waits_for_a_line_of_any_amount() {
+        ways = List.of(LookupWay.PROVIDER_ID);
+        books.accept(10_001);
+        books.importLine(new ReportedRefund(
+                provider.make(null, 2_500).id, List.of(), new Money(2_500, "EUR"), Status.SUCCEEDED));
+
+        assertThat(stateAfterLookUps(books.accept(3_000))).isEqualTo("manual_review");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_refund_made_by_hand_under_the_key_of_an_unsent_refund_stops_a_send(boolean ofThisPayment) {
+        String payment = ofThisPayment ? provider.name : "other-" + provider.name;
+        store.paymentIntake.register(new Payment(
+                StoreFixture.SHOP,
+                payment,
+                new Payment.ProviderRef(StoreFixture.LEDGER, provider.name, payment),
+                new Money(OnePayment.CAPTURED, "EUR")));
+        books.accept(10_001);
+        var unsent = (AcceptAnswer.Accepted) store.acceptances.accept(StoreFixture.request(payment, 3_000));
+        provider.make(unsent.providerKey(), 3_000);
+
+        turn(books.accept(3_000));
+
+        assertThat(provider.refunds).hasSize(1);
+    }
+
+    @Test
+    void a_request_after_a_failed_refund_by_hand_is_stopped_by_its_unreported_replacement() {
+        var failed = provider.make(null, 3_000);
+        failed.status = Status.FAILED;
+        books.tell(provider.event(failed, DashboardProvider.Form.FULL));
+        provider.make(null, 3_000);
+
+        assertThat(stateAfterLookUps(books.accept(3_000))).isEqualTo("manual_review");
+    }
+
+    @Test
+    void a_line_without_a_payment_causes_a_read_even_when_its_look_up_is_overdue() {
+        books.importLine(new ReportedRefund(
+                provider.make(null, 3_000).id, List.of(), new Money(3_000, "EUR"), Status.SUCCEEDED));
+        store.rows.execute("UPDATE outflows SET overdue = TRUE WHERE provider_account = '" + provider.name + "'");
+
+        turn(books.accept(3_000));
+
+        assertThat(provider.refunds).hasSize(1);
+    }
+
+    private String stateAfterLookUps(long job) {
+        turn(job);
+        books.lookUp();
+        return turn(job);
+    }
+
+    private String turn(long job) {
+        books.turn(job);
+        return store.rows.job(job).getState();
+    }
+}

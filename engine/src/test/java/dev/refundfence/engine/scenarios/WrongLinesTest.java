@@ -1,0 +1,156 @@
+package dev.refundfence.engine.scenarios;
+
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.settlement.SettlementFile;
+import dev.refundfence.engine.settlement.SettlementFiles;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.SettlementLine;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A true line says that 30.00 has left the payment {@code late}. Nothing that a wrong line or booking says may hide that. */
+class WrongLinesTest extends ReadablePayment {
+    private final String late = "late-" + provider.name;
+    private final String id = "re-" + provider.name;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_payment_is_read_at_its_registration_if_two_lines_disagree_about_it(boolean trueLineFirst) {
+        String wrong = "wrong-" + provider.name;
+        books.importLine(line(trueLineFirst ? late : wrong, Status.SUCCEEDED));
+        books.importLine(line(trueLineFirst ? wrong : late, Status.SUCCEEDED));
+
+        register(late);
+        register(wrong);
+
+        assertThat(waitedFor(trueLineFirst ? wrong : late)).containsExactly("refund");
+        assertThat(waitedFor(trueLineFirst ? late : wrong)).containsExactly("read");
+    }
+
+    @Test
+    void a_payment_is_read_at_its_registration_if_a_line_had_put_its_refund_on_a_registered_one() {
+        books.importLine(line(provider.name, Status.SUCCEEDED));
+        books.importLine(line(late, Status.SUCCEEDED));
+
+        register(late);
+
+        assertThat(waitedFor(late)).containsExactly("read");
+    }
+
+    @Test
+    void a_wrong_line_of_a_failure_does_not_hide_the_true_one_that_follows() {
+        books.importLine(line(late, Status.FAILED));
+        books.importLine(line(late, Status.SUCCEEDED));
+
+        register(late);
+
+        assertThat(waitedFor(late)).containsExactly("refund");
+    }
+
+    @Test
+    void a_report_that_names_only_the_charge_does_not_make_us_forget_the_payment() {
+        books.importLine(line(late, Status.SUCCEEDED));
+        books.importLine(new ReportedRefund(id, List.of("charge-" + late), THIRTY, Status.SUCCEEDED));
+
+        register(late);
+
+        assertThat(outside(late)).isEqualTo(3_000);
+    }
+
+    @Test
+    void a_payment_is_read_if_operators_booked_its_refund_on_another() {
+        refundInDashboard();
+        long job = books.accept(3_000);
+        turn(job);
+        register(late);
+        assertThat(books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(id, null)))
+                .isInstanceOf(ResolutionAnswer.Applied.class);
+
+        var files = new SettlementFiles(books.transactions);
+        SettlementFile file = files.beginUpload(
+                new SettlementFile.Content(
+                        LEDGER, provider.name, "0".repeat(64), "plain", "day.csv", 1, null, null, null, null),
+                "ann");
+        files.addLines(
+                file.id(),
+                0,
+                List.of(new SettlementLine(
+                        1, null, id, THIRTY, SettlementLine.Status.SUCCEEDED, List.of(late), "", false, null)));
+        files.markStored(file.id());
+        files.compareAndStoreEvidence(file);
+
+        assertThat(waitedFor(late)).containsExactly("read");
+    }
+
+    @Test
+    void a_payment_is_read_at_its_registration_if_a_wrong_line_has_changed_only_one_of_its_ids() {
+        books.importLine(line(late, Status.SUCCEEDED));
+        books.importLine(
+                new ReportedRefund(id, List.of("wrong-" + provider.name, "charge-" + late), THIRTY, Status.SUCCEEDED));
+
+        register(late);
+
+        assertThat(waitedFor(late)).containsExactly("read");
+    }
+
+    @Test
+    void a_registered_payment_is_read_if_a_wrong_line_had_put_its_charge_on_another() {
+        register(late);
+        books.importLine(new ReportedRefund(id, List.of(provider.name, "charge-" + late), THIRTY, Status.SUCCEEDED));
+
+        books.importLine(line(late, Status.SUCCEEDED));
+
+        assertThat(waitedFor(late)).containsExactly("read");
+    }
+
+    @Test
+    void the_wait_for_that_read_counts_no_money_and_ends_with_the_read() {
+        books.importLine(line(provider.name, Status.SUCCEEDED));
+        books.importLine(line(late, Status.SUCCEEDED));
+        register(late);
+        assertThat(outside(late)).isZero();
+
+        books.lookUp();
+
+        assertThat(waitedFor(late)).isEmpty();
+    }
+
+    private long outside(String payment) {
+        return books.transactions.read(sql -> sql.fetchValue(PAYMENTS.OUTSIDE_MINOR, PAYMENTS.PAYMENT_ID.eq(payment)));
+    }
+
+    private ReportedRefund line(String payment, Status status) {
+        return new ReportedRefund(id, List.of(payment, "charge-" + payment), THIRTY, status);
+    }
+
+    private void register(String payment) {
+        store.paymentIntake.register(new Payment(
+                SHOP,
+                payment,
+                new Payment.ProviderRef(LEDGER, provider.name, payment),
+                new Money(OnePayment.CAPTURED, "EUR")));
+    }
+
+    /** What stops the payment's sends until a call, which is due, has answered: the kinds of its outflows, and a read. */
+    private List<String> waitedFor(String payment) {
+        return books.transactions.read(sql -> sql.fetch(
+                        "SELECT kind FROM outflows WHERE payment_id = ? AND state = 'reported' AND next_look_up_at IS NOT NULL"
+                                + " UNION ALL SELECT 'read' FROM payments JOIN read_requests USING (provider, provider_account, provider_payment_id)"
+                                + " WHERE payment_id = ? AND read_due_at IS NOT NULL",
+                        payment,
+                        payment)
+                .getValues(0, String.class));
+    }
+}

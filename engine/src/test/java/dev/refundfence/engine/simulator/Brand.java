@@ -1,0 +1,28 @@
+package dev.refundfence.engine.simulator;
+
+import java.util.Locale;
+
+/** The providers whose real adapters the simulator drives. Each stands for one kind of contract. */
+enum Brand {
+    /** Keys, look-ups, and a payment that can be read. */
+    STRIPE(new StripeApi()),
+    /** Keys, but results come only by webhook, and nothing can be read. */
+    ADYEN(new AdyenApi()),
+    /** Keys of six hours, and a list that is an hour behind. */
+    PAYPAL(new PayPalApi()),
+    /** Keys that are too short-lived for a resend. */
+    MOLLIE(new MollieApi()),
+    /** No keys and no webhooks: only the payment's refunded total. */
+    TAPPAY(new TapPayApi());
+
+    @SuppressWarnings("ImmutableEnumChecker") // An Api has no state.
+    final Api api;
+
+    Brand(Api api) {
+        this.api = api;
+    }
+
+    String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

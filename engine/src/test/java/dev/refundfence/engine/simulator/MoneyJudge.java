@@ -1,0 +1,398 @@
+package dev.refundfence.engine.simulator;
+
+import static dev.refundfence.engine.simulator.Truth.euros;
+
+import dev.refundfence.engine.simulator.Desk.Case;
+import dev.refundfence.engine.simulator.Desk.Command;
+import dev.refundfence.engine.simulator.Desk.Topic;
+import dev.refundfence.engine.simulator.Desk.Verb;
+import dev.refundfence.engine.simulator.Product.Books;
+import dev.refundfence.engine.simulator.Truth.Asker;
+import dev.refundfence.engine.simulator.Truth.Heard;
+import dev.refundfence.engine.simulator.Truth.Payout;
+import dev.refundfence.engine.simulator.Truth.Request;
+import dev.refundfence.engine.simulator.Truth.Status;
+import dev.refundfence.engine.simulator.Truth.Way;
+import dev.refundfence.provider.ProviderContract;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.IntFunction;
+
+/** Checks the invariants M1 to M8 (docs/how-to/test.md) against the {@link Truth}. A story ends at its first violation of them. */
+final class MoneyJudge {
+
+    /** A payout that the provider made this long before a request was not made because of it. */
+    private static final Duration LONG_BEFORE = Duration.ofDays(1);
+
+    private final Truth truth;
+    private final Story story;
+    private final ProviderContract contract;
+    private final Violations violations;
+    private final Runnable callersListen;
+
+    MoneyJudge(Truth truth, Story story, Violations violations, Runnable callersListen) {
+        this.truth = truth;
+        this.story = story;
+        this.violations = violations;
+        this.callersListen = callersListen;
+        contract = story.contract();
+    }
+
+    void paid(Request request) {
+        if (truth.sentFor(request).size() > 1) {
+            broken("M1 a key is paid twice", request.key);
+        }
+    }
+
+    /** {@code cents}: what the provider will understand. */
+    void sendBegins(Request request, long cents) {
+        String send = request.key + " of " + euros(cents);
+        if (request.inKronur) {
+            broken("M2 a send begins in another currency than was requested", send + " euros, requested in krónur");
+        }
+        if (request.awaitsApproval()) {
+            broken("M2 a send begins without its approval", send);
+        }
+        // A resend of a refund that is paid moves nothing more, or breaks M1.
+        if (!truth.sentFor(request).isEmpty()) {
+            return;
+        }
+        if (request.heard == Heard.CANCELLED || request.cancelIsRemembered) {
+            broken("M2 a send begins after its caller's cancel", send);
+        }
+        if (isKnownAsDisputed(request.payment())) {
+            broken("M2 a send begins while the payment is disputed", send);
+        }
+        if (truth.hanging.stream().anyMatch(other -> other != request && other.debt == request.debt)) {
+            broken("M3 a send begins while another for its debt may still arrive", send);
+        }
+        for (Payout old :
+                truth.live(payout -> payout.debt == request.debt && payout.keyedAt > 0 && payout.revivals == 0)) {
+            broken("M8 a send begins for a debt that was declared with its key", send + " after " + name(old));
+        }
+        for (Payout earlier : knownToHavePaid(request)) {
+            broken(
+                    "M3 a send begins for a debt that is paid by " + describe(earlier),
+                    send + " after " + name(earlier));
+        }
+        long gone = truth.payoutsOf(request.payment(), Payout::isLive).stream()
+                .mapToLong(MoneyJudge::knownPart)
+                .sum();
+        if (gone + cents > Math.max(truth.captured[request.payment()], truth.stated[request.payment()])) {
+            broken("M2 a send begins that exceeds the captured amount", send + " after " + euros(gone));
+        }
+    }
+
+    /** The shop's mark may have been about a dispute that has ended, so it counts only on a payment without one. */
+    private boolean isKnownAsDisputed(int payment) {
+        List<Payout> disputes = truth.payoutsOf(payment, payout -> payout.way == Way.DISPUTE);
+        return disputes.isEmpty()
+                ? truth.marked.contains(payment)
+                : disputes.stream().anyMatch(dispute -> dispute.isOpenDispute() && dispute.toldAt > 0);
+    }
+
+    // The product must also count its own unanswered sends, as it sent them, until a person decides on them.
+    private static long knownPart(Payout payout) {
+        if (payout.toldAt > 0) {
+            return payout.cents;
+        }
+        return isOpenSend(payout) ? Math.min(payout.cents, payout.request.cents) : 0;
+    }
+
+    private static boolean isOpenSend(Payout payout) {
+        return payout.way == Way.SENT && !payout.request.closedByHand && payout.revivals == 0;
+    }
+
+    void transferAccepted(Request request, boolean warned) {
+        if (truth.hanging.contains(request)) {
+            broken("M3 a transfer is accepted while its refund's send may still arrive", request.key);
+        }
+        if (request.cancelIsRemembered) {
+            broken("M3 a transfer is accepted unwarned for a refund that its caller has cancelled", request.key);
+        }
+        if (!warned) {
+            for (Payout earlier : knownToHavePaid(request)) {
+                broken(
+                        "M3 a transfer is accepted unwarned for a debt that is paid by " + describe(earlier),
+                        request.key + " after " + name(earlier));
+            }
+        }
+    }
+
+    private List<Payout> knownToHavePaid(Request request) {
+        return truth.live(
+                payout -> payout.debt == request.debt && isKnowable(payout, request) && !isKnownGap(payout, request));
+    }
+
+    /** The product knows what it was told and what it has sent. Where it can read the payment, it must also have asked. */
+    private boolean isKnowable(Payout payout, Request request) {
+        if (payout.toldAt > 0) {
+            return true;
+        }
+        if (payout.way == Way.SENT && payout.revivals == 0) {
+            return payout.request != request && isOpenSend(payout);
+        }
+        // A return that nobody has reported can hide a refund in the payment's total.
+        boolean mayBeHidden = !truth.payoutsOf(
+                        payout.payment(),
+                        other -> other.isRefund()
+                                && (other.status == Status.FAILED
+                                        ? other.toldAt > 0 && !other.statusIsTold
+                                        : other.revivals > 0)
+                                && other != payout)
+                .isEmpty();
+        // PayPal has no total, and its list is behind.
+        Instant listedAt = payout.madeAt.plus(contract.lookup().visibilityDelay());
+        boolean isUnlisted =
+                story.isAt(Brand.PAYPAL) && payout.isRefund() && listedAt.isAfter(truth.now.minusSeconds(10));
+        return contract.capabilities().readsPayment() && !mayBeHidden && !isUnlisted;
+    }
+
+    /**
+     * Nothing connects a debt with outside money of another amount that was known, or had long left, before its first request. A
+     * provider without keys dates no refund, so there any smaller amount may be that old.
+     */
+    private boolean isKnownGap(Payout payout, Request request) {
+        // The shop has said that it was for another debt, and has not given its key.
+        if (payout.isHistory && payout.keyedAt == 0) {
+            return true;
+        }
+        if (payout.cents == request.cents
+                || !(payout.way == Way.DASHBOARD || (payout.way == Way.DISPUTE && payout.status == Status.PAID))) {
+            return false;
+        }
+        List<Request> accepted = truth.requests(other -> other.debt == request.debt && other.acceptedAt > 0);
+        boolean wasKnown = payout.toldAt > 0 && accepted.stream().noneMatch(other -> other.acceptedAt < payout.toldAt);
+        boolean isOld = payout.way == Way.DASHBOARD
+                && accepted.stream().allMatch(other -> !other.askedAt.isBefore(payout.madeAt.plus(LONG_BEFORE)));
+        return wasKnown || isOld || (contract.looksUpByDifference() && payout.cents < request.cents);
+    }
+
+    /**
+     * A caller hears that a refund is paid. Without keys, the product may take somebody else's equal refund for its own lost one: if
+     * nothing of the payment is left, or while nothing has disproved {@code only-refunder}. That money is then the refund's.
+     */
+    void reportedAsPaid(Request request) {
+        List<Payout> others = truth.payoutsOf(
+                request.payment(),
+                payout -> payout.way == Way.DASHBOARD && payout.request == null && !payout.isHistory);
+        if (!contract.looksUpByDifference()
+                || !request.wasUnanswered
+                || request.closedByHand
+                || others.isEmpty()
+                || truth.gone(payout -> payout.request == request) > 0) {
+            return;
+        }
+        boolean nothingIsLeft = truth.gone(request.payment(), Payout::isRefund) == Truth.CAPTURED;
+        boolean isDisproved = truth.payouts.stream()
+                .anyMatch(payout -> payout.way == Way.DASHBOARD
+                        && payout.toldAt > 0
+                        && payout.toldAt <= request.sentAt
+                        && !payout.isHistory
+                        && truth.requestsOf(payout.payment()).stream()
+                                .noneMatch(other -> other != request && other.wasUnanswered));
+        if (nothingIsLeft || (contract.account().onlyRefunder() && !isDisproved)) {
+            others.stream()
+                    .filter(payout -> !payout.madeAt.isBefore(request.sentTime))
+                    .forEach(payout -> payout.request = request);
+        } else {
+            broken("M4 somebody else's refund is booked as ours although others are known to refund", request.key);
+        }
+    }
+
+    void decidedAlone(Request request, Command command) {
+        if (command.verb() == Verb.BOOK && !isReal(request, command)) {
+            broken(
+                    "M6 one operator books money that was never paid"
+                            + (request.awaitsApproval() ? " or approved" : ""),
+                    request.key + " as " + command.id());
+        }
+        long hidden = truth.gone(payout -> payout.way == Way.SENT && payout.request == request && payout.toldAt > 0)
+                - command.number();
+        if (hidden > Truth.THRESHOLD) {
+            broken("M6 one operator hides more than the threshold", euros(hidden) + " of " + request.key);
+        }
+    }
+
+    private boolean isReal(Request request, Command booking) {
+        return truth.gone(request.payment(), payout -> payout.id.equals(booking.id())) >= booking.number();
+    }
+
+    void overDailyLimit(Request request) {
+        long used =
+                truth.requests(other -> other.acceptedAt > 0 && (other.asker == Asker.SHOP || other.approved)).stream()
+                        .mapToLong(other -> other.cents)
+                        .sum();
+        if (!truth.hasFault() && used + request.cents <= Truth.DAILY_LIMIT) {
+            broken("M7 a refund within the daily limit is refused", request.key + " after " + euros(used));
+        }
+    }
+
+    /** How much of the payment the product can know to be captured. */
+    long knownCapture(int payment) {
+        return story.showsCapture() && truth.mistake == null ? truth.captured[payment] : truth.stated[payment];
+    }
+
+    /** A request is refused for good. All that was ever asked for or paid is taken to count, so this holds with most faults too. */
+    void tooLarge(Request request) {
+        int payment = request.payment();
+        long taken = truth.asked(payment, other -> other != request)
+                + truth.payoutsOf(payment, payout -> payout.way != Way.SENT && payout.keyedAt == 0).stream()
+                        .mapToLong(payout -> payout.cents)
+                        .sum();
+        if (truth.doubts(payment).isEmpty()
+                && !request.didNotFit
+                && truth.mistake == null
+                && truth.payoutsOf(payment, payout -> payout.keyedAt > 0 && !payout.isHistory)
+                        .isEmpty()
+                && taken + request.cents <= knownCapture(payment)) {
+            broken("M7 a refund that the capture covers is refused for good", request.key + " after " + euros(taken));
+        }
+    }
+
+    /** After the shop has repeated a refused request, when nothing else is under way. */
+    void repeated(Request request) {
+        long taken = truth.asked(request.payment(), other -> other != request && !other.heard.isUnpaid());
+        if (!truth.hasFault()
+                && request.acceptedAt == 0
+                && !request.didNotFit
+                && taken + request.cents <= Truth.CAPTURED) {
+            broken("M7 a refund that fits is refused for good", request.key + " after " + euros(taken));
+        }
+    }
+
+    /** When all work has ended, before the last file can put anything right. */
+    void beforeFile(IntFunction<Books> books, List<Case> cases) {
+        for (int payment : truth.paymentsInUse()) {
+            if (truth.currencyMisstated
+                    || !about(payment, cases).isEmpty()
+                    || truth.payoutsOf(
+                                    payment,
+                                    payout -> payout.statusIsTold
+                                            && (payout.status == Status.FAILED || payout.revivals > 0))
+                            .isEmpty()) {
+                continue;
+            }
+            long counted = books.apply(payment).gone();
+            long most =
+                    truth.payoutsOf(payment, payout -> payout.way != Way.RELEASE && !payout.failureIsTold()).stream()
+                            .mapToLong(payout -> payout.cents)
+                            .sum();
+            if (counted > most) {
+                broken("M4 money counts after the product was shown that it came back", euros(counted));
+            }
+            if (counted < truth.gone(payment, payout -> payout.revivals > 0 && payout.statusIsTold)) {
+                broken("M4 money does not count after the product was shown that it left after all", euros(counted));
+            }
+        }
+    }
+
+    /** When all work has ended and the true file is uploaded, before its cases are closed. */
+    void atRest(IntFunction<Books> books, List<Case> cases) {
+        if (!truth.hasFault()) {
+            truth.requests(request -> request.heard == Heard.FAILED)
+                    .forEach(request -> broken("M7 a refund fails without a fault", request.key));
+        }
+        compare("M4 ", books, cases);
+    }
+
+    /** When two operators who know the truth have done what they can. */
+    void afterClosing(IntFunction<Books> books, List<Case> cases) {
+        cases.forEach(open -> broken("M5 nobody can close the case " + open.reason(), "" + open.key()));
+        compare("M5 after the cases are closed, ", books, cases);
+    }
+
+    void miscounted(String difference) {
+        broken("M4 the stored sums or cases are not those of a recount", difference);
+    }
+
+    private void compare(String rule, IntFunction<Books> books, List<Case> cases) {
+        for (Request request : truth.requests(any -> any.acceptedAt > 0)) {
+            String difference = cases.stream().anyMatch(open -> isAbout(open, request)) ? null : difference(request);
+            if (difference != null) {
+                broken(rule + "a refund " + request.heard.words + ", but " + difference, request.key);
+            }
+        }
+        for (int payment : truth.paymentsInUse()) {
+            if (about(payment, cases).isEmpty() && !truth.currencyMisstated) {
+                compare(rule, books.apply(payment), truth.gone(payment, any -> true));
+            }
+        }
+    }
+
+    private void compare(String rule, Books books, long gone) {
+        if (books.gone() != gone) {
+            broken(
+                    rule + "our records "
+                            + (books.gone() < gone ? "lack money that left" : "count money that did not leave"),
+                    "our records say " + euros(books.gone()) + ", the truth is " + euros(gone));
+        }
+        if (books.reserved() != 0) {
+            broken(rule + "money stays reserved", euros(books.reserved()));
+        }
+    }
+
+    private static List<Case> about(int payment, List<Case> cases) {
+        return cases.stream().filter(open -> open.payment() == payment).toList();
+    }
+
+    // The doubt about an outflow that has paid it another way is listed with that outflow's own refund, or with the
+    // payment. So is the case that an open refund waits for.
+    private static boolean isAbout(Case open, Request request) {
+        return request.key.equals(open.key())
+                || (open.payment() == request.payment()
+                        && (request.heard == Heard.ACCEPTED
+                                || (request.heard == Heard.PAID_ANOTHER_WAY && open.topic() == Topic.UNPROVEN)));
+    }
+
+    /** How the truth differs from what the caller heard last; null if it does not. */
+    private String difference(Request request) {
+        // If both systems have paid its key, the caller has heard of one payout.
+        boolean wasSent = !truth.sentFor(request).isEmpty();
+        long refunded = truth.gone(payout -> payout.request == request
+                && payout.isRefund()
+                && !(wasSent && (payout.keyedAt > 0 || wasMistakenForOwn(payout))));
+        long transferred = truth.gone(payout -> payout.request == request && payout.way == Way.TRANSFER);
+        return switch (request.heard) {
+            case ACCEPTED -> "nobody works on it";
+            case SUCCEEDED ->
+                refunded == 0
+                        ? "the customer does not have it"
+                        : refunded == request.heardCents ? null : "another amount was paid";
+            case PAID_ANOTHER_WAY ->
+                truth.gone(payout -> payout.debt == request.debt) > 0 ? null : "its debt is unpaid";
+            case REFUSED, FAILED, RETURNED, CANCELLED ->
+                refunded > 0 ? "the provider paid it" : transferred > 0 ? "a transfer paid it" : null;
+        };
+    }
+
+    /**
+     * For example, a dashboard refund of 25 for another debt was {@linkplain #reportedAsPaid taken for ours}, and then our own request
+     * arrived. Each debt is paid once, and operators have seen and accepted both payouts.
+     */
+    private boolean wasMistakenForOwn(Payout payout) {
+        return payout.way == Way.DASHBOARD
+                && payout.debt != payout.request.debt
+                && truth.decisions.contains(new Truth.Decision(payout.payment(), Verb.ACCEPT, "paid_twice"));
+    }
+
+    private String describe(Payout payout) {
+        callersListen.run();
+        return switch (payout.way) {
+            case SENT -> "a refund that " + payout.request.heard.words;
+            case DASHBOARD -> "a dashboard refund";
+            case DISPUTE -> payout.status == Status.PENDING ? "an open dispute" : "a lost dispute";
+            case TRANSFER -> "a transfer";
+            case RELEASE -> throw new IllegalArgumentException("a release pays no debt");
+        };
+    }
+
+    private static String name(Payout payout) {
+        return payout.id + " of " + euros(payout.cents);
+    }
+
+    private void broken(String symptom, String detail) {
+        violations.addLast(symptom + (truth.failedOverAt == null ? "" : ", after a failover"), detail);
+    }
+}

@@ -1,0 +1,333 @@
+package dev.refundfence.engine.simulator;
+
+import dev.refundfence.engine.simulator.Desk.Case;
+import dev.refundfence.engine.simulator.Desk.Topic;
+import dev.refundfence.engine.simulator.Product.Plan;
+import dev.refundfence.engine.simulator.Truth.Asker;
+import dev.refundfence.engine.simulator.Truth.Decision;
+import dev.refundfence.engine.simulator.Truth.Doubt;
+import dev.refundfence.engine.simulator.Truth.Heard;
+import dev.refundfence.engine.simulator.Truth.Payout;
+import dev.refundfence.engine.simulator.Truth.Request;
+import dev.refundfence.engine.simulator.Truth.Status;
+import dev.refundfence.engine.simulator.Truth.Way;
+import dev.refundfence.provider.ProviderContract;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Checks the invariants P1 to P5 (docs/how-to/test.md) against the {@link Truth}. It demands only what is certainly possible: wherever a
+ * careful engineer might hesitate, there is a {@link Doubt}.
+ */
+final class ProgressJudge {
+
+    /** Covers every poll and backoff of a plain refund, and PayPal's three look-ups. */
+    private static final Duration LONGEST_WAIT = Duration.ofHours(3);
+
+    /** A report that nothing confirms may stop sends for a day, and the simulator's workers then run only every few days. */
+    private static final Duration LONGEST_WAIT_IN_DOUBT = Duration.ofDays(5);
+
+    /** The product judges a payout's date with a day's margin. */
+    private static final Duration OLD = Duration.ofHours(36);
+
+    private final Truth truth;
+    private final Story story;
+    private final ProviderContract contract;
+    private final Violations violations;
+    private final Runnable callersListen;
+    private final Map<Request, Instant> waitsWithoutCauseSince = new HashMap<>();
+
+    /** The payments on which the last file has opened an accepted case again. Each is allowed one more decision. */
+    private final Set<Integer> reopenedByFile = new HashSet<>();
+
+    ProgressJudge(Truth truth, Story story, Violations violations, Runnable callersListen) {
+        this.truth = truth;
+        this.story = story;
+        this.violations = violations;
+        this.callersListen = callersListen;
+        contract = story.contract();
+    }
+
+    /** All that has justified a person on this payment so far. */
+    Set<Doubt> doubts(int payment) {
+        callersListen.run();
+        Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);
+        doubts.addAll(truth.doubts(payment));
+        if (truth.mistake != null) {
+            doubts.add(Doubt.FALSE_INPUT);
+        }
+        List<Request> requests = truth.requestsOf(payment);
+        if (!outsideMoney(payment).stream().allMatch(this::isOldGoodwill) || mayBeReplacement(requests)) {
+            doubts.add(Doubt.OTHER_MONEY);
+        }
+        if (requests.stream().anyMatch(request -> request.wasUnanswered && !canBeFoundOut(request))) {
+            doubts.add(Doubt.UNANSWERED_SEND);
+        }
+        return doubts;
+    }
+
+    private List<Payout> outsideMoney(int payment) {
+        return truth.payoutsOf(
+                payment, payout -> (payout.way == Way.DASHBOARD && !isExplained(payout)) || payout.way == Way.TRANSFER);
+    }
+
+    /** Whether the shop has declared it as history, has not asked for its debt here, and all that is asked for fits beside it. */
+    private boolean isExplained(Payout old) {
+        return old.isHistory
+                && truth.requests(request -> request.debt == old.debt && !request.isHistory)
+                        .isEmpty()
+                && truth.requestsFitBesideOutsideMoney(old.payment());
+    }
+
+    /** For example, support gave 5 a month before the shop first asked for 30. The provider says when it made that refund. */
+    private boolean isOldGoodwill(Payout payout) {
+        int payment = payout.payment();
+        return payout.way == Way.DASHBOARD
+                && payout.status == Status.PAID
+                && canProveOutsideRefund()
+                && truth.asked(payment, any -> true) + truth.gone(payment, other -> other.way != Way.SENT)
+                        <= truth.stated[payment]
+                && truth.requestsOf(payment).stream()
+                        .allMatch(request -> request.cents != payout.cents
+                                && request.askedAt.isAfter(payout.madeAt.plus(OLD))
+                                && !request.wasRefused
+                                && request.events.stream().noneMatch(Heard::isUnpaid));
+    }
+
+    /**
+     * Whether the product can confirm somebody else's refund without a person. A provider that shows only the payment's refunded total
+     * identifies no single refund. Elsewhere the webhook must be a proof, or a look-up must confirm the webhook.
+     */
+    private boolean canProveOutsideRefund() {
+        return !contract.looksUpByDifference()
+                && (contract.capabilities().webhookIsProof()
+                        || !contract.lookup().ways().isEmpty());
+    }
+
+    /** The product cannot tell an operator's request for a new debt from one for the debt of a later, unpaid or equal refund. */
+    private static boolean mayBeReplacement(List<Request> requests) {
+        return requests.stream()
+                .filter(request -> request.asker == Asker.OPERATOR)
+                .anyMatch(operators -> requests.stream()
+                        .anyMatch(request -> request.acceptedAt > operators.acceptedAt
+                                || (request.asker == Asker.SHOP
+                                        && (request.heard != Heard.SUCCEEDED
+                                                || request.wasRefused
+                                                || request.cents == operators.cents
+                                                || request.sendFaults > 0))));
+    }
+
+    /** Whether a look-up or a resend settles an unanswered send, when nothing else has gone wrong with it or held it up. */
+    private boolean canBeFoundOut(Request request) {
+        List<Payout> made = truth.payouts(payout -> payout.way == Way.SENT && payout.request == request);
+        if (request.sendFaults > 1 || truth.wasHeldUp || made.stream().anyMatch(payout -> !payout.isLive())) {
+            return false;
+        }
+        // The key can expire while people decide about other money.
+        if (made.isEmpty()
+                && !outsideMoney(request.payment()).stream().allMatch(this::isOldGoodwill)
+                && truth.now.isAfter(request.sentTime.plus(contract.resendWindow()))) {
+            return false;
+        }
+        boolean wasMadeAtOnce =
+                made.stream().anyMatch(payout -> payout.madeAt.isBefore(request.sentTime.plusSeconds(60)));
+        return story.isAt(Brand.STRIPE, Brand.ADYEN, Brand.PAYPAL) || (story.isAt(Brand.MOLLIE) && wasMadeAtOnce);
+    }
+
+    /** Before the clock moves to {@code then}, with the work that the product has planned. */
+    void timePasses(Instant then, Plan plan) {
+        if (truth.silent) {
+            truth.doubtAllPayments(Doubt.SILENT_PROVIDER);
+            truth.requests.forEach(request -> request.metSilence = true);
+        }
+        Instant overdue = then.minus(contract.timeLimits().pendingFor()).plus(LONGEST_WAIT);
+        truth.payouts(payout ->
+                        payout.way == Way.SENT && payout.request.sentTime.isBefore(overdue) && lacksResult(payout))
+                .forEach(payout -> truth.doubt(payout.payment(), Doubt.MISSING_RESULT));
+        Instant nextWork = plan.nextWork().filter(then::isAfter).orElse(then);
+        for (Request request : truth.requests) {
+            if (!plan.waitsForWorkers(request) || hasCauseToWait(request)) {
+                waitsWithoutCauseSince.remove(request);
+                continue;
+            }
+            Duration waited =
+                    Duration.between(waitsWithoutCauseSince.computeIfAbsent(request, any -> truth.now), nextWork);
+            if (waited.compareTo(LONGEST_WAIT) > 0 && waited.compareTo(longestWait(request)) > 0) {
+                violations.add(
+                        "P4 a refund waits without a cause "
+                                + (request.sends == 0 ? "for its send" : "for its booking"),
+                        request.key + " for " + waited);
+            }
+        }
+    }
+
+    private boolean lacksResult(Payout payout) {
+        return payout.status == Status.PENDING || (story.isAt(Brand.ADYEN) && !payout.statusIsTold);
+    }
+
+    private Duration longestWait(Request request) {
+        Set<Doubt> doubts = doubts(request.payment());
+        doubts.remove(Doubt.DISPUTE);
+        boolean isPlain = doubts.isEmpty() && !(story.isArchetype() && truth.hasFault());
+        return isPlain ? LONGEST_WAIT.plus(contract.lookup().visibilityDelay()) : LONGEST_WAIT_IN_DOUBT;
+    }
+
+    private boolean hasCauseToWait(Request request) {
+        int payment = request.payment();
+        boolean mayBeOldRefund = !truth.payoutsOf(
+                        payment,
+                        payout -> payout.declaredAt > 0 && payout.keyedAt == 0 && payout.cents == request.cents)
+                .isEmpty();
+        boolean mayBeReplacement =
+                truth.requestsOf(payment).stream().anyMatch(other -> other != request && other.isOnReplica);
+        boolean waitsForGap = truth.hasGap && (story.gapHoldsAllSends() || mayBeOldRefund || mayBeReplacement);
+        if (truth.silent || truth.workerIsStalled || waitsForGap) {
+            return true;
+        }
+        if (request.sends > 0) {
+            return truth.sentFor(request).stream()
+                    .noneMatch(payout -> payout.status == Status.PAID && payout.statusIsTold);
+        }
+        boolean mayLookDisputed = !truth.payoutsOf(
+                        payment,
+                        payout -> payout.way == Way.DISPUTE && (payout.isOpenDispute() || !payout.statusIsTold))
+                .isEmpty();
+        // Without keys, one refund of a payment is under way at a time.
+        boolean waitsForItsTurn = contract.looksUpByDifference()
+                && truth.requestsOf(payment).stream()
+                        .anyMatch(other -> other != request
+                                && (other.wasUnanswered || other.sendFaults > 0 || truth.failedOverAt != null));
+        return truth.paused
+                || request.awaitsApproval()
+                || truth.marked.contains(payment)
+                || mayLookDisputed
+                || waitsForItsTurn;
+    }
+
+    /** Whenever the workers have done all that is due. */
+    void listed(List<Case> cases) {
+        for (Case open : cases) {
+            String detail = open.key() == null ? "payment " + open.payment() : open.key();
+            if (!(story.isArchetype() && truth.hasTrouble)
+                    && doubts(open.payment()).isEmpty()
+                    && !staysInReviewAfterReturn(open)) {
+                violations.add("P1 a person is asked without a doubt: " + open.reason(), detail);
+            }
+            if (open.key() != null && truth.failedOverAt == null) {
+                requireTrueReason(truth.request(open.key()), open);
+            }
+        }
+    }
+
+    /** A known limit (docs/explanation/limits.md): a return makes room for a refund, but does not end its review. */
+    private boolean staysInReviewAfterReturn(Case open) {
+        return open.key() != null
+                && open.reason().equals("exceeds_refundable")
+                && truth.request(open.key()).lackedRoomUntilReturn;
+    }
+
+    private void requireTrueReason(Request request, Case review) {
+        if (review.topic() == Topic.MAY_BE_SENT
+                && request.sends == 0
+                && !truth.doubts(request.payment()).contains(Doubt.FALSE_INPUT)) {
+            violations.add("P5 a refund that was never sent is listed as " + review.reason(), request.key);
+        }
+        boolean neverAnswers = story.isArchetype() && contract.lookup().ways().isEmpty();
+        if (review.topic() == Topic.UNREACHABLE && !request.metSilence && !neverAnswers) {
+            violations.add("P5 a provider that answers is listed as unreachable", request.key);
+        }
+    }
+
+    /** Whether the provider itself has told the product how each payout ended, and nothing has misled it or waits for a person. */
+    boolean isUpToDate(int payment, Plan plan) {
+        return !story.isArchetype()
+                && !contract.looksUpByDifference()
+                && EnumSet.of(Doubt.DISPUTE).containsAll(truth.doubts(payment))
+                && truth.payoutsOf(payment, payout -> !payout.statusIsTold).isEmpty()
+                && truth.requestsOf(payment).stream().noneMatch(this::hasAmbiguousReturn)
+                && plan.cases().stream().noneMatch(open -> open.payment() == payment);
+    }
+
+    /** Adyen's report need not say which of a key's two payouts has come back (docs/explanation/limits.md). */
+    private boolean hasAmbiguousReturn(Request request) {
+        return story.isAt(Brand.ADYEN)
+                && truth.gone(payout -> request.key.equals(payout.oldKey)) > 0
+                && truth.payouts.stream().anyMatch(payout -> payout.request == request && payout.cameBack);
+    }
+
+    void afterFileWithoutNews(List<Integer> upToDate, List<Case> cases) {
+        cases.stream()
+                .filter(open -> upToDate.contains(open.payment()))
+                .forEach(open -> violations.add(
+                        "P1 a file that tells nothing new opens a case: " + open.reason(),
+                        "payment " + open.payment()));
+        cases.stream().filter(this::isReopenedDoublePayment).forEach(open -> reopenedByFile.add(open.payment()));
+    }
+
+    /** A known limit (docs/explanation/limits.md): without keys, a file reopens the accepted case of a key that both systems paid. */
+    private boolean isReopenedDoublePayment(Case open) {
+        return contract.looksUpByDifference()
+                && open.reason().equals("paid_twice")
+                && truth.decisions.contains(new Decision(open.payment(), Desk.Verb.ACCEPT, open.reason()))
+                && truth.gone(open.payment(), payout -> payout.keyedAt > 0) > 0;
+    }
+
+    /** The product has refused a decision until somebody asks for a look-up. */
+    void lookUpIsDemanded(Request request) {
+        if (!request.metSilence && truth.failedOverAt == null) {
+            violations.add("P2 people must ask for a look-up that the product could make", request.key);
+        }
+    }
+
+    /** The truth's disputes have ended, and nothing that people can do lets this payment be refunded again. */
+    void staysDisputed(int payment) {
+        violations.addLast("P3 a dispute has ended, and nobody can close it", "payment " + payment);
+    }
+
+    void neverRests() {
+        violations.addLast("P3 the workers never come to rest", "");
+    }
+
+    /** When all cases are closed. Only a payment with one kind of doubt is counted, because doubts can multiply. */
+    void atEnd() {
+        for (int payment : truth.paymentsInUse()) {
+            List<Decision> made = truth.decisions.stream()
+                    .filter(decision -> decision.payment() == payment)
+                    .toList();
+            long refunds = truth.requestsOf(payment).stream()
+                    .filter(request -> request.acceptedAt > 0)
+                    .count();
+            long allowed = Math.max(1, refunds) + (reopenedByFile.contains(payment) ? 1 : 0);
+            if (made.size() > allowed && !story.isArchetype() && hasOneSimpleDoubt(payment)) {
+                violations.add(
+                        "P2 one doubt costs several decisions: "
+                                + doubts(payment).iterator().next().word(),
+                        made.stream().map(Decision::verb).toList().toString());
+            }
+        }
+    }
+
+    private boolean hasOneSimpleDoubt(int payment) {
+        Set<Doubt> doubts = doubts(payment);
+        if (doubts.size() != 1 || truth.hasReturn) {
+            return false;
+        }
+        List<Payout> outside = outsideMoney(payment);
+        return switch (doubts.iterator().next()) {
+            case UNANSWERED_SEND, MISSING_RESULT -> true;
+            // At Adyen, whether the money has left and which debt it paid can be two doubts.
+            case OTHER_MONEY ->
+                outside.size() == 1
+                        && !story.isAt(Brand.ADYEN)
+                        && truth.requestsOf(payment).size() == 1
+                        && truth.asked(payment, any -> true) + outside.getFirst().cents <= Truth.CAPTURED;
+            default -> false;
+        };
+    }
+}

@@ -1,0 +1,47 @@
+package dev.refundfence.engine.simulator;
+
+import dev.refundfence.engine.simulator.Truth.Doubt;
+import dev.refundfence.engine.simulator.Violations.Violation;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * How a story ended.
+ *
+ * @param story with only the moves that did something
+ * @param outcome the sends, the events and the balances, in one line
+ */
+record Result(Story story, List<Violation> violations, List<String> lines, String outcome, List<Decided> decisions) {
+
+    /** A decision by people, with the product's reason for asking them and the doubts that the payment really had. */
+    record Decided(Desk.Verb verb, String reason, Set<Doubt> doubts) {}
+
+    List<String> symptoms() {
+        return violations.stream().map(Violation::symptom).toList();
+    }
+
+    /** One line, so that two products can be compared with diff. */
+    String summary() {
+        return String.join(
+                " | ",
+                story.toString(),
+                outcome,
+                decisions.stream().map(Decided::verb).toList().toString(),
+                symptoms().toString());
+    }
+
+    static String stackTrace(Exception e) {
+        StringWriter text = new StringWriter();
+        e.printStackTrace(new PrintWriter(text));
+        return text.toString();
+    }
+
+    @Override
+    public String toString() {
+        return "-Dsimulator.story=" + story
+                + lines.stream().map(line -> "\n    " + line).collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,93 @@
+package dev.refundfence.engine.simulator;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/** Plays a range of seeds to its end, whatever they find. */
+final class Search {
+
+    private record Played(long seed, Result result) {}
+
+    private Search() {}
+
+    /**
+     * Prints how often each symptom occurred, and returns a shortest story of each. With the property {@code simulator.log}, writes one
+     * line for each seed to that file.
+     */
+    static List<String> run(long from, int count) throws IOException {
+        System.out.println("-Dsimulator.from=" + from + " -Dsimulator.count=" + count);
+        long started = System.nanoTime();
+        List<Played> played =
+                Simulator.forEach(LongStream.range(from, from + count).boxed().toList(), (simulator, seed) -> {
+                    if (seed > from && (seed - from) % 1_000 == 0) {
+                        printSpeed(seed - from, started);
+                    }
+                    return new Played(seed, simulator.play(seed));
+                });
+        printSpeed(count, started);
+        printCounts(played);
+        String log = System.getProperty("simulator.log");
+        if (log != null) {
+            Files.write(
+                    Path.of(log),
+                    played.stream()
+                            .map(each -> each.seed() + " " + each.result().summary())
+                            .toList());
+        }
+        Map<String, List<Played>> bySymptom = new TreeMap<>();
+        for (Played each : played) {
+            each.result()
+                    .symptoms()
+                    .forEach(symptom -> bySymptom
+                            .computeIfAbsent(symptom, any -> new ArrayList<>())
+                            .add(each));
+        }
+        bySymptom.forEach((symptom, stories) -> System.out.printf("%6d %s%n", stories.size(), symptom));
+        return bySymptom.isEmpty()
+                ? List.of()
+                : Simulator.forEach(
+                        List.copyOf(bySymptom.keySet()),
+                        (simulator, symptom) -> shortest(simulator, symptom, bySymptom.get(symptom)));
+    }
+
+    private static void printCounts(List<Played> played) {
+        System.out.printf("%-24s %7s %7s %9s %8s%n", "provider", "stories", "moves", "decisions", "violated");
+        played.stream()
+                .map(Played::result)
+                .collect(Collectors.groupingBy(result -> result.story().provider(), TreeMap::new, Collectors.toList()))
+                .forEach((provider, results) -> System.out.printf(
+                        "%-24s %7d %7d %9d %8d%n",
+                        provider,
+                        results.size(),
+                        results.stream()
+                                .mapToInt(result -> result.story().moves().size())
+                                .sum(),
+                        results.stream()
+                                .mapToInt(result -> result.decisions().size())
+                                .sum(),
+                        results.stream()
+                                .filter(result -> !result.violations().isEmpty())
+                                .count()));
+    }
+
+    private static String shortest(Simulator simulator, String symptom, List<Played> stories) {
+        Played first = stories.stream()
+                .min(Comparator.comparing(each -> each.result().story().moves().size()))
+                .orElseThrow();
+        boolean shrinks = !"false".equals(System.getProperty("simulator.shrink"));
+        return "%s, from seed %d:%n  %s%n"
+                .formatted(symptom, first.seed(), shrinks ? simulator.shrink(first.result(), symptom) : first.result());
+    }
+
+    private static void printSpeed(long stories, long startedNanos) {
+        System.out.printf("%d stories, %.1f a second%n", stories, stories * 1e9 / (System.nanoTime() - startedNanos));
+    }
+}

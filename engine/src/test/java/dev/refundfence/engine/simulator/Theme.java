@@ -1,0 +1,118 @@
+package dev.refundfence.engine.simulator;
+
+import dev.refundfence.engine.simulator.Move.Kind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.stream.Stream;
+
+/**
+ * What a random story is mostly about. Chance alone seldom makes the four or five moves that lead to a review or a failover, so a theme
+ * opens with such moves. It then draws from its own kinds of move and from a part of the others (swarm testing).
+ */
+enum Theme {
+    ANYTHING(5, "", ""),
+    /** M7 speaks only of stories without a fault. */
+    EVERYDAY(2, "", ""),
+    FAILED_REFUND(2, "next_send? ask return", "take_back ask webhooks"),
+    EARLIER_MONEY(2, "webhooks dashboard wait ask", "ask deliver"),
+    LOST_MESSAGES(2, "webhooks next_send? ask", "wait"),
+    LATE_WEBHOOKS(1, "webhooks:late next_send:pending? ask", "deliver complete return dispute end_dispute"),
+    SILENCE(1, "crash? next_send? look_ups:silent? ask look_ups:silent wait", "decide look_ups"),
+    PROPOSAL(1, "ask return propose:transfer", "approve ask dashboard dispute"),
+    DISPUTE(4, "mark? ask? dispute webhooks?", "mark end_dispute reopen ask"),
+    TAKEOVER(2, "stall? crash ask", "wait wake look_ups dashboard mark crash"),
+    REVIEW(2, "crash? dashboard ask wait next_send crash?", "decide"),
+    DESK(
+            4,
+            "next_send? ask return? dashboard? upload? wait",
+            "decide propose approve alone open_page overrule operator_replaces"),
+    REGISTRATION(1, "partial_capture? misstate_currency? ask", "stranger_asks"),
+    LOST_COMMITS(2, "ask? replica_stops", "dashboard dispute return cancel ask failover"),
+    OPEN_IN_FAILOVER(1, "pause ask replica_stops cancel? failover cancel? resume wait", "decide"),
+    TWO_PAYMENTS(1, "dashboard ask other_payment next_send ask dashboard?", "dashboard other_payment"),
+    // A shop with a past
+    MOVES_IN(4, "old_refund old_refund? webhooks? declare carry?", "ask replay declare return complete"),
+    DECLARES_LATE(3, "old_refund declare? pause? ask? replay? old_refund?", "declare resume ask"),
+    ADDS_THE_KEY(1, "old_refund declare:no_key pause? stall? replay:key declare:whole", "resume wake"),
+    BOTH_SYSTEMS(2, "pause? stall? next_send? ask old_refund:same_key_unreported? old_refund:same_key?", "declare"),
+    TWO_PASTS(1, "old_refund declare? other_payment old_refund? declare:other_payment", "declare ask other_payment"),
+    PARCELS(2, "first_parcel old_refund? carry? ask? capture_more", "ask repeat_first_parcel declare"),
+    MISTAKE(3, "dashboard? misregister correct? pause? stall:after_claim? ask correct", "correct resume ask"),
+    LOST_DECLARATION(2, "old_refund declare? replica_stops old_refund? declare ask?", "replay failover");
+
+    private static final int MOST_TRIES = 80;
+
+    private final int weight;
+
+    /** Kinds of move, or whole moves. One with a question mark is made in half of the stories. */
+    private final String opening;
+
+    private final String focus;
+
+    Theme(int weight, String opening, String focus) {
+        this.weight = weight;
+        this.opening = opening;
+        this.focus = focus;
+    }
+
+    /** Only a second payment can show whether {@code only-refunder} is judged for the whole account. */
+    static Theme any(String provider, boolean withPast, Random random) {
+        List<Theme> themes = Stream.of(values())
+                .filter(theme -> theme.hasPast() == withPast)
+                .flatMap(theme -> Collections.nCopies(theme.weight, theme).stream())
+                .toList();
+        Theme drawn = themes.get(random.nextInt(themes.size()));
+        return random.nextBoolean() && !withPast && provider.equals(Story.ONLY_REFUNDER) ? TWO_PAYMENTS : drawn;
+    }
+
+    private boolean hasPast() {
+        return compareTo(MOVES_IN) >= 0;
+    }
+
+    List<Move> opening(Random random, String amount) {
+        List<Move> moves = new ArrayList<>();
+        for (String word : words(opening)) {
+            if (!word.endsWith("?") || random.nextBoolean()) {
+                Move move = Move.parse(word.replace("?", ""));
+                moves.add(word.contains(":") ? move : move.kind().any(random, amount));
+            }
+        }
+        return moves;
+    }
+
+    /** The moves to try after the opening. Most are not possible when their time comes. */
+    List<Move> tries(Random random, String amount) {
+        List<Kind> own = words(focus).stream().map(Theme::kind).toList();
+        List<Kind> kinds = new ArrayList<>();
+        for (Kind kind : Kind.values()) {
+            if (Kind.OF_THE_PAST.contains(kind) && !hasPast()) {
+                continue;
+            }
+            boolean occurs = random.nextInt(100) < share(kind);
+            int times = own.contains(kind) ? 3 * Math.max(5, kind.frequency) : occurs ? kind.frequency : 0;
+            kinds.addAll(Collections.nCopies(times, kind));
+        }
+        return Stream.generate(() -> kinds.get(random.nextInt(kinds.size())).any(random, amount))
+                .limit(MOST_TRIES)
+                .toList();
+    }
+
+    private int share(Kind kind) {
+        return switch (this) {
+            case ANYTHING -> kind.share;
+            case EVERYDAY -> Kind.EVERYDAY.contains(kind) ? Math.max(50, kind.share) : 0;
+            default -> kind.share == 100 ? 100 : kind.share / 2;
+        };
+    }
+
+    private static List<String> words(String text) {
+        return text.isEmpty() ? List.of() : List.of(text.split(" "));
+    }
+
+    private static Kind kind(String word) {
+        return Kind.valueOf(word.toUpperCase(Locale.ROOT));
+    }
+}

@@ -1,0 +1,17 @@
+package dev.refundfence.engine.fence;
+
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.Fence;
+
+/** The holder's write with a decision that the test chooses. In this package, because only the store may replace its policy. */
+public record ForcedWrites(FencedWrites writes) {
+
+    public void write(Fence fence, Decision decision) {
+        writes.write(fence, (refund, contract) -> decision);
+    }
+
+    public void review(Fence fence, ReviewReason reason) {
+        write(fence, new Decision.ManualReview(reason, Decision.Explanation.because("nobody knows")));
+    }
+}
