@@ -64,7 +64,7 @@ record FaultyLedger(String caller, RestClient http) {
         call(HttpMethod.PUT, "", Map.of("faults", Stream.concat(rare, often).toList()));
     }
 
-    /** Removes all faults. */
+    /** Removes all faults, which also releases the webhooks that {@code webhook_held} has kept back. */
     void clearFaults() {
         call(HttpMethod.PUT, "", Map.of("faults", List.of()));
     }

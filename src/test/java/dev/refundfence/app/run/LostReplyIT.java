@@ -16,6 +16,7 @@ import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.Registration;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
+import dev.refundfence.engine.db.HeldStep;
 import io.temporal.api.history.v1.HistoryEvent;
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +59,7 @@ class LostReplyIT {
     @Test
     void a_refund_whose_reply_was_cut_is_looked_up_and_moves_money_once() throws Exception {
         shop.capture("pay-cut", 1500, "TWD");
-        shop.ledger().inject("cut-1", "cut_reply times=1");
+        shop.ledger().inject("cut-1", "webhook_never", "cut_reply times=1");
 
         Acceptance answer = shop.refunds().request(refundRequest("cut-1", "pay-cut", 1500));
         Refund result = shop.refunds().await("cut-1", PATIENCE);
@@ -68,6 +69,33 @@ class LostReplyIT {
         assertThat(shop.attempts("cut-1")).containsExactly("send unknown", "reconcile succeeded");
         assertThat(shop.movedAtLedger("pay-cut")).containsExactly(1500L);
         assertThat(shop.events("cut-1")).contains("refund.accepted", "refund.succeeded");
+    }
+
+    /** The ledger's webhook is only a hint, so the dispatcher has it checked by a look-up, which can overtake the workflow's own. */
+    @Test
+    void a_refund_whose_reply_was_cut_makes_no_second_look_up_once_its_webhook_is_confirmed() throws Exception {
+        shop.capture("pay-overtaken", 1500, "TWD");
+        shop.ledger().inject("overtaken-1", "webhook_held", "cut_reply times=1");
+
+        try (HeldStep lookUp = HeldStep.of(CALLER, "overtaken-1", "reconcile")) {
+            shop.refunds().request(refundRequest("overtaken-1", "pay-overtaken", 1500));
+            lookUp.awaitReached();
+            assertThat(shop.evidence("overtaken-1")).isEmpty();
+            shop.ledger().clearFaults();
+            shop.await(
+                    "the webhook's confirmation",
+                    "overtaken-1",
+                    () -> shop.evidence("overtaken-1").contains("lookup succeeded"));
+        }
+        Refund result = shop.refunds().await("overtaken-1", PATIENCE);
+
+        assertThat(result.state()).isEqualTo(State.SUCCEEDED);
+        assertThat(shop.attempts("overtaken-1")).containsExactly("send unknown", null);
+        assertThat(shop.refusedCalls("overtaken-1")).containsExactly("reconcile look_up_first");
+        assertThat(shop.evidence("overtaken-1")).containsExactly("event succeeded", "lookup succeeded");
+        assertThat(shop.movedAtLedger("pay-overtaken")).containsExactly(1500L);
+        assertThat(shop.booked("overtaken-1")).isEqualTo("1500, reserved 0");
+        assertThat(shop.events("overtaken-1")).containsExactly("refund.accepted", "refund.succeeded");
     }
 
     @Test
@@ -91,14 +119,17 @@ class LostReplyIT {
     @Test
     void prometheus_reads_what_became_of_a_refund_and_whether_the_database_answers() throws Exception {
         shop.capture("pay-counted", 800, "TWD");
-        shop.ledger().inject("counted-1", "cut_reply times=1");
+        shop.ledger().inject("counted-1", "webhook_never", "cut_reply times=1");
         double closed = numbers.sum("refund_time_to_close_seconds_count{state=\"succeeded\"");
 
         shop.refunds().request(refundRequest("counted-1", "pay-counted", 800));
         shop.refunds().await("counted-1", PATIENCE);
 
-        assertThat(numbers.sum("refund_time_to_close_seconds_count{state=\"succeeded\""))
-                .isGreaterThan(closed);
+        // The close is counted after its commit, so the caller can know of it first.
+        shop.await(
+                "the count of the close",
+                "counted-1",
+                () -> numbers.sum("refund_time_to_close_seconds_count{state=\"succeeded\"") > closed);
         assertThat(numbers.sum("refund_provider_calls_seconds_count{error=\"none\",kind=\"send\",outcome=\"unknown\""))
                 .isPositive();
         assertThat(numbers.sum(

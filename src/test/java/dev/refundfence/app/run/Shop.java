@@ -136,10 +136,20 @@ final class Shop implements AutoCloseable {
         return new FaultyLedger(caller, ledger);
     }
 
-    /** Kind and outcome of each claim, oldest first. */
+    /** Kind and outcome of each claim, oldest first; null for a claim without an outcome, such as one that made no call. */
     List<String> attempts(String operationKey) {
         return ours.sql("SELECT CONCAT(a.kind, ' ', a.outcome) FROM refund_attempts a JOIN refund_jobs j ON j.id ="
                         + " a.job_id WHERE j.caller = ? AND j.operation_key = ? ORDER BY a.attempt")
+                .params(caller, operationKey)
+                .query(String.class)
+                .list();
+    }
+
+    /** Why each claim that was refused its call made none, oldest first. */
+    List<String> refusedCalls(String operationKey) {
+        return ours.sql(
+                        "SELECT CONCAT(a.kind, ' ', a.stop_reason) FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"
+                                + " WHERE j.caller = ? AND j.operation_key = ? AND a.called_at IS NULL ORDER BY a.attempt")
                 .params(caller, operationKey)
                 .query(String.class)
                 .list();

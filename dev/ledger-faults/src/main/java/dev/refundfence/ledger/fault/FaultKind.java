@@ -19,6 +19,7 @@ enum FaultKind {
     WEBHOOK_FIRST(InjectionPoint.BEFORE_EXECUTION, null),
     WEBHOOK_TWICE(InjectionPoint.BEFORE_EXECUTION, null),
     WEBHOOK_LATE(InjectionPoint.BEFORE_EXECUTION, null),
+    WEBHOOK_HELD(InjectionPoint.BEFORE_EXECUTION, null),
     WEBHOOK_NEVER(InjectionPoint.BEFORE_EXECUTION, null),
     RETURN(InjectionPoint.AFTER_EXECUTION, null),
     FORGET_KEY(InjectionPoint.AFTER_EXECUTION, null);

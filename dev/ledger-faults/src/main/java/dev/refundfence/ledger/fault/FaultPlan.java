@@ -100,6 +100,12 @@ class FaultPlan {
         }
     }
 
+    /** A latch that is open once the fault's plan has been replaced. */
+    CountDownLatch replacement(Fault fault) {
+        Plan plan = active;
+        return plan.faults().contains(fault) ? plan.replaced() : new CountDownLatch(0);
+    }
+
     /** Hides the refund from look-ups for {@code ms} milliseconds; if null, until the plan is replaced. */
     void hide(String key, @Nullable Long ms) {
         hiddenUntilByRefundKey.put(

@@ -25,6 +25,7 @@ class FaultyWebhookSender implements WebhookSender {
     private final WebhookSender real;
     private final Map<String, FaultKind> faultsByRefundKey = new ConcurrentHashMap<>();
     private final Map<String, CountDownLatch> awaitedDeliveries = new ConcurrentHashMap<>();
+    private final Map<String, CountDownLatch> releasesByRefundKey = new ConcurrentHashMap<>();
 
     FaultyWebhookSender(@Qualifier("webhookSender") WebhookSender real) {
         this.real = real;
@@ -55,9 +56,28 @@ class FaultyWebhookSender implements WebhookSender {
         }
     }
 
+    /** Delivers none of this refund's webhooks before {@code release} opens. Call it before the refund is stored. */
+    void holdUntil(String key, CountDownLatch release) {
+        releasesByRefundKey.put(key, release);
+    }
+
+    /** Waits at most for the webhook time-out, like a slow receiver, so that a hold that nobody ends does not stop other webhooks. */
+    private boolean awaitRelease(String key) {
+        CountDownLatch release = releasesByRefundKey.get(key);
+        try {
+            return release == null || release.await(WebhookSender.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
     @Override
     public DeliveryResult send(Webhook webhook, DueEvent event) {
         String key = JSON.readTree(event.data()).path("tx_id").asString();
+        if (!awaitRelease(key)) {
+            return new Failed("held back by an injected fault");
+        }
         DeliveryResult result = sendWithFault(webhook, event, faultsByRefundKey.get(key));
         CountDownLatch waiting = awaitedDeliveries.get(key);
         if (result instanceof Delivered && waiting != null) {

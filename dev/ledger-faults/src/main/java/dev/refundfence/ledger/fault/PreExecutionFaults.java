@@ -64,6 +64,7 @@ class PreExecutionFaults implements Function<EntryRequest, RefundTiming> {
             switch (fault.kind) {
                 case HIDE -> plan.hide(key, fault.spec.ms());
                 case PEND -> {}
+                case WEBHOOK_HELD -> webhooks.holdUntil(key, plan.replacement(fault));
                 case WEBHOOK_FIRST, WEBHOOK_TWICE, WEBHOOK_LATE, WEBHOOK_NEVER -> webhooks.setFault(key, fault.kind);
                 default -> throw new IllegalStateException("not an execution fault: " + fault.kind);
             }
