@@ -64,6 +64,8 @@ class EventsIT {
                         .post(stack.operators().first(), "/events/redrive", body)
                         .text("redriven"))
                 .isEqualTo("1");
+        // No event waits either while the refund is still open and its last event is not written yet.
+        shop.awaitState("dead-1", "succeeded");
         shop.await("the end of all waiting", "dead-1", () -> listed("waiting").isEmpty());
         assertThat(listed("dead")).isEmpty();
         assertThat(heard(receiver, "dead-1")

@@ -17,7 +17,6 @@ import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.services.StackCaller;
 import java.util.UUID;
@@ -85,14 +84,13 @@ class LateWorkerIT {
         isPaidAndBookedOnce(held);
     }
 
-    /** Accepts and claims a new refund. If its workflow claims it first, this tries another. */
+    /** Accepts and claims a new refund. */
     private Held claimed() {
         String name = "late-" + UUID.randomUUID().toString().substring(0, 8);
         RefundKey key = new RefundKey(new Caller(StackCaller.NAME), new OperationKey(name));
         SHOP.capture(name, 2 * AMOUNT.minor(), AMOUNT.currency());
-        intake.accept(new ValidRefundRequest(key, name, AMOUNT, ValidRefundRequest.Extras.NONE));
-        Fence fence = claims.claim(key, UUID.randomUUID(), null).fence();
-        return fence == null ? claimed() : new Held(name, key, fence);
+        return new Held(
+                name, key, new StalledWorker(intake, claims).acceptAndClaim(StackCaller.NAME, name, name, AMOUNT));
     }
 
     /** Ends the stalled worker's lease, so that the application takes the refund over. */

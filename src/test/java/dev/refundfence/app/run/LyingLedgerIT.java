@@ -208,10 +208,11 @@ class LyingLedgerIT {
     @Test
     @Tag("slow")
     void a_webhook_that_comes_when_the_refund_is_closed_changes_nothing() {
-        asked("late", "webhook_late", "cut_reply times=1");
+        asked("late", "webhook_held", "cut_reply times=1");
         succeeds("late");
         assertThat(shop.evidence("late")).containsExactly("lookup succeeded");
 
+        shop.ledger().clearFaults();
         shop.awaitEvent("late");
 
         succeeds("late");
@@ -223,6 +224,8 @@ class LyingLedgerIT {
         asked("bounces", "cut_reply times=1");
         succeeds("bounces");
 
+        // The webhook of the success must not arrive after that of the return.
+        shop.awaitEvent("bounces");
         shop.ledger().changeRefund("bounces", "return");
 
         shop.awaitState("bounces", "returned");
@@ -247,7 +250,7 @@ class LyingLedgerIT {
 
     @Test
     void a_review_ends_without_a_person_once_the_provider_tells_the_requested_amount() {
-        asked("reopened", "webhook_late", "wrong_amount by_minor=1", "wrong_amount on=look_up by_minor=1");
+        asked("reopened", "webhook_held", "wrong_amount by_minor=1", "wrong_amount on=look_up by_minor=1");
         shop.awaitState("reopened", "manual_review");
 
         shop.ledger().clearFaults();

@@ -3,7 +3,6 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient.Response;
-import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
@@ -13,10 +12,14 @@ import dev.refundfence.fake.FakePayPal;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.fake.FakePayPal;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.fence.Claims;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -75,15 +78,13 @@ class NoNeedlessDecisionIT {
         purchase.assertPaidOnce(3_000);
     }
 
-    /** Accepts and claims a refund as a worker does. If its workflow claims it first, this tries another payment. */
+    /** Accepts and claims a refund as a worker does. */
     private Purchase claimedByAStalledWorker(String provider) {
         Purchase purchase = Purchase.at(provider);
-        var key = new RefundKey(new Caller(Purchase.CALLER), new OperationKey(purchase.key("unsent")));
-        intake.accept(new ValidRefundRequest(
-                key, purchase.id(), new Money(3_000, purchase.currency()), ValidRefundRequest.Extras.NONE));
-        return claims.claim(key, UUID.randomUUID(), null).fence() == null
-                ? claimedByAStalledWorker(provider)
-                : purchase;
+        new StalledWorker(intake, claims)
+                .acceptAndClaim(
+                        Purchase.CALLER, purchase.key("unsent"), purchase.id(), new Money(3_000, purchase.currency()));
+        return purchase;
     }
 
     private static void refundInDashboard(Purchase purchase) throws InterruptedException {

@@ -3,7 +3,6 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.client.NewRefund;
-import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
@@ -13,10 +12,14 @@ import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.fake.FakePayPal;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.fake.FakePayPal;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.books.Payment;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -168,12 +171,11 @@ class OptionalProviderDataIT {
         return key;
     }
 
-    /** Returns the name of both the payment and its refund. If its workflow claims it first, this tries another. */
+    /** Returns the name of both the payment and its refund. */
     private String claimedByAStalledWorker() {
         String sale = subscription();
-        var key = new RefundKey(new Caller(CALLER), new OperationKey(sale));
-        intake.accept(new ValidRefundRequest(key, sale, new Money(3_000, "EUR"), ValidRefundRequest.Extras.NONE));
-        return claims.claim(key, UUID.randomUUID(), null).fence() == null ? claimedByAStalledWorker() : sale;
+        new StalledWorker(intake, claims).acceptAndClaim(CALLER, sale, sale, new Money(3_000, "EUR"));
+        return sale;
     }
 
     private static int deliver(String event) throws InterruptedException {

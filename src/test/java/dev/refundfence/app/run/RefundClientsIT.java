@@ -107,6 +107,8 @@ class RefundClientsIT {
 
         @Override
         void comeBack(String key) {
+            // The webhook of the success must not arrive after that of the return.
+            shop.awaitEvent(key);
             shop.ledger().changeRefund(key, "return");
             shop.awaitState(key, "returned");
         }
