@@ -171,8 +171,6 @@
                 <include>src/*/java/**/*.java</include>
                 <include>main/java/**/*.java</include>
                 <include>test/java/**/*.java</include>
-                <!-- That module is only in profiles, and spotless:apply must reach it without one. -->
-                <include>dev/compatibility/src/*/java/**/*.java</include>
               </includes>
               <palantirJavaFormat><version>${palantir.version}</version></palantirJavaFormat>
               <removeUnusedImports/>
@@ -301,12 +299,9 @@
     </profile>
 
     <profile>
-      <!-- Format, compiler warnings, Error Prone, NullAway, unused dependencies and the comparison with the last release.
+      <!-- Format, compiler warnings, Error Prone, NullAway and unused dependencies.
            They see only what is compiled, so add clean. -->
       <id>checks</id>
-      <modules>
-        <module>dev/compatibility</module>
-      </modules>
       <build>
         <plugins>
           <plugin>
@@ -374,14 +369,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-
-    <profile>
-      <!-- The comparison with the last release, without the other checks: see "What is frozen" in CONTRIBUTING.md. -->
-      <id>compatibility</id>
-      <modules>
-        <module>dev/compatibility</module>
-      </modules>
     </profile>
 
     <profile>

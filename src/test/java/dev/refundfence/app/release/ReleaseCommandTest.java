@@ -46,8 +46,8 @@ class ReleaseCommandTest {
                 .endsWith("exit 1");
         assertThat(shell(COMMIT + "sh .ci/release")).contains("--freeze").endsWith("exit 1");
         assertThat(shell("""
-                mkdir -p bin dev/compatibility/baseline
-                echo histories/1.2.3/a.json >dev/compatibility/baseline/files.sha256
+                mkdir bin
+                echo histories/1.2.3/a.json >.ci/released.sha256
                 echo 'exit 1' | tee bin/docker >bin/podman && chmod +x bin/*
                 """ + COMMIT + "PATH=$PWD/bin:$PATH sh .ci/release"))
                 .contains("--no-image")

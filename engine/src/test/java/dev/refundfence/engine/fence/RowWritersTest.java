@@ -55,8 +55,6 @@ class RowWritersTest {
                 .matcher(Files.readString(HOME.resolve("pom.xml")))
                 .results()
                 .map(module -> module.group(1))
-                // It has no main code.
-                .filter(module -> !module.equals("dev/compatibility"))
                 .toList();
         for (String module : modules) {
             try (Stream<Path> all =

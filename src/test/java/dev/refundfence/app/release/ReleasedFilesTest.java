@@ -1,10 +1,11 @@
-package dev.refundfence.compatibility;
+package dev.refundfence.app.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.services.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,9 +15,12 @@ import org.junit.jupiter.api.Test;
 class ReleasedFilesTest {
     @Test
     void every_released_file_is_there_and_unchanged() throws IOException {
-        for (String line : Files.readAllLines(Path.of("baseline/files.sha256"))) {
+        List<String> released = Files.readAllLines(Folders.home().resolve(".ci/released.sha256"));
+
+        assertThat(released).isNotEmpty();
+        for (String line : released) {
             String[] checksumAndFile = line.split(" +", 2);
-            assertThat(Path.of("../..", checksumAndFile[1]))
+            assertThat(Folders.home().resolve(checksumAndFile[1]))
                     .as("a released file; see \"What is frozen\" in CONTRIBUTING.md")
                     .hasDigest("SHA-256", checksumAndFile[0]);
         }
