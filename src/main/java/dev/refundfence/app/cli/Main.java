@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "refunds",
         mixinStandardHelpOptions = true,
-        version = "refund-fence 0.1.0",
+        version = "refund-fence 0.2.0-SNAPSHOT",
         description = "A refund processor that cannot pay twice.",
         subcommands = {
             Migrate.class,

@@ -34,7 +34,7 @@ import org.springframework.web.method.HandlerMethod;
 public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApiCustomizer {
 
     /** Written by {@code ./refunds release --begin}. */
-    private static final String VERSION = "0.1.0";
+    private static final String VERSION = "0.2.0-SNAPSHOT";
 
     private final String title;
     private final List<ProblemCode> codes;
