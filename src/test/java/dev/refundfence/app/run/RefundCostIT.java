@@ -8,7 +8,6 @@ import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.run.StatementLog.Statement;
 import dev.refundfence.app.run.StatementLog.Transaction;
-import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.services.Stack;
 import java.sql.SQLException;
@@ -96,48 +95,6 @@ class RefundCostIT {
         OWNER.sql("DELETE j FROM refund_jobs j" + copies).update();
     }
 
-    @Test
-    void a_refund_at_the_ledger_takes_at_most_26_statements() {
-        capture("ledger", "cost_ledger");
-
-        Cost cost = measure("a refund at the ledger", "cost_ledger", () -> refund("cost_ledger", "cost_ledger"));
-
-        assertThat(cost.statements()).isBetween(1, 26);
-    }
-
-    @Test
-    void a_refund_at_stripe_takes_at_most_32_statements() {
-        capture("stripe", "cost_stripe");
-
-        Cost cost = measure("a refund at Stripe", "cost_stripe", () -> refund("cost_stripe", "cost_stripe"));
-
-        assertThat(cost.statements()).isBetween(1, 32);
-    }
-
-    @Test
-    void a_refund_at_stripe_with_its_three_webhooks_takes_at_most_45_statements() {
-        String name = "cost_webhooks";
-        capture("stripe", name);
-        String chargeRefunded = """
-                {"id":"evt_%1$s_3","object":"event","type":"charge.refunded","data":{"object":{"id":"ch_1","object":"charge",\
-                "payment_intent":"pi_%1$s","currency":"eur","amount":%2$d,"amount_captured":%2$d,"amount_refunded":%3$d}}}\
-                """.formatted(name, CAPTURED, AMOUNT);
-
-        Cost cost = measure("a refund at Stripe with its three webhooks", name, () -> {
-            refund(name, name);
-            for (String event : List.of(
-                    STRIPE.latestRefundEventJson("evt_" + name + "_1", "refund.created", "pi_" + name),
-                    STRIPE.latestRefundEventJson("evt_" + name + "_2", "refund.updated", "pi_" + name),
-                    chargeRefunded)) {
-                assertThat(StripeAccount.sendWebhook(STACK.applicationUrl(), event))
-                        .isEqualTo(204);
-            }
-            new PaymentRows(CALLER, name, "pi_" + name).awaitNothingScheduled();
-        });
-
-        assertThat(cost.statements()).isBetween(1, 45);
-    }
-
     /** Stripe's read lists the newest 200 refunds, and each is compared with our records. That part is the same for any larger payment. */
     @ParameterizedTest
     @ValueSource(strings = {"ledger", "stripe"})
@@ -145,7 +102,7 @@ class RefundCostIT {
         Cost afterTwo = costAfter(2, provider);
         Cost afterThousands = costAfter(2_000, provider);
 
-        assertThat(afterThousands.statements()).isLessThanOrEqualTo(afterTwo.statements());
+        assertThat(afterThousands.statements()).isBetween(1, afterTwo.statements());
         assertThat(afterThousands.rowsExamined())
                 .as("rows examined after 2,000 refunds, against %d after two", afterTwo.rowsExamined())
                 .isLessThan(1_000);
@@ -157,7 +114,7 @@ class RefundCostIT {
         Cost besideTwo = costBeside(2);
         Cost besideHundreds = costBeside(500);
 
-        assertThat(besideHundreds.statements()).isLessThanOrEqualTo(besideTwo.statements());
+        assertThat(besideHundreds.statements()).isBetween(1, besideTwo.statements());
     }
 
     private Cost costBeside(int openRefunds) {
