@@ -113,7 +113,7 @@ class BulkheadIT {
     private static Lock lockOf(String caller, String payment) {
         return new Lock(
                 "SELECT 1 FROM payments WHERE caller = '" + caller + "' AND payment_id = '" + payment + "' FOR UPDATE",
-                "%FROM payments %" + payment + "%FOR UPDATE");
+                "%FROM `payments` %" + payment + "%FOR UPDATE");
     }
 
     /** Runs {@code others} while exactly {@code share} of the requests wait for the lock. Returns all their results. */

@@ -6,11 +6,11 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.db.HeldStep;
+import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ValidRefundRequest;
-import dev.refundfence.engine.db.HeldStep;
-import dev.refundfence.engine.intake.RefundIntake;
-import dev.refundfence.engine.fence.Claims;
 import java.util.UUID;
 
 /** A worker that claims a refund and then does nothing. */

@@ -11,7 +11,7 @@ import dev.refundfence.engine.batch.CheckedPayments.ProjectedPayment;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.db.PlainSql;
+import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.Transitions;
@@ -281,7 +281,7 @@ final class BatchCheck {
                     || !row.getCheckedLines().equals(batch.getCheckedLines())) {
                 return false;
             }
-            PlainSql.insertAll(sql, verdicts);
+            Inserts.all(sql, verdicts);
             row.setCheckedLines(checked);
             row.setNote(null);
             row.setTotals(BatchRows.toJson(sums));

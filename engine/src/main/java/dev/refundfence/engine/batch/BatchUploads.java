@@ -7,8 +7,8 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.OperatorActions;
-import dev.refundfence.engine.db.PlainSql;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
@@ -139,7 +139,7 @@ public record BatchUploads(Transactions transactions) {
     private int appendLines(long id, int stored, List<BatchLinesRecord> chunk) {
         return transactions.writeHousekeeping(sql -> {
             BatchesRecord row = lockIntactUpload(sql, id, stored);
-            PlainSql.insertAll(sql, chunk);
+            Inserts.all(sql, chunk);
             row.setLineCount(stored + chunk.size());
             row.setChangedAt(DatabaseClock.read(sql));
             row.update();

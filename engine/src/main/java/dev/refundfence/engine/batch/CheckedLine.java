@@ -6,35 +6,29 @@ import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.db.PlainSql;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import java.util.List;
 import org.jooq.DSLContext;
+import org.jooq.Records;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** A row of {@code batch_lines} together with its row of {@code batch_verdicts}. */
 record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
-    private static final String PAGE_SQL = "SELECT STRAIGHT_JOIN " + PlainSql.columns(BATCH_LINES) + ", "
-            + PlainSql.columns(BATCH_VERDICTS) + " FROM batch_verdicts FORCE INDEX (%s) JOIN batch_lines"
-            + " ON batch_lines.batch_id = batch_verdicts.batch_id AND batch_lines.line = batch_verdicts.line"
-            + " WHERE batch_verdicts.batch_id = ? AND batch_verdicts.line > ?%s ORDER BY batch_verdicts.line LIMIT ?";
 
     /** At most {@code limit} lines after {@code afterLine}, in the file's order. A null verdict selects all. */
     static List<CheckedLine> readPage(
             DSLContext sql, long batchId, @Nullable LineVerdict verdict, int afterLine, int limit) {
-        String text = verdict == null
-                ? PAGE_SQL.formatted("PRIMARY", "")
-                : PAGE_SQL.formatted("ix_batch_verdicts_verdict", " AND verdict = '" + verdict.word() + "'");
-        return PlainSql.list(
-                sql,
-                text,
-                row -> new CheckedLine(
-                        PlainSql.fill(new BatchLinesRecord(), row, 0),
-                        PlainSql.fill(new BatchVerdictsRecord(), row, BATCH_LINES.fields().length)),
-                batchId,
-                afterLine,
-                limit);
+        return sql.select(BATCH_LINES, BATCH_VERDICTS)
+                .from(BATCH_VERDICTS.forceIndex(verdict == null ? "PRIMARY" : "ix_batch_verdicts_verdict"))
+                .straightJoin(BATCH_LINES)
+                .on(BATCH_LINES.BATCH_ID.eq(BATCH_VERDICTS.BATCH_ID), BATCH_LINES.LINE.eq(BATCH_VERDICTS.LINE))
+                .where(BATCH_VERDICTS.BATCH_ID.eq(batchId), BATCH_VERDICTS.LINE.gt(afterLine))
+                .and(verdict == null ? DSL.noCondition() : BATCH_VERDICTS.VERDICT.eq(verdict.word()))
+                .orderBy(BATCH_VERDICTS.LINE)
+                .limit(limit)
+                .fetch(Records.mapping(CheckedLine::new));
     }
 
     LineVerdict verdict() {

@@ -5,20 +5,21 @@ import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
-import dev.refundfence.engine.db.PlainSql;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Query;
+import org.jooq.Record;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockedOutflow {
 
-    private static final String SELECT_WHERE =
-            "SELECT " + PlainSql.columns(OUTFLOWS) + ", UTC_TIMESTAMP(6) FROM outflows WHERE ";
-
     private final DSLContext sql;
     private final OutflowsRecord row;
     private final Instant now;
@@ -40,43 +38,47 @@ public final class LockedOutflow {
 
     private boolean needsNewLookUp;
 
-    private LockedOutflow(DSLContext sql, ResultSet selected) throws SQLException {
+    private LockedOutflow(DSLContext sql, Record selected) {
         this.sql = sql;
-        this.row = PlainSql.fill(sql.newRecord(OUTFLOWS), selected, 0);
-        this.now = selected.getTimestamp(row.size() + 1).toInstant();
+        this.row = selected.into(OUTFLOWS);
+        this.now = selected.get(DatabaseClock.NOW);
         this.rowAsLocked = row.original();
     }
 
     /** Locks by an id that was read from this database, so the row exists. */
     public static LockedOutflow lock(DSLContext sql, long id) {
         lockPayment(sql, sql.fetchSingle(OUTFLOWS, OUTFLOWS.ID.eq(id)));
-        return Objects.requireNonNull(lock(sql, "id = ?", id));
+        return Objects.requireNonNull(lock(sql, OUTFLOWS.ID.eq(id)));
     }
 
     /** Locks the outflow, or inserts it as one that does not lower the balance yet. First lock the payment that it should belong to. */
     public static LockedOutflow lockOrAdd(DSLContext sql, Origin origin, Outflow.Kind kind, String reference) {
-        String which = "provider = ? AND provider_account = ? AND kind = ? AND reference = ?";
-        LockedOutflow known = lock(sql, which, origin.provider(), origin.account(), kind.word(), reference);
+        Condition which =
+                Outflows.ofAccount(origin.provider(), origin.account(), kind).and(OUTFLOWS.REFERENCE.eq(reference));
+        LockedOutflow known = lock(sql, which);
         if (known != null) {
             return known;
         }
+        Query insert = sql.insertInto(OUTFLOWS)
+                .set(OUTFLOWS.PROVIDER, origin.provider())
+                .set(OUTFLOWS.PROVIDER_ACCOUNT, origin.account())
+                .set(OUTFLOWS.KIND, kind.word())
+                .set(OUTFLOWS.REFERENCE, reference)
+                .set(OUTFLOWS.SOURCE, origin.source().word())
+                .set(OUTFLOWS.STATE, Outflow.State.REVERSED.word());
         // The update changes nothing, but takes the exclusive lock. INSERT IGNORE would take a shared one and deadlock.
-        PlainSql.execute(
-                sql,
-                "INSERT INTO outflows (provider, provider_account, kind, reference, source, state)"
-                        + " VALUES (?, ?, ?, ?, ?, 'reversed') ON DUPLICATE KEY UPDATE attempt = attempt",
-                origin.provider(),
-                origin.account(),
-                kind.word(),
-                reference,
-                origin.source().word());
-        return Objects.requireNonNull(lock(sql, which, origin.provider(), origin.account(), kind.word(), reference));
+        Inserts.orUpdate(sql, insert, OUTFLOWS.ATTEMPT, OUTFLOWS.ATTEMPT);
+        return Objects.requireNonNull(lock(sql, which));
     }
 
-    private static @Nullable LockedOutflow lock(DSLContext sql, String which, Object... values) {
+    private static @Nullable LockedOutflow lock(DSLContext sql, Condition which) {
         LockedPayment.noteLockAndMayWait(sql);
-        LockedOutflow outflow =
-                PlainSql.query(sql, SELECT_WHERE + which + " FOR UPDATE", rows -> new LockedOutflow(sql, rows), values);
+        LockedOutflow outflow = sql.select(OUTFLOWS.fields())
+                .select(DatabaseClock.NOW)
+                .from(OUTFLOWS)
+                .where(which)
+                .forUpdate()
+                .fetchOne(row -> new LockedOutflow(sql, row));
         if (outflow != null) {
             lockPayment(sql, outflow.row);
         }
@@ -87,7 +89,10 @@ public final class LockedOutflow {
         return row.getCaller() == null ? null : LockedPayment.lockExisting(sql, row.getCaller(), row.getPaymentId());
     }
 
-    /** Fast path for a succeeded refund: inserts its confirmed outflow in one statement. Returns false if that outflow exists already. */
+    /**
+     * Inserts the confirmed outflow of an open refund that has no other. Returns false if that outflow exists already. The refund's
+     * reservation covers the money, so the balance changes only when the refund is completed, which must follow in this transaction.
+     */
     public static boolean tryInsertSucceededRefund(
             LockedPayment payment, RefundJobsRecord job, Outflow.Source source, Instant now) {
         OutflowsRecord row = new OutflowsRecord();
@@ -107,19 +112,12 @@ public final class LockedOutflow {
         row.setCountedAt(now);
         row.setConfirmedAt(now);
         row.setBookedAt(now);
-        List<@Nullable Object> values = new ArrayList<>();
-        String text = "INSERT INTO outflows" + PlainSql.buildSetClause(values, row)
-                + " ON DUPLICATE KEY UPDATE attempt = attempt + 1";
-        payment.books(job.getId());
-        // The server counts an inserted row as one and a changed row as two.
-        boolean isNew = PlainSql.execute(payment.sql, text, values.toArray()) == 1;
-        if (isNew) {
-            // A placeholder id is enough: the balance of a payment with only our own refunds is updated without
-            // comparing outflow ids, and for any other payment all rows are loaded again.
-            row.setId(0L);
-            payment.applyRefundChange(job.getId(), books -> books.with(Outflows.toOutflow(row)));
-        }
-        return isNew;
+        return Inserts.orUpdate(
+                        payment.sql,
+                        payment.sql.insertInto(OUTFLOWS).set(row),
+                        OUTFLOWS.ATTEMPT,
+                        OUTFLOWS.ATTEMPT.plus(1))
+                == 1;
     }
 
     /** The outflow's row. Do not change it directly; use the other methods. */
@@ -489,13 +487,11 @@ public final class LockedOutflow {
             previous.markForRecount();
         }
         LockedPayment payment = payment();
-        if (payment == null) {
+        if (payment == null || !changed) {
             return;
         }
         Long pays = row.getJobId();
-        if (!changed) {
-            payment.invalidateBooks();
-        } else if (pays != null && (previous == null || pays.equals(rowAsLocked.getJobId()))) {
+        if (pays != null && (previous == null || pays.equals(rowAsLocked.getJobId()))) {
             payment.applyRefundChange(pays, books -> books.with(outflow()));
         } else {
             payment.markForRecount();

@@ -1,21 +1,20 @@
 package dev.refundfence.engine.books;
 
+import static dev.refundfence.engine.schema.Tables.DISPUTE_REPORTS;
+import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+import static dev.refundfence.engine.schema.Tables.READ_REQUESTS;
 
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.db.PlainSql;
+import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.sql.DuplicateKeyException;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,10 +23,15 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Record;
+import org.jooq.Record1;
+import org.jooq.SelectWhereStep;
+import org.jooq.Table;
 import org.jooq.exception.DataAccessException;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,9 +46,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockedPayment {
 
-    /** The columns that a query must select first, so that {@link #fromLockedRow(DSLContext, ResultSet)} can read its rows. */
-    public static final String COLUMNS = PlainSql.columns(PAYMENTS) + ", UTC_TIMESTAMP(6)";
-
     // The errors of FOR UPDATE NOWAIT on a locked row: 3572 in MySQL, and a lock-wait time-out in MariaDB.
     private static final Set<Integer> LOCK_BUSY_ERRORS = Set.of(3572, Transactions.LOCK_WAIT_TIMEOUT);
 
@@ -56,7 +57,6 @@ public final class LockedPayment {
     /** The database's time just before the lock was taken. */
     public final Instant lockedAt;
 
-    private @Nullable PaymentBooks books;
     private boolean needsRecount;
 
     private LockedPayment(DSLContext sql, PaymentsRecord row, Instant lockedAt) {
@@ -93,23 +93,18 @@ public final class LockedPayment {
                 () -> Stream.ofNullable(PaymentTables.find(sql, caller, paymentId))
                         .map(PaymentTables::providerRef)
                         .toList();
-        List<LockedPayment> found =
-                lock(sql, "payments WHERE caller = ? AND payment_id = ?", List.of(caller, paymentId), lockOnRestart);
+        List<LockedPayment> found = lock(sql, PAYMENTS, PaymentTables.isPayment(caller, paymentId), lockOnRestart);
         return found.isEmpty() ? null : found.getFirst();
     }
 
     /** Locks these payments of the caller, and skips those that are unregistered or locked by others. Returns them by payment id. */
     public static Map<String, LockedPayment> lockSkippingBusy(DSLContext sql, String caller, List<String> paymentIds) {
         noteLockAndMayWait(sql);
-        return PlainSql.list(
-                        sql,
-                        "SELECT " + COLUMNS
-                                + " FROM payments FORCE INDEX (PRIMARY) WHERE caller = ? AND payment_id IN ("
-                                + PlainSql.placeholders(paymentIds.size()) + ") FOR UPDATE SKIP LOCKED",
-                        row -> fromLockedRow(sql, row),
-                        Stream.concat(Stream.of(caller), paymentIds.stream()).toArray())
-                .stream()
-                .collect(Collectors.toMap(payment -> payment.row.getPaymentId(), payment -> payment));
+        return selectWithTime(sql, PAYMENTS.forceIndex("PRIMARY"))
+                .where(PAYMENTS.CALLER.eq(caller), PAYMENTS.PAYMENT_ID.in(paymentIds))
+                .forUpdate()
+                .skipLocked()
+                .fetchMap(PAYMENTS.PAYMENT_ID, row -> hold(sql, row));
     }
 
     public static LockedPayment lockExisting(DSLContext sql, String caller, String paymentId) {
@@ -134,25 +129,23 @@ public final class LockedPayment {
         List<Payment.ProviderRef> missing =
                 named.stream().filter(at -> !held.containsKey(at)).toList();
         if (!missing.isEmpty()) {
-            List<String> values = new ArrayList<>(List.of(provider, account));
-            missing.forEach(at -> values.add(at.providerPaymentId()));
-            String from = "payments FORCE INDEX (uk_payments_one_owner) WHERE provider = ? AND provider_account = ?"
-                    + " AND provider_payment_id IN (" + PlainSql.placeholders(missing.size())
-                    + ")";
-            lock(sql, from, values, () -> missing);
+            Condition which = DSL.and(
+                    PAYMENTS.PROVIDER.eq(provider),
+                    PAYMENTS.PROVIDER_ACCOUNT.eq(account),
+                    PAYMENTS.PROVIDER_PAYMENT_ID.in(missing.stream()
+                            .map(Payment.ProviderRef::providerPaymentId)
+                            .toList()));
+            lock(sql, PAYMENTS.forceIndex("uk_payments_one_owner"), which, () -> missing);
         }
         return named.stream().filter(held::containsKey).map(held::get).toList();
     }
 
     private static List<LockedPayment> lock(
-            DSLContext sql, String from, List<String> values, Supplier<List<Payment.ProviderRef>> lockOnRestart) {
+            DSLContext sql, Table<?> from, Condition which, Supplier<List<Payment.ProviderRef>> lockOnRestart) {
         boolean mayWait = noteLockAndMayWait(sql);
         try {
-            return PlainSql.list(
-                    sql,
-                    "SELECT " + COLUMNS + " FROM " + from + (mayWait ? " FOR UPDATE" : " FOR UPDATE NOWAIT"),
-                    row -> fromLockedRow(sql, row),
-                    values.toArray());
+            var lock = selectWithTime(sql, from).where(which).forUpdate();
+            return (mayWait ? lock : lock.noWait()).fetch(row -> hold(sql, row));
         } catch (DataAccessException e) {
             if (mayWait || !LOCK_BUSY_ERRORS.contains(Transactions.errorCode(e))) {
                 throw e;
@@ -170,10 +163,14 @@ public final class LockedPayment {
         }
     }
 
-    /** The payment in a row that this transaction has selected for update, and that begins with the {@link #COLUMNS}. */
-    public static LockedPayment fromLockedRow(DSLContext sql, ResultSet selected) throws SQLException {
-        PaymentsRecord row = PlainSql.fill(new PaymentsRecord(), selected, 0);
-        Instant now = selected.getTimestamp(row.size() + 1).toInstant();
+    private static SelectWhereStep<Record> selectWithTime(DSLContext sql, Table<?> payments) {
+        return sql.select(PAYMENTS.fields()).select(DatabaseClock.NOW).from(payments);
+    }
+
+    /** The transaction's one object for a row that it has locked. */
+    private static LockedPayment hold(DSLContext sql, Record selected) {
+        PaymentsRecord row = selected.into(PAYMENTS);
+        Instant now = selected.get(DatabaseClock.NOW);
         return TransactionLocks.of(sql).held.computeIfAbsent(PaymentTables.providerRef(row), at -> {
             var payment = new LockedPayment(sql, row, now);
             Transactions.beforeCommit(sql, payment::flush);
@@ -203,7 +200,7 @@ public final class LockedPayment {
         Instant now = DatabaseClock.read(sql);
         List<PaymentsRecord> rows = payments.stream().map(PaymentTables::newRow).toList();
         rows.forEach(row -> row.setCreatedAt(now));
-        PlainSql.insertAll(sql, rows);
+        Inserts.all(sql, rows);
         Set<String> reported = idsWithEarlierReports(
                 sql, payments.stream().map(Payment::providerRef).toList());
         payments.stream()
@@ -215,26 +212,33 @@ public final class LockedPayment {
     /** The provider ids for which {@link #applyEarlierReports} may find something. FOR UPDATE waits for reports that are being stored. */
     private static Set<String> idsWithEarlierReports(DSLContext sql, List<Payment.ProviderRef> payments) {
         Payment.ProviderRef account = payments.getFirst();
-        Object[] ids =
-                payments.stream().map(Payment.ProviderRef::providerPaymentId).toArray();
-        Object[] accountAndIds = Stream.concat(Stream.of(account.provider(), account.account()), Stream.of(ids))
-                .toArray();
-        String among = " IN (" + PlainSql.placeholders(ids.length) + ") FOR UPDATE";
+        List<String> ids =
+                payments.stream().map(Payment.ProviderRef::providerPaymentId).toList();
         Set<String> reported = new HashSet<>();
-        Map.of("provider_payment_id", "ix_outflows_provider_payment", "other_payment_id", "ix_outflows_other_payment")
-                .forEach((column, index) -> reported.addAll(PlainSql.list(
-                        sql,
-                        "SELECT " + column + " FROM outflows FORCE INDEX (" + index + ") WHERE " + column + among,
-                        row -> row.getString(1),
-                        ids)));
-        for (String table : List.of("read_requests", "dispute_reports")) {
-            reported.addAll(PlainSql.list(
-                    sql,
-                    "SELECT provider_payment_id FROM " + table + " FORCE INDEX (PRIMARY)"
-                            + " WHERE provider = ? AND provider_account = ? AND provider_payment_id" + among,
-                    row -> row.getString(1),
-                    accountAndIds));
-        }
+        reported.addAll(sql.select(OUTFLOWS.PROVIDER_PAYMENT_ID)
+                .from(OUTFLOWS.forceIndex("ix_outflows_provider_payment"))
+                .where(OUTFLOWS.PROVIDER_PAYMENT_ID.in(ids))
+                .forUpdate()
+                .fetch(Record1::value1));
+        reported.addAll(sql.select(OUTFLOWS.OTHER_PAYMENT_ID)
+                .from(OUTFLOWS.forceIndex("ix_outflows_other_payment"))
+                .where(OUTFLOWS.OTHER_PAYMENT_ID.in(ids))
+                .forUpdate()
+                .fetch(Record1::value1));
+        reported.addAll(sql.select(READ_REQUESTS.PROVIDER_PAYMENT_ID)
+                .from(READ_REQUESTS.forceIndex("PRIMARY"))
+                .where(READ_REQUESTS.PROVIDER_PAYMENT_ID.in(ids))
+                .and(READ_REQUESTS.PROVIDER.eq(account.provider()))
+                .and(READ_REQUESTS.PROVIDER_ACCOUNT.eq(account.account()))
+                .forUpdate()
+                .fetch(Record1::value1));
+        reported.addAll(sql.select(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID)
+                .from(DISPUTE_REPORTS.forceIndex("PRIMARY"))
+                .where(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.in(ids))
+                .and(DISPUTE_REPORTS.PROVIDER.eq(account.provider()))
+                .and(DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(account.account()))
+                .forUpdate()
+                .fetch(Record1::value1));
         return reported;
     }
 
@@ -295,52 +299,37 @@ public final class LockedPayment {
         return new Origin(row.getProvider(), row.getProviderAccount(), source, grade, failureIsFinal);
     }
 
-    /** The payment's refunds and outflows. For a {@linkplain PaymentBooks#isPlain plain} payment, most refunds are only given as a sum. */
+    /** Reads the payment's refunds and outflows. For a {@linkplain PaymentBooks#isPlain plain} payment, most refunds are only given as a sum. */
     public PaymentBooks books() {
-        return books == null ? loadBooks(null) : books;
+        return books(null);
     }
 
-    /** As {@link #books()}, but this refund is listed individually. */
-    public PaymentBooks books(long refundId) {
-        return books == null || books.findRefund(refundId) == null ? loadBooks(refundId) : books;
+    /** As {@link #books()}, but this refund, unless null, is listed individually. */
+    public PaymentBooks books(@Nullable Long refundId) {
+        return canLoadRefundsAsSum() ? PaymentTables.booksWithMostRefundsAsSum(sql, row, refundId) : allBooks();
     }
 
     /** As {@link #books()}, but every refund is listed individually. */
     public PaymentBooks allBooks() {
-        return canLoadRefundsAsSum() ? PaymentTables.readBooks(sql, row) : books();
-    }
-
-    private PaymentBooks loadBooks(@Nullable Long refundId) {
-        books = canLoadRefundsAsSum()
-                ? PaymentTables.booksWithMostRefundsAsSum(sql, row, refundId)
-                : PaymentTables.readBooks(sql, row);
-        return books;
+        return PaymentTables.readBooks(sql, row);
     }
 
     private boolean canLoadRefundsAsSum() {
         return row.getPlain() && !needsRecount;
     }
 
-    /** Builds the {@link #books} from this refund, to avoid a query. Use it only if the payment has no other refund and no outflow. */
-    public void preloadOnlyRefund(PaymentBooks.Refund stored) {
-        if (books == null && canLoadRefundsAsSum()) {
-            books = PaymentTables.booksWithMostRefundsAsSum(row, List.of(stored), List.of());
-        }
-    }
-
     public void reserve(long amountMinor) {
         row.setReservedMinor(row.getReservedMinor() + amountMinor);
-        books = null;
     }
 
     /**
      * Applies a change of one refund or of its outflows to the balance. Call it just before the changed row is written, because the books
-     * may have to be read as they were.
+     * are read as they were.
      */
     public void applyRefundChange(long refundId, UnaryOperator<PaymentBooks> change) {
         PaymentBooks after = canLoadRefundsAsSum() ? change.apply(books(refundId)) : null;
         if (after != null && after.isPlain()) {
-            books = after;
+
             PaymentTables.setBalance(row, after);
         } else {
             markForRecount();
@@ -350,12 +339,6 @@ public final class LockedPayment {
     /** Makes {@link #flush} recompute the balance and cases from all rows. For changes that {@link #applyRefundChange} cannot apply. */
     public void markForRecount() {
         needsRecount = true;
-        books = null;
-    }
-
-    /** Drops the cached books, after a change that affects neither the balance nor a case. */
-    void invalidateBooks() {
-        books = null;
     }
 
     /** Performs the pending {@link #markForRecount}s of several payments of one caller, reading all their books with the same queries. */
@@ -380,7 +363,6 @@ public final class LockedPayment {
     private void storeRecountedBalance(PaymentBooks all) {
         PaymentTables.setBalance(row, all);
         needsRecount = false;
-        books = row.getPlain() ? null : all;
     }
 
     /** Writes the balance and the cases. It runs before every commit; call it earlier only to read them in the same transaction. */
@@ -392,11 +374,10 @@ public final class LockedPayment {
         }
         PaymentReads.pollWhileDisputed(this);
         if (row.touched()) {
-            List<@Nullable Object> values = new ArrayList<>();
-            String text =
-                    "UPDATE payments" + PlainSql.buildSetClause(values, row) + " WHERE caller = ? AND payment_id = ?";
-            Collections.addAll(values, row.getCaller(), row.getPaymentId());
-            PlainSql.execute(sql, text, values.toArray());
+            sql.update(PAYMENTS)
+                    .set(row)
+                    .where(PaymentTables.isPayment(row.getCaller(), row.getPaymentId()))
+                    .execute();
             row.touched(false);
         }
     }

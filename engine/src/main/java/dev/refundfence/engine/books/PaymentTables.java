@@ -11,7 +11,6 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.db.PlainSql;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.trust.rules.LostPeriod;
 import dev.refundfence.engine.types.Resolution;
@@ -167,13 +166,12 @@ public final class PaymentTables {
 
     /** The sum of the payment's open and succeeded refunds that need no approval, in minor units. */
     public static long sumNeedingNoApprovalMinor(DSLContext sql, PaymentsRecord payment) {
-        return Objects.requireNonNull(PlainSql.query(
-                sql,
-                "SELECT COALESCE(SUM(amount_minor), 0) FROM refund_jobs FORCE INDEX (ix_refund_jobs_payment) WHERE caller = ?"
-                        + " AND payment_id = ? AND NOT approval_required AND (closed_at IS NULL OR state = 'succeeded')",
-                row -> row.getLong(1),
-                payment.getCaller(),
-                payment.getPaymentId()));
+        return sql.select(DSL.coalesce(DSL.sum(REFUND_JOBS.AMOUNT_MINOR), BigDecimal.ZERO))
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .where(refundsOf(payment))
+                .and(REFUND_JOBS.APPROVAL_REQUIRED.isFalse())
+                .and(REFUND_JOBS.CLOSED_AT.isNull().or(REFUND_JOBS.STATE.eq(RefundState.SUCCEEDED.word())))
+                .fetchSingle(sum -> sum.value1().longValueExact());
     }
 
     /** Changes the row only in memory. */
@@ -208,13 +206,10 @@ public final class PaymentTables {
                                 refunds.stream().map(PaymentBooks.Refund::id).toList())))
                 .orderBy(OUTFLOWS.ID)
                 .fetch(Outflows::toOutflow);
-        return booksWithMostRefundsAsSum(payment, refunds, outflows);
-    }
 
-    // Omits operators' decisions on possible double payments (suspect_answers) and the lost periods, because a
-    // payment with only ordinary refunds needs neither.
-    static PaymentBooks booksWithMostRefundsAsSum(
-            PaymentsRecord payment, List<PaymentBooks.Refund> refunds, List<Outflow> outflows) {
+        // Omits operators' decisions on possible double payments (suspect_answers) and the lost periods, because a
+        // payment with only ordinary refunds needs neither.
+
         return toBooks(payment, refunds, outflows, List.of(), List.of(), PaymentBooks.ReadState.NOT_NEEDED)
                 .withStoredBalance(payment.getReservedMinor(), payment.getRefundedMinor());
     }

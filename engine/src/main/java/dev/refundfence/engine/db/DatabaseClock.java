@@ -2,9 +2,6 @@ package dev.refundfence.engine.db;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -37,10 +34,5 @@ public final class DatabaseClock {
 
     public static Instant read(DSLContext sql) {
         return sql.select(NOW).fetchSingle(NOW);
-    }
-
-    public static @Nullable Instant timeOrNull(ResultSet row, String column) throws SQLException {
-        Timestamp time = row.getTimestamp(column);
-        return time == null ? null : time.toInstant();
     }
 }

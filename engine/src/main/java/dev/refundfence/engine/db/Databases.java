@@ -36,7 +36,7 @@ public final class Databases {
             entry("connectionTimeZone", "UTC"),
             entry("forceConnectionTimeZoneToSession", "true"),
             entry("preserveInstants", "true"),
-            // PlainSql expects DATETIME as LocalDateTime, and TINYINT(1) as Boolean.
+            // Queries without generated types expect DATETIME as LocalDateTime, and TINYINT(1) as Boolean.
             entry("treatMysqlDatetimeAsTimestamp", "false"),
             entry("tinyInt1isBit", "true"),
             // Count matched rows, so that a repeated UPDATE that changes nothing still shows that its WHERE clause
@@ -58,7 +58,7 @@ public final class Databases {
             // Parsing each statement only once per connection saves a third of the store's processor time.
             entry("useServerPrepStmts", "true"),
             entry("cachePrepStmts", "true"),
-            entry("prepStmtCacheSize", "64"),
+            entry("prepStmtCacheSize", "96"),
             entry("prepStmtCacheSqlLimit", "4096"),
             // Otherwise the driver builds an unused tracing span for every statement.
             entry("openTelemetry", "DISABLED"));

@@ -1,5 +1,8 @@
 package dev.refundfence.engine.db;
 
+import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
+import static dev.refundfence.engine.schema.Tables.HEARTBEATS;
+import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
 
 import java.time.Duration;
@@ -8,9 +11,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Stream;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -36,14 +41,6 @@ public final class Witnesses {
 
     /** When the server started, in seconds since 1970. MySQL and MariaDB build UUID_SHORT from that time, and calling it needs no grant. */
     public static final String SERVER_START_SQL = "((UUID_SHORT() >> 24) & 0xFFFFFFFF)";
-
-    /**
-     * SQL that is true if the database still has the remembered heartbeat and sends, or is in a later epoch, whose losses an operator has
-     * accepted. {@code i} is {@code database_identity}, and the parameters are {@link #noCommitLostParameters}.
-     */
-    public static final String NO_COMMIT_LOST_SQL = """
-            (i.epoch > ? OR (i.epoch = ? AND COALESCE((SELECT beat FROM heartbeats WHERE instance = ?), 0) >= ?
-                AND (SELECT COUNT(called_at) FROM refund_attempts WHERE claim_id IN (?, ?, ?, ?)) = ?))""";
 
     private final String instance = UUID.randomUUID().toString();
     private final List<String> sendClaimIds = new ArrayList<>();
@@ -141,13 +138,22 @@ public final class Witnesses {
         return epoch;
     }
 
-    public synchronized List<Object> noCommitLostParameters() {
-        List<Object> values = new ArrayList<>(List.of(epoch, epoch, instance, confirmedBeat));
-        Stream.concat(sendClaimIds.stream(), Stream.generate(() -> ""))
-                .limit(MAX_REMEMBERED_SENDS)
-                .forEach(values::add);
-        values.add(sendClaimIds.size());
-        return values;
+    /**
+     * A condition on {@code database_identity}: the database still has the remembered heartbeat and sends, or is in a later epoch, whose
+     * losses an operator has accepted.
+     */
+    public synchronized Condition noCommitIsLost() {
+        Field<Long> storedBeat =
+                DSL.field(DSL.select(HEARTBEATS.BEAT).from(HEARTBEATS).where(HEARTBEATS.INSTANCE.eq(instance)));
+        Field<Integer> storedSends = DSL.field(DSL.select(DSL.count(REFUND_ATTEMPTS.CALLED_AT))
+                .from(REFUND_ATTEMPTS)
+                .where(REFUND_ATTEMPTS.CLAIM_ID.in(List.copyOf(sendClaimIds))));
+        return DSL.or(
+                DATABASE_IDENTITY.EPOCH.gt(epoch),
+                DSL.and(
+                        DATABASE_IDENTITY.EPOCH.eq(epoch),
+                        DSL.coalesce(storedBeat, DSL.inline(0L)).ge(confirmedBeat),
+                        storedSends.eq(sendClaimIds.size())));
     }
 
     /** The heartbeat for the next periodic check of the database. Its beat is higher than any before, committed or not. */
@@ -178,11 +184,13 @@ public final class Witnesses {
             }
             remembered = new BeatInEpoch(epoch, confirmedBeat);
         }
-        BeatInEpoch stored = PlainSql.query(
-                sql,
-                "SELECT epoch, (SELECT beat FROM heartbeats WHERE instance = ? FOR UPDATE) FROM database_identity",
-                row -> new BeatInEpoch(row.getLong(1), row.getLong(2)),
-                instance);
+        Field<Long> lockedBeat = DSL.field(DSL.select(HEARTBEATS.BEAT)
+                .from(HEARTBEATS)
+                .where(HEARTBEATS.INSTANCE.eq(instance))
+                .forUpdate());
+        BeatInEpoch stored = sql.select(DATABASE_IDENTITY.EPOCH, lockedBeat)
+                .from(DATABASE_IDENTITY)
+                .fetchOne(row -> new BeatInEpoch(row.value1(), Objects.requireNonNullElse(row.value2(), 0L)));
         if (stored == null || (stored.epoch <= remembered.epoch && stored.beat < remembered.beat)) {
             return;
         }
@@ -191,13 +199,14 @@ public final class Witnesses {
         synchronized (this) {
             next = ++lastIssuedBeat;
         }
-        PlainSql.execute(
+        Inserts.orUpdate(
                 sql,
-                "INSERT INTO heartbeats (instance, beat, at) VALUES (?, ?, '1970-01-01')"
-                        + " ON DUPLICATE KEY UPDATE beat = GREATEST(beat, ?)",
-                instance,
-                next,
-                next);
+                sql.insertInto(HEARTBEATS)
+                        .set(HEARTBEATS.INSTANCE, instance)
+                        .set(HEARTBEATS.BEAT, next)
+                        .set(HEARTBEATS.AT, Instant.EPOCH),
+                HEARTBEATS.BEAT,
+                DSL.greatest(HEARTBEATS.BEAT, DSL.val(next)));
         Transactions.afterCommit(sql, () -> rememberBeat(stored.epoch, next));
     }
 

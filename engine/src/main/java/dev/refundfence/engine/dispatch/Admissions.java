@@ -8,7 +8,6 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
-import dev.refundfence.engine.db.PlainSql;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.rules.TokenBucket;
 import dev.refundfence.engine.fence.Claims;
@@ -22,6 +21,7 @@ import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.sql.TransactionResult;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -275,14 +275,12 @@ public final class Admissions implements Claims.RateLimiter {
             if (queues.stream().noneMatch(queue -> queue.lane() == Lane.ADMITTED)) {
                 return new Unclaimed(0, 0);
             }
-            return Objects.requireNonNull(PlainSql.query(
-                    sql,
-                    "SELECT COUNT(*), SUM(permits) FROM refund_jobs FORCE INDEX (ix_refund_jobs_queue)"
-                            + " WHERE provider = ? AND provider_account = ? AND lane = 'admitted' AND due_at > ?",
-                    row -> new Unclaimed(row.getInt(1), row.getInt(2)),
-                    name,
-                    provider.account.account(),
-                    limit.now()));
+            return sql.select(DSL.count(), DSL.coalesce(DSL.sum(REFUND_JOBS.PERMITS), DSL.inline(BigDecimal.ZERO)))
+                    .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
+                    .where(REFUND_JOBS.PROVIDER.eq(name), REFUND_JOBS.PROVIDER_ACCOUNT.eq(provider.account.account()))
+                    .and(REFUND_JOBS.LANE.eq(Lane.ADMITTED.word()))
+                    .and(REFUND_JOBS.DUE_AT.gt(limit.now()))
+                    .fetchSingle(row -> new Unclaimed(row.value1(), row.value2().intValue()));
         }
 
         List<Work> run() {
@@ -328,12 +326,13 @@ public final class Admissions implements Claims.RateLimiter {
             markAdmitted(sql, selection.admitted);
             double kept = selection.waiting.isEmpty() ? Math.clamp(selection.bucket.permits(), 0, reserve) : 0;
             // The last statement, because all instances share this row, and it stays locked until the commit.
-            int updated = PlainSql.execute(
-                    sql,
-                    "UPDATE provider_rate_limits SET permits_used_until = ? WHERE provider = ? AND permits_used_until = ?",
-                    selection.bucket.minus(kept).permitsUsedUntil(limit.now()),
-                    name,
-                    limit.permitsUsedUntil());
+            int updated = sql.update(PROVIDER_RATE_LIMITS)
+                    .set(
+                            PROVIDER_RATE_LIMITS.PERMITS_USED_UNTIL,
+                            selection.bucket.minus(kept).permitsUsedUntil(limit.now()))
+                    .where(PROVIDER_RATE_LIMITS.PROVIDER.eq(name))
+                    .and(PROVIDER_RATE_LIMITS.PERMITS_USED_UNTIL.eq(limit.permitsUsedUntil()))
+                    .execute();
             if (updated == 0) {
                 // Another instance has drawn permits since this round began.
                 return TransactionResult.rollBack(new Selection(shared));

@@ -3,10 +3,10 @@ package dev.refundfence.engine.dispatch;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
 import dev.refundfence.engine.db.OperatorActions.Kind;
-import dev.refundfence.engine.db.PlainSql;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
@@ -19,6 +19,9 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Query;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -158,15 +161,14 @@ public record ProviderControls(Transactions transactions) {
             Instant until = DatabaseClock.read(sql).plus(length);
             // A new row is dated 1970, because a recent changed_at would look like a resume, which restarts the time
             // limits of waiting refunds.
-            return PlainSql.execute(
-                    sql,
-                    "INSERT INTO provider_controls (provider, changed_by, changed_at, locked_until) VALUES (?, ?, '1970-01-01', ?)"
-                            + " ON DUPLICATE KEY UPDATE locked_until = IF(locked_until > ?, locked_until, ?)",
-                    provider,
-                    Transitions.SYSTEM_ACTOR,
-                    until,
-                    until,
-                    until);
+            Query insert = sql.insertInto(PROVIDER_CONTROLS)
+                    .set(PROVIDER_CONTROLS.PROVIDER, provider)
+                    .set(PROVIDER_CONTROLS.CHANGED_BY, Transitions.SYSTEM_ACTOR)
+                    .set(PROVIDER_CONTROLS.CHANGED_AT, Instant.EPOCH)
+                    .set(PROVIDER_CONTROLS.LOCKED_UNTIL, until);
+            Field<Instant> stored = PROVIDER_CONTROLS.LOCKED_UNTIL;
+            return Inserts.orUpdate(
+                    sql, insert, stored, DSL.when(stored.gt(until), stored).otherwise(DSL.val(until, stored)));
         });
         // The runbook finds this line by its first word.
         LOG.error(

@@ -36,15 +36,16 @@ public record WorkQueue(
         Instant firstDueAt,
         @Nullable Instant trialUntil) {
 
+    // {0} is the batch's gate.
     // Each GROUP BY is a loose index scan: one index seek per queue, however long the queue is.
     private static final String QUEUE_HEADS_SQL = """
-            SELECT q.provider, q.provider_account, q.lane, q.caller, q.queue_batch_id, q.due_at, b.trial_until FROM (
+            SELECT q.provider, q.provider_account, q.lane, q.caller, q.queue_batch_id, q.due_at, batches.trial_until FROM (
                 SELECT provider, provider_account, lane, caller, queue_batch_id, MIN(due_at) AS due_at
                 FROM refund_jobs FORCE INDEX (ix_refund_jobs_queue) GROUP BY provider, provider_account, lane, caller, queue_batch_id
-            ) q LEFT JOIN batches b ON b.id = q.queue_batch_id LEFT JOIN database_identity i ON i.id = 1
-            WHERE (b.trial_until IS NULL OR q.due_at <= b.trial_until) AND (b.cancelled_lines = b.line_count OR 'open' =
-            """ + BatchGate.STATE_SQL + """
-            ) UNION ALL SELECT provider, provider_account, 'look_up', '', 0, MIN(due_at), NULL FROM (
+            ) q LEFT JOIN batches ON batches.id = q.queue_batch_id
+            WHERE (batches.trial_until IS NULL OR q.due_at <= batches.trial_until)
+                AND (batches.cancelled_lines = batches.line_count OR {0} = 'open')
+            UNION ALL SELECT provider, provider_account, 'look_up', '', 0, MIN(due_at), NULL FROM (
                 SELECT provider, provider_account, MIN(next_look_up_at) AS due_at
                 FROM outflows FORCE INDEX (ix_outflows_due) GROUP BY provider, provider_account
                 UNION ALL SELECT provider, provider_account, MIN(read_due_at)
@@ -57,7 +58,7 @@ public record WorkQueue(
      */
     public static List<WorkQueue> readAll(DSLContext sql) {
         return sql
-                .resultQuery(QUEUE_HEADS_SQL)
+                .resultQuery(QUEUE_HEADS_SQL, BatchGate.OF_BATCH)
                 .coerce(
                         REFUND_JOBS.PROVIDER,
                         REFUND_JOBS.PROVIDER_ACCOUNT,

@@ -146,11 +146,7 @@ final class DatabaseIdentityRow {
             return new PossibleLoss("it is on another server (" + row.getServer() + " then, " + server + " now)", self);
         }
         if (!heartbeat.areTransitionsStoredOrLossAccepted(sql, row.getEpoch())
-                || !sql.fetchExists(
-                        DATABASE_IDENTITY.as("i"),
-                        DSL.condition(
-                                Witnesses.NO_COMMIT_LOST_SQL,
-                                witnesses.noCommitLostParameters().toArray()))) {
+                || !sql.fetchExists(DATABASE_IDENTITY, witnesses.noCommitIsLost())) {
             return new PossibleLoss("it lacks a commit that this instance has made", self);
         }
         boolean lacksCommitKnownToTemporal = owner != null

@@ -1,6 +1,11 @@
 package dev.refundfence.engine.fence;
 
+import static dev.refundfence.engine.schema.Tables.BATCHES;
+import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
+
 import dev.refundfence.core.LowerCaseEnum;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
 
 /** Whether a refund's batch lets the refund be sent. Checked when the refund is queued, when a worker takes it, and before its send. */
 public enum BatchGate implements LowerCaseEnum {
@@ -14,9 +19,14 @@ public enum BatchGate implements LowerCaseEnum {
     /** The batch is cancelled. Its unsent refunds are cancelled, and those whose sends have paid nothing fail. */
     CANCELLED;
 
-    /**
-     * SQL that yields the lower-case name of a batch's gate, where {@code b} is {@code batches} and {@code i} is {@code database_identity}.
-     */
-    public static final String STATE_SQL = "CASE WHEN b.state = 'cancelled' THEN 'cancelled'"
-            + " WHEN b.pause <> 'daily_limit' OR (b.state <> 'finished' AND i.epoch > b.epoch) THEN 'paused' ELSE 'open' END";
+    /** The gate of the selected row of {@code batches}, as its lower-case word. */
+    public static final Field<String> OF_BATCH = DSL.when(BATCHES.STATE.eq("cancelled"), DSL.inline(CANCELLED.word()))
+            .when(BATCHES.PAUSE.ne("daily_limit"), DSL.inline(PAUSED.word()))
+            .when(
+                    BATCHES.STATE
+                            .ne("finished")
+                            .and(BATCHES.EPOCH.lt(
+                                    DSL.select(DATABASE_IDENTITY.EPOCH).from(DATABASE_IDENTITY))),
+                    DSL.inline(PAUSED.word()))
+            .otherwise(DSL.inline(OPEN.word()));
 }

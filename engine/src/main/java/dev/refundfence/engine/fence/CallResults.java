@@ -1,5 +1,7 @@
 package dev.refundfence.engine.fence;
 
+import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
+
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.Origin;
@@ -8,7 +10,6 @@ import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.PausePoint;
-import dev.refundfence.engine.db.PlainSql;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.FencedCalls.StoreOutcome;
 import dev.refundfence.engine.fence.evidence.Observation;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+/** Stores what became of a provider call. A result is evidence, so it is stored under an old fence too, and never ends a claim. */
 record CallResults(Function<String, @Nullable ProviderContract> contracts) {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallResults.class);
@@ -42,19 +44,48 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 : store(LockedRefund.lock(sql, result.key()), result);
     }
 
-    /** Fast path: stores a successful send in one statement, if the sending worker still holds the refund. Else returns false. */
+    /**
+     * Stores a successful send if the sending worker still holds the refund, and else returns false. That worker's write will book the
+     * money, so this needs neither the payment's lock nor its books.
+     */
     private static boolean tryStoreSuccessfulSend(DSLContext sql, CallResult result) {
         Reply reply = result.reply();
-        boolean stored = result.kind() == NextAction.SEND
-                && result.outcome() instanceof ProviderOutcome.Succeeded
-                && reply != null
-                && reply.hint() == null
-                && ObservationLog.appendSuccessIfStillClaimed(sql, result, reply);
-        if (stored) {
-            PausePoint.ROW_LOCKED.reach();
-            Transactions.reportAfterCommit(sql, new MetricEvent.EvidenceStored("send", true));
+        if (result.kind() != NextAction.SEND
+                || !(result.outcome() instanceof ProviderOutcome.Succeeded)
+                || reply == null
+                || reply.hint() != null) {
+            return false;
         }
-        return stored;
+        RefundJobsRecord row = new FenceStatements(sql, result.fence()).lock();
+        if (row == null) {
+            return false;
+        }
+        PausePoint.ROW_LOCKED.reach();
+        recordOutcome(sql, result);
+        var origin = new Origin(
+                row.getProvider(), row.getProviderAccount(), Outflow.Source.SEND, Origin.Grade.LATEST_PROOF, true);
+        ObservationLog.append(sql, origin, dedupKey(result), reference(row, result), result.outcome(), reply);
+        Transactions.reportAfterCommit(sql, new MetricEvent.EvidenceStored("send", true));
+        return true;
+    }
+
+    /** Gives a begun call its outcome, and returns false if it has one. By claim id, because a failover can issue an attempt twice. */
+    private static boolean recordOutcome(DSLContext sql, CallResult result) {
+        ProviderOutcome outcome = result.outcome();
+        int rows = sql.update(REFUND_ATTEMPTS)
+                .set(REFUND_ATTEMPTS.OUTCOME, outcome.word())
+                .set(
+                        REFUND_ATTEMPTS.STOP_REASON,
+                        outcome instanceof ProviderOutcome.NotSent stopped
+                                ? stopped.reason().word()
+                                : null)
+                .set(REFUND_ATTEMPTS.DETAIL, OutcomeColumns.detail(outcome))
+                .set(REFUND_ATTEMPTS.RETRY_AFTER_MS, Backoff.retryAfter(outcome).toMillis())
+                .where(REFUND_ATTEMPTS.CLAIM_ID.eq(result.fence().claimId().toString()))
+                .and(REFUND_ATTEMPTS.CALLED_AT.isNotNull())
+                .and(REFUND_ATTEMPTS.OUTCOME.isNull())
+                .execute();
+        return rows == 1;
     }
 
     private StoreOutcome store(@Nullable LockedRefund refund, CallResult received) {
@@ -64,18 +95,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         }
         CallResult result = withFirstStoredRefundId(refund, received);
         ProviderOutcome outcome = result.outcome();
-        ProviderOutcome.NotSent notSent = outcome instanceof ProviderOutcome.NotSent stopped ? stopped : null;
-        // Match the row by claim id, because after a database failover another claim may have the same attempt number.
-        int recorded = PlainSql.execute(
-                refund.sql,
-                "UPDATE refund_attempts SET outcome = ?, stop_reason = ?, detail = ?, retry_after_ms = ? WHERE claim_id = ? AND "
-                        + "called_at IS NOT NULL AND outcome IS NULL",
-                outcome.word(),
-                notSent == null ? null : notSent.reason().word(),
-                OutcomeColumns.detail(outcome),
-                Backoff.retryAfter(outcome).toMillis(),
-                result.fence().claimId().toString());
-        if (recorded == 1
+        if (recordOutcome(refund.sql, result)
                 && result.kind() == NextAction.SEND
                 && outcome instanceof ProviderOutcome.Declined declined
                 && declined.replayed()) {
@@ -87,7 +107,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         }
         // This call has paid nothing, so if we have attributed one of the provider's refunds to it, that refund may be
         // somebody else's. Recompute the payment's balance.
-        if ((notSent != null || outcome instanceof ProviderOutcome.Declined)
+        if ((outcome instanceof ProviderOutcome.NotSent || outcome instanceof ProviderOutcome.Declined)
                 && (late || !refund.outflows().isEmpty())) {
             refund.payment.markForRecount();
         }
@@ -103,19 +123,25 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
      * marked. Nothing is marked if a failover may have lost a send, because the key may then be older than our records show.
      */
     private static void markEarlierSendsDeclined(LockedRefund refund, long replayedAttempt) {
-        // Not refund.history(): it caches its first result, which would then lack the reply that is being stored.
-        DatabaseTrust trust = RefundHistory.read(refund.sql, refund.row).facts().trust();
+
+        DatabaseTrust trust = refund.history().facts().trust();
         if (trust.mayHaveLostSend() || trust.lostKeys() != null) {
             return;
         }
-        PlainSql.execute(
-                refund.sql,
-                "UPDATE refund_attempts SET outcome = 'declined', detail = ? WHERE job_id = ? AND attempt > ? AND attempt < ? "
-                        + "AND kind = 'send' AND called_at IS NOT NULL AND (outcome IS NULL OR outcome = 'unknown')",
-                "got no answer; attempt " + replayedAttempt + " got the provider's stored refusal for the same key",
-                refund.row.getId(),
-                refund.row.getKeyRenewedAfterAttempt(),
-                replayedAttempt);
+        refund.sql
+                .update(REFUND_ATTEMPTS)
+                .set(REFUND_ATTEMPTS.OUTCOME, "declined")
+                .set(
+                        REFUND_ATTEMPTS.DETAIL,
+                        "got no answer; attempt " + replayedAttempt
+                                + " got the provider's stored refusal for the same key")
+                .where(REFUND_ATTEMPTS.JOB_ID.eq(refund.row.getId()))
+                .and(REFUND_ATTEMPTS.ATTEMPT.gt(refund.row.getKeyRenewedAfterAttempt()))
+                .and(REFUND_ATTEMPTS.ATTEMPT.lt(replayedAttempt))
+                .and(REFUND_ATTEMPTS.KIND.eq(NextAction.SEND.word()))
+                .and(REFUND_ATTEMPTS.CALLED_AT.isNotNull())
+                .and(REFUND_ATTEMPTS.OUTCOME.isNull().or(REFUND_ATTEMPTS.OUTCOME.eq("unknown")))
+                .execute();
     }
 
     /**
@@ -130,8 +156,8 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
             return result;
         }
         String local = ParsedRefund.LOCAL_ID_PREFIX + refund.row.getProviderKey();
-        // Not refund.history(): it caches its first result, which would then lack the reply that is being stored.
-        String first = RefundHistory.read(refund.sql, refund.row).observations().stream()
+
+        String first = refund.history().observations().stream()
                 .filter(earlier -> earlier.isProof() && earlier.outcome() instanceof ProviderOutcome.Succeeded)
                 .map(Observation::providerRefundId)
                 .findFirst()
@@ -150,11 +176,14 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         return result.kind() == NextAction.SEND ? Outflow.Source.SEND : Outflow.Source.LOOKUP;
     }
 
-    private static long appendReply(
-            DSLContext sql, Origin origin, ObservationLog.RefundReference about, CallResult result) {
-        String key = ObservationLog.replyDedupKey(
-                origin.source().word(), result.fence().claimId().toString());
-        return ObservationLog.append(sql, origin, key, about, result.outcome(), Objects.requireNonNull(result.reply()));
+    /** A claim makes one call, so its id tells a repeated reply. */
+    private static String dedupKey(CallResult result) {
+        return source(result).word() + "/" + result.fence().claimId();
+    }
+
+    private static ObservationLog.RefundReference reference(RefundJobsRecord row, CallResult result) {
+        return new ObservationLog.RefundReference(
+                row.getId(), result.fence().attempt().number(), row.getProviderKey(), null);
     }
 
     /** Stores the reply for a refund whose row a failover has lost, as unconfirmed evidence on its payment. Returns the stored row's id. */
@@ -169,27 +198,21 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                     reported.status());
             EvidenceApplier.applyReport(sql, null, withPayment, origin, result.outcome());
         }
-        return appendReply(
-                sql,
-                origin,
-                new ObservationLog.RefundReference(
-                        null, null, send.providerKey().value(), null),
-                result);
+        var about = new ObservationLog.RefundReference(
+                null, null, send.providerKey().value(), null);
+        return ObservationLog.append(
+                sql, origin, dedupKey(result), about, result.outcome(), Objects.requireNonNull(result.reply()));
     }
 
     private void storeAndApplyReply(LockedRefund refund, CallResult result, Reply reply, boolean late) {
         RefundJobsRecord row = refund.row;
-        long attempt = result.fence().attempt().number();
+
         ProviderContract contract = contracts.apply(row.getProvider());
         Origin origin = refund.payment.origin(
                 source(result),
                 late ? Origin.Grade.PROOF : Origin.Grade.LATEST_PROOF,
                 contract == null || contract.isFailureFinal());
-        long id = appendReply(
-                refund.sql,
-                origin,
-                new ObservationLog.RefundReference(row.getId(), attempt, row.getProviderKey(), null),
-                result);
+        long id = refund.appendObservation(origin, dedupKey(result), reference(row, result), result.outcome(), reply);
         Transactions.reportAfterCommit(
                 refund.sql, new MetricEvent.EvidenceStored(origin.source().word(), true));
         if (late) {

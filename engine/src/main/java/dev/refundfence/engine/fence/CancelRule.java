@@ -1,7 +1,6 @@
 package dev.refundfence.engine.fence;
 
 import dev.refundfence.engine.trust.rules.DatabaseTrust;
-import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.RefundState;
 
 /**
@@ -23,9 +22,9 @@ public final class CancelRule {
 
     /** Closes the refund as cancelled. Check {@link #canCancel} first. */
     public static void cancel(LockedRefund refund) {
-        boolean isWithBatch = refund.history().batchGate() == BatchGate.CANCELLED;
+        boolean isWithBatch = refund.history().pauses().batchGate() == BatchGate.CANCELLED;
         String actor = isWithBatch ? "batch " + refund.row.getBatchId() : "caller " + refund.row.getCaller();
-        Transitions.apply(refund, TransitionCause.CANCELLED, actor, "no send was begun");
+        new UnclaimedRefund(refund, actor, "no send was begun").cancel();
     }
 
     /** Cancels a refund of a cancelled batch if that is safe, or else stores the cancel as requested. Returns whether it wrote anything. */
@@ -53,7 +52,7 @@ public final class CancelRule {
         }
         refund.row.setCancelRequested(true);
         if (!Holds.setOrLift(refund)) {
-            refund.update();
+            refund.saveSchedule();
         }
         return true;
     }

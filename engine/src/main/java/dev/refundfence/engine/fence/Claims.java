@@ -5,13 +5,14 @@ import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.MetricEvent;
-import dev.refundfence.engine.db.PlainSql;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
+import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
@@ -167,36 +168,42 @@ public final class Claims {
 
     private ClaimAnswer grant(LockedRefund refund, UUID claimId) {
         RefundJobsRecord row = refund.row;
-        boolean takeover = refund.currentFence() != null;
-        if (takeover) {
-            Waits.setFromLatestStop(refund);
-            refund.endClaim(TransitionCause.TAKEN_OVER.word());
-            Transactions.reportAfterCommit(refund.sql, new MetricEvent.ClaimTakenOver());
-        }
-        if (nextAction(refund) == NextAction.SEND) {
+        Fence expired = refund.currentFence();
+        var granted = new Fence(row.getId(), new Attempt(row.getAttempt() + 1), claimId);
+        NextAction action = nextAction(refund);
+        if (action == NextAction.SEND) {
             KeyRenewal.renewIfUsedUp(refund);
         }
-        row.setNextAction(nextAction(refund).word());
+        if (expired != null) {
+            Waits.setFromLatestStop(refund);
+        }
+        row.setNextAction(action.word());
         row.setWakeAt(null);
-        row.setAttempt(row.getAttempt() + 1);
+        row.setAttempt(granted.attempt().number());
         row.setClaimId(claimId.toString());
         row.setLeaseUntil(refund.now().plus(holder.leases().apply(row.getProvider())));
-        Transitions.apply(
-                refund,
-                takeover ? TransitionCause.TAKEN_OVER : TransitionCause.CLAIMED,
-                holder.worker(),
-                row.getNextAction());
-        PlainSql.execute(
-                refund.sql,
-                "INSERT INTO refund_attempts (job_id, attempt, claim_id, kind, claimed_at, worker) VALUES (?,"
-                        + " ?, ?, ?, ?, ?)",
-                row.getId(),
-                row.getAttempt(),
-                row.getClaimId(),
-                row.getNextAction(),
-                refund.now(),
-                holder.worker());
+
+        var fenced = new FenceStatements(refund.sql, granted);
+        boolean matched = expired == null
+                ? Transitions.apply(refund, TransitionCause.CLAIMED, holder.worker(), action.word(), fenced::claim)
+                : takeOver(refund, expired, granted);
+        if (!matched) {
+            throw refund.changedUnderLock();
+        }
+        fenced.openAttempt(action, holder.worker(), refund.now());
         return claimed(refund);
+    }
+
+    private boolean takeOver(LockedRefund refund, Fence expired, Fence successor) {
+        Transactions.reportAfterCommit(refund.sql, new MetricEvent.ClaimTakenOver());
+        var fenced = new FenceStatements(refund.sql, expired);
+        return Transitions.apply(
+                refund,
+                TransitionCause.TAKEN_OVER,
+                holder.worker(),
+                NextAction.RECONCILE.word(),
+                changes -> fenced.takeOver(successor, changes)
+                        && fenced.closeAttempt(TransitionCause.TAKEN_OVER, refund.now()));
     }
 
     private static ClaimAnswer claimed(LockedRefund refund) {

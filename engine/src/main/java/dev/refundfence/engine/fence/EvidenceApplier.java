@@ -1,7 +1,5 @@
 package dev.refundfence.engine.fence;
 
-import static dev.refundfence.engine.schema.Tables.UNREAD_EVIDENCE;
-
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.LockedOutflow;
@@ -15,7 +13,6 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
@@ -53,7 +50,7 @@ public final class EvidenceApplier {
         if (!canAffectOutcome(refund, observation)) {
             return;
         }
-        markUnread(refund, observation);
+        refund.markUnread(observation.id());
         if (refund.currentFence() != null) {
             // A worker has claimed the refund, and will evaluate the observation when it writes its result.
             return;
@@ -69,9 +66,9 @@ public final class EvidenceApplier {
         makeLookUpDue(refund);
         if (refund.state() == RefundState.MANUAL_REVIEW) {
             refund.row.setPendingReason(why);
-            Transitions.apply(refund, TransitionCause.REOPENED, Transitions.SYSTEM_ACTOR, "reconcile: " + why);
+            new UnclaimedRefund(refund, Transitions.SYSTEM_ACTOR, "reconcile: " + why).reopen();
         } else {
-            refund.update();
+            refund.saveSchedule();
         }
     }
 
@@ -214,7 +211,7 @@ public final class EvidenceApplier {
                 && refund.outflows().stream().noneMatch(Outflow::isConfirmed)) {
             row.setFailureCode(FencedWrites.toStoredFailureCode(code));
             replaceUnconfirmedProviderRefundId(refund);
-            Transitions.apply(refund, TransitionCause.RETURNED, Transitions.SYSTEM_ACTOR, code);
+            new UnclaimedRefund(refund, Transitions.SYSTEM_ACTOR, code).markReturned();
             // The runbook finds this line by its first word.
             Transactions.afterCommit(
                     refund.sql,
@@ -233,16 +230,6 @@ public final class EvidenceApplier {
                 .anyMatch(own -> own.reference().equals(row.getProviderRefundId())
                         && own.status().proven() == null)) {
             row.setProviderRefundId(ParsedRefund.localId(refund.sendRequest().providerKey()));
-        }
-    }
-
-    static void clearUnreadEvidence(LockedRefund refund) {
-        if (!refund.history().unread().isEmpty()) {
-            refund.sql
-                    .deleteFrom(UNREAD_EVIDENCE)
-                    .where(UNREAD_EVIDENCE.JOB_ID.eq(refund.row.getId()))
-                    .execute();
-            refund.history().unread().clear();
         }
     }
 
@@ -302,16 +289,5 @@ public final class EvidenceApplier {
                 && (outcome.equals(ProviderEvent.CHANGED)
                         || !observation.isProof()
                         || !(outcome instanceof Unknown || outcome instanceof NotFound || outcome instanceof NotSent));
-    }
-
-    private static void markUnread(LockedRefund refund, Observation observation) {
-        if (refund.history().unread().putIfAbsent(observation, refund.now()) == null) {
-            refund.sql
-                    .insertInto(UNREAD_EVIDENCE)
-                    .set(UNREAD_EVIDENCE.JOB_ID, refund.row.getId())
-                    .set(UNREAD_EVIDENCE.OBSERVATION_ID, observation.id())
-                    .set(UNREAD_EVIDENCE.SINCE, refund.now())
-                    .execute();
-        }
     }
 }

@@ -1,12 +1,10 @@
 package dev.refundfence.engine.fence;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Witnesses;
-import dev.refundfence.engine.fence.evidence.OutcomeColumns;
 import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.fence.rules.SendFacts;
@@ -90,10 +88,11 @@ public final class FencedCalls {
             long readVersion,
             Function<SendRequest, @Nullable String> request) {
         BeginAnswer answer = transactions.run(sql -> {
-            LockedRefund refund = LockedRefund.lock(sql, fence);
-            if (refund == null) {
-                return TransactionResult.rollBack(new BeginAnswer.Superseded());
+            ClaimedRefund claimed = ClaimedRefund.lock(sql, fence);
+            if (claimed == null) {
+                return superseded();
             }
+            LockedRefund refund = claimed.refund;
             RefundFacts.Call claim = refund.history().claims().getLast().call();
             if (claim.kind() != kind) {
                 throw new IllegalStateException("the claim " + fence + " was given for "
@@ -111,28 +110,57 @@ public final class FencedCalls {
                         refund.payment.row.getReadVersion()));
             }
 
-            if (refusal == null && kind == NextAction.SEND) {
-                refusal = prepareSendOrRefuse(refund, read, request);
+            if (refusal != null) {
+                return stopCall(claimed, refusal, read);
             }
-            refund.claimRowChanges.setCalledAt(refusal == null ? refund.now() : null);
-            refund.claimRowChanges.setStopReason(
-                    refusal == null ? null : refusal.reason().word());
-            refund.claimRowChanges.setDetail(
-                    refusal == null ? null : Truncate.text(refusal.note(), OutcomeColumns.MAX_DETAIL_LENGTH));
-            var unanswered = read instanceof PaymentRead.NoAnswer missing ? missing.notSent() : null;
-            refund.claimRowChanges.setRetryAfterMs(
-                    Backoff.retryAfter(unanswered).toMillis());
-            refund.update();
-            if (refusal == null && kind == NextAction.SEND) {
-                Witnesses.rememberSendOnCommit(
-                        sql, refund.history().lostCommits().epoch(), fence.claimId());
-            } else {
-                Transactions.skipLostCommitCounter(sql);
-            }
-            return TransactionResult.commit(refusal == null ? begun(refund) : refusal);
+            return kind == NextAction.SEND ? beginSend(claimed, fence, read, request) : beginLookUp(claimed);
         });
         transactions.report(new MetricEvent.ProviderCallRequested(answer));
         return answer;
+    }
+
+    private TransactionResult<BeginAnswer> beginSend(
+            ClaimedRefund claimed, Fence fence, PaymentRead read, Function<SendRequest, @Nullable String> request) {
+        LockedRefund refund = claimed.refund;
+        String text;
+        try {
+            text = request.apply(refund.sendRequest());
+        } catch (IllegalArgumentException e) {
+            LOG.error("job {} cannot be sent: {}", refund.row.getId(), e.getMessage());
+            return stopCall(claimed, new Refused(StopReason.REQUEST_CANNOT_BE_RENDERED), read);
+        }
+        if (text == null) {
+            return stopCall(claimed, new Refused(StopReason.REQUEST_ALTERED), read);
+        }
+        ProviderContract contract = Objects.requireNonNull(contractIfAccountConfigured(refund.row));
+        if (contract.looksUpByDifference()) {
+            // Store the payment's refunded total before the send, for look-ups to compare with. Storing it also blocks
+            // the payment's other refunds until this one has an outcome.
+            RefundedTotal baseline =
+                    Objects.requireNonNull(((PaymentRead.Described) read).total(), "the adapter must show the total");
+            if (!claimed.recordRefundedTotal(baseline, contract.account().onlyRefunder())) {
+                return superseded();
+            }
+        }
+        Witnesses.rememberSendOnCommit(
+                refund.sql, refund.history().lostCommits().epoch(), fence.claimId());
+        return claimed.beginSend(text) ? TransactionResult.commit(begun(refund)) : superseded();
+    }
+
+    private static TransactionResult<BeginAnswer> beginLookUp(ClaimedRefund claimed) {
+        Transactions.skipLostCommitCounter(claimed.refund.sql);
+        return claimed.beginLookUp() ? TransactionResult.commit(begun(claimed.refund)) : superseded();
+    }
+
+    private static TransactionResult<BeginAnswer> stopCall(ClaimedRefund claimed, Refused refusal, PaymentRead read) {
+        Transactions.skipLostCommitCounter(claimed.refund.sql);
+        Duration retryAfter =
+                Backoff.retryAfter(read instanceof PaymentRead.NoAnswer missing ? missing.notSent() : null);
+        return claimed.stopCall(refusal, retryAfter) ? TransactionResult.commit(refusal) : superseded();
+    }
+
+    private static TransactionResult<BeginAnswer> superseded() {
+        return TransactionResult.rollBack(new BeginAnswer.Superseded());
     }
 
     /** Null unless this process is configured for the refund's provider and account. */
@@ -154,51 +182,24 @@ public final class FencedCalls {
      * superseded, because another refund of the payment may then have changed the total.
      */
     public Optional<CallResult> evaluateRefundedTotal(Fence fence, long capturedMinor, RefundedTotal total) {
-        return transactions.write(sql -> Optional.ofNullable(LockedRefund.lock(sql, fence))
-                .map(refund -> RefundedTotalLookUps.storeTotalAndInferOutcome(
-                        refund,
-                        capturedMinor,
-                        total,
-                        Objects.requireNonNull(contracts.apply(refund.row.getProvider())))));
+        return transactions.run(sql -> {
+            ClaimedRefund claimed = ClaimedRefund.lock(sql, fence);
+            if (claimed == null || !claimed.recordRefundedTotal(total, false)) {
+                return TransactionResult.rollBack(Optional.empty());
+            }
+            ProviderContract contract = Objects.requireNonNull(contracts.apply(claimed.refund.row.getProvider()));
+            return TransactionResult.commit(
+                    Optional.of(RefundedTotalLookUps.inferOutcome(claimed.refund, capturedMinor, total, contract)));
+        });
     }
 
     /** What to ask a provider without idempotency keys, where a look-up fetches the whole payment; null if the claim has ended. */
     public @Nullable PaymentQuery lookUpQuery(Fence fence) {
         return transactions
-                .read(sql -> Optional.ofNullable(LockedRefund.lock(sql, fence))
-                        .map(refund -> SendFactsReader.paymentQuery(refund, SendFacts.RefundWithoutPayment.NONE)))
+                .read(sql -> Optional.ofNullable(ClaimedRefund.lock(sql, fence))
+                        .map(claimed ->
+                                SendFactsReader.paymentQuery(claimed.refund, SendFacts.RefundWithoutPayment.NONE)))
                 .orElse(null);
-    }
-
-    /**
-     * Sets on the rows what must be committed before a send: the first send's time and request, which later sends repeat byte for byte, and
-     * without idempotency keys the payment's refunded total. Returns why the send is refused; null if it may go.
-     */
-    private @Nullable Refused prepareSendOrRefuse(
-            LockedRefund refund, PaymentRead read, Function<SendRequest, @Nullable String> request) {
-        String text;
-        try {
-            text = request.apply(refund.sendRequest());
-        } catch (IllegalArgumentException e) {
-            LOG.error("job {} cannot be sent: {}", refund.row.getId(), e.getMessage());
-            return new Refused(StopReason.REQUEST_CANNOT_BE_RENDERED);
-        }
-        if (text == null) {
-            return new Refused(StopReason.REQUEST_ALTERED);
-        }
-        ProviderContract contract = Objects.requireNonNull(contractIfAccountConfigured(refund.row));
-        if (contract.looksUpByDifference()) {
-            // Store the payment's refunded total before the send, for look-ups to compare with. Storing it also blocks
-            // the payment's other refunds until this one has an outcome.
-            RefundedTotal baseline =
-                    Objects.requireNonNull(((PaymentRead.Described) read).total(), "the adapter must show the total");
-            refund.claimRowChanges.setRefundedMinor(baseline.minor());
-            refund.claimRowChanges.setPaymentRead(baseline.evidence());
-            refund.claimRowChanges.setOnlyRefunder(contract.account().onlyRefunder());
-        }
-        refund.row.setSentRequest(Objects.requireNonNullElse(refund.row.getSentRequest(), text));
-        refund.row.setFirstSentAt(Objects.requireNonNullElse(refund.row.getFirstSentAt(), refund.now()));
-        return null;
     }
 
     public enum StoreOutcome {

@@ -96,27 +96,30 @@ public final class FencedWrites {
     }
 
     private TransactionResult<WriteAnswer> write(DSLContext sql, Fence fence, Policy policy) {
-        LockedRefund refund = LockedRefund.lock(sql, fence);
-        if (refund == null) {
+        ClaimedRefund claimed = ClaimedRefund.lock(sql, fence);
+        if (claimed == null) {
             return TransactionResult.rollBack(answerForEndedClaim(sql, fence));
         }
+        LockedRefund refund = claimed.refund;
         ProviderContract contract = contract(refund);
         refund.row.setNotBefore(earliestLookUpAt(refund, contract));
         Decision decision = policy.decide(refund, contract);
         if (RefundPolicy.areLostCommitsRuledOut(refund.facts(), contract)) {
-            refund.history().lostCommits().markNoSendLost(refund.row);
+            refund.markNoSendLost();
         }
-        String decided = applyAndDescribe(refund, decision, contract);
-        return TransactionResult.commit(new WriteAnswer(WriteAnswer.Result.APPLIED, refund.status(), decided));
+        if (!apply(claimed, decision, contract)) {
+            return TransactionResult.rollBack(answerForEndedClaim(sql, fence));
+        }
+        return TransactionResult.commit(new WriteAnswer(WriteAnswer.Result.APPLIED, refund.status(), decision.text()));
     }
 
     /** What {@link #write} would do now. Changes nothing. */
     public Verdict preview(Fence fence) {
         return transactions.read(sql -> {
-            LockedRefund refund = LockedRefund.lock(sql, fence);
-            return refund == null
+            ClaimedRefund claimed = ClaimedRefund.lock(sql, fence);
+            return claimed == null
                     ? Verdict.RESCHEDULE
-                    : decide(refund, contract(refund)).verdict();
+                    : decide(claimed.refund, contract(claimed.refund)).verdict();
         });
     }
 
@@ -193,22 +196,24 @@ public final class FencedWrites {
         return refund.now().plus(Collections.max(List.of(wait, skipped, retryAfter)));
     }
 
-    private String applyAndDescribe(LockedRefund refund, Decision decision, ProviderContract contract) {
+    /** Writes the decision, and returns whether the fence let it through. */
+    private boolean apply(ClaimedRefund claimed, Decision decision, ProviderContract contract) {
+        LockedRefund refund = claimed.refund;
         RefundJobsRecord row = refund.row;
         recordExtraSuccessesAndFailure(refund, decision, contract);
 
-        switch (decision) {
-            case Decision.Complete(String providerRefundId) -> markSucceeded(refund, providerRefundId, contract);
+        return switch (decision) {
+            case Decision.Complete(String providerRefundId) -> complete(claimed, providerRefundId, contract);
             case Decision.Reschedule(NextAction next, Duration after, Decision.Explanation why) -> {
                 row.setNextAction(next.word());
                 row.setNextRunAt(earliestNextCall(refund, after).truncatedTo(ChronoUnit.MICROS));
                 setPendingReasonAndRefundId(row, why);
                 updateWait(refund);
-                Transitions.apply(refund, TransitionCause.RESCHEDULED, worker, next.word() + ": " + why.text());
+                yield claimed.endClaim(TransitionCause.RESCHEDULED, worker, next.word() + ": " + why.text());
             }
             case Decision.Fail(String code) -> {
                 row.setFailureCode(toStoredFailureCode(code));
-                Transitions.apply(refund, TransitionCause.FAILED, worker, code);
+                yield claimed.endClaim(TransitionCause.FAILED, worker, code);
             }
             case Decision.ManualReview(ReviewReason reason, Decision.Explanation why) -> {
                 row.setReviewReason(reason.word());
@@ -218,10 +223,9 @@ public final class FencedWrites {
                         Waits.waitsForValue(reason),
                         lacksFunds ? refund.history().lastSendClaimedAt() : refund.now());
                 setPendingReasonAndRefundId(row, why);
-                Transitions.apply(refund, TransitionCause.REVIEW, worker, why.text());
+                yield claimed.endClaim(TransitionCause.REVIEW, worker, why.text());
             }
-        }
-        return decision.text();
+        };
     }
 
     /**
@@ -238,7 +242,8 @@ public final class FencedWrites {
         }
     }
 
-    private void markSucceeded(LockedRefund refund, String providerRefundId, ProviderContract contract) {
+    private boolean complete(ClaimedRefund claimed, String providerRefundId, ProviderContract contract) {
+        LockedRefund refund = claimed.refund;
         RefundJobsRecord row = refund.row;
         row.setProviderRefundId(providerRefundId);
         row.setMovedMinor(row.getAmountMinor());
@@ -254,8 +259,7 @@ public final class FencedWrites {
                 && !needsPolling
                 && refund.outflows().isEmpty()
                 && LockedOutflow.tryInsertSucceededRefund(refund.payment, row, origin.source(), refund.now())) {
-            Transitions.apply(refund, TransitionCause.COMPLETED, worker, providerRefundId);
-            return;
+            return claimed.endClaim(TransitionCause.COMPLETED, worker, providerRefundId);
         }
         LockedOutflow outflow = LockedOutflow.lockOrAdd(refund.sql, origin, Outflow.Kind.REFUND, providerRefundId);
         var paid = new ReportedRefund(providerRefundId, List.of(), Jobs.amount(row), ReportedRefund.Status.SUCCEEDED);
@@ -277,15 +281,18 @@ public final class FencedWrites {
         outflow.recordAsPayoutOf(row, refund.now());
         outflow.save();
 
-        Transitions.apply(refund, TransitionCause.COMPLETED, worker, providerRefundId);
+        if (!claimed.endClaim(TransitionCause.COMPLETED, worker, providerRefundId)) {
+            return false;
+        }
 
         // The provider may have proven this refund's failure before its success reached us. The refund then goes
         // straight on to the state RETURNED.
         EvidenceApplier.markReturnedIfUnpaid(refund, "failed");
+        return true;
     }
 
     /**
-     * Records the outflows that {@link #markSucceeded} does not: any other success in the provider's replies, and a failure that ends
+     * Records the outflows that {@link #complete} does not: any other success in the provider's replies, and a failure that ends
      * the refund. {@link CallResults} records no outflow for a success that arrives during its claim.
      */
     private static void recordExtraSuccessesAndFailure(

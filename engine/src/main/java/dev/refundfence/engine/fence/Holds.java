@@ -133,7 +133,7 @@ public final class Holds {
         } else {
             setHold(row, hold, refund.now());
         }
-        refund.update();
+        refund.saveSchedule();
         return true;
     }
 
@@ -159,7 +159,8 @@ public final class Holds {
         boolean disputed = Disputes.isDisputed(refund.payment.row);
         // This runs whenever a worker claims a refund, so the payment's other refunds are loaded only if a hold is
         // possible.
-        return lacksApproval || disputed || refund.history().hasOtherRefundsToLoad()
+        boolean hasOtherOpenRefund = refund.payment.row.getReservedMinor() > row.getAmountMinor();
+        return lacksApproval || disputed || hasOtherOpenRefund
                 ? SendRules.findHold(refund.books(), row.getId(), refund.facts(), lacksApproval, disputed)
                 : null;
     }

@@ -11,7 +11,6 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.db.PlainSql;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.Attempt;
@@ -20,11 +19,9 @@ import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -50,16 +47,9 @@ public final class Jobs {
     }
 
     public static Map<String, RefundJobsRecord> findAll(DSLContext sql, String caller, List<String> keys) {
-        Map<String, RefundJobsRecord> found = new HashMap<>();
-        if (!keys.isEmpty()) {
-            String text = "SELECT " + PlainSql.columns(REFUND_JOBS)
-                    + " FROM refund_jobs FORCE INDEX (uk_refund_jobs_caller_operation_key)"
-                    + " WHERE caller = ? AND operation_key IN (" + PlainSql.placeholders(keys.size()) + ")";
-            Object[] values = Stream.concat(Stream.of(caller), keys.stream()).toArray();
-            PlainSql.list(sql, text, row -> PlainSql.fill(new RefundJobsRecord(), row, 0), values)
-                    .forEach(row -> found.put(row.getOperationKey(), row));
-        }
-        return found;
+        return sql.selectFrom(REFUND_JOBS.forceIndex("uk_refund_jobs_caller_operation_key"))
+                .where(REFUND_JOBS.CALLER.eq(caller), REFUND_JOBS.OPERATION_KEY.in(keys))
+                .fetchMap(REFUND_JOBS.OPERATION_KEY);
     }
 
     /** Removes a refund whose money came back to the merchant from the operators' to-do list. Returns whether it was on that list. */

@@ -1,77 +1,68 @@
 package dev.refundfence.engine.fence;
 
-import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
+import static dev.refundfence.engine.schema.Tables.OBSERVATION_MATCHES;
+import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.engine.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.PausePoint;
-import dev.refundfence.engine.db.PlainSql;
+import dev.refundfence.engine.fence.evidence.Observation;
+import dev.refundfence.engine.fence.evidence.ObservationLog;
 import dev.refundfence.engine.fence.rules.RefundFacts;
-import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Lane;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
-import org.jooq.TableRecord;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund's row, locked for one transaction after its {@link LockedPayment}. A <em>claim</em> is one worker's exclusive right to act on
- * the refund, and a {@link Fence} identifies it. Not thread-safe.
+ * A refund, locked for one transaction after its {@link LockedPayment}, with the history that was loaded under that lock. Its state changes
+ * through {@link Claims}, through {@link ClaimedRefund} for a worker, and through {@link UnclaimedRefund} for everybody else. Not thread-safe.
  */
 public final class LockedRefund {
-
-    // The derived table finds the refund without a lock. The joins then lock the payment first, and the refund second.
-    private static final String LOCK_SQL =
-            "SELECT STRAIGHT_JOIN " + LockedPayment.COLUMNS + ", " + PlainSql.columns(REFUND_JOBS)
-                    + " FROM (SELECT id, caller, payment_id FROM refund_jobs WHERE %s LIMIT 1) found"
-                    + " JOIN payments ON payments.caller = found.caller AND payments.payment_id = found.payment_id"
-                    + " JOIN refund_jobs ON refund_jobs.id = found.id%s FOR UPDATE";
-    private static final String JOIN_PAYMENT =
-            " JOIN payments ON payments.caller = refund_jobs.caller AND payments.payment_id = refund_jobs.payment_id";
-    private static final String JOIN_CLAIM = " JOIN refund_attempts ON refund_attempts.job_id = refund_jobs.id"
-            + " AND refund_attempts.claim_id = refund_jobs.claim_id";
-
     public final DSLContext sql;
-
     public final LockedPayment payment;
-    /** The refund's row. {@link #update} writes the changes made to it. */
-    public final RefundJobsRecord row;
 
-    /** Collects changes to the current claim's row in {@code refund_attempts}. {@link #update} writes them too. */
-    final RefundAttemptsRecord claimRowChanges = new RefundAttemptsRecord();
+    /** The refund's row, with the changes that {@link #save} will write. */
+    final RefundJobsRecord row;
 
-    private @Nullable RefundHistory history;
-
+    private RefundHistory history;
     private boolean isLockedByItsWorkflow;
 
     private LockedRefund(LockedPayment payment, RefundJobsRecord row) {
+        // Detached, so that neither the record nor a copy can store itself past the fence.
+        row.detach();
         this.sql = payment.sql;
         this.payment = payment;
         this.row = row;
+        this.history = RefundHistoryReader.read(sql, row, payment.row);
     }
 
+    /** Null if the caller has no refund with this key. */
     public static @Nullable LockedRefund lock(DSLContext sql, RefundKey key) {
-        return lock(
-                sql,
-                "caller = ? AND operation_key = ?",
-                List.of(key.caller().value(), key.operationKey().value()),
-                null);
+        return lock(sql, Jobs.hasKey(key));
     }
 
     /** Null if no refund has this key at the provider. */
@@ -79,62 +70,98 @@ public final class LockedRefund {
             DSLContext sql, String provider, String account, String providerKey) {
         return lock(
                 sql,
-                "provider = ? AND provider_account = ? AND provider_key = ?",
-                List.of(provider, account, providerKey),
-                null);
-    }
-
-    /** Null unless the fence is that of the refund's current claim. A claim whose lease has expired stays current until it is replaced. */
-    static @Nullable LockedRefund lock(DSLContext sql, Fence fence) {
-        LockedRefund refund = lock(sql, "id = ?", List.of(fence.jobId()), fence);
-        if (refund != null) {
-            refund.isLockedByItsWorkflow = true;
-        }
-        return refund;
+                DSL.and(
+                        REFUND_JOBS.PROVIDER.eq(provider),
+                        REFUND_JOBS.PROVIDER_ACCOUNT.eq(account),
+                        REFUND_JOBS.PROVIDER_KEY.eq(providerKey)));
     }
 
     /** Locks by an id that was read from this database, so the row exists. */
     public static LockedRefund lock(DSLContext sql, long jobId) {
-        return Objects.requireNonNull(lock(sql, "id = ?", List.of(jobId), null), "refunds are never deleted");
+        return Objects.requireNonNull(lock(sql, REFUND_JOBS.ID.eq(jobId)), "refunds are never deleted");
     }
 
-    // Reads only the two locked rows. A join to another table would miss what was committed there while this statement
-    // waited for the lock.
-    private static @Nullable LockedRefund lock(
-            DSLContext sql, String where, List<Object> keyValues, @Nullable Fence fence) {
-        if (!LockedPayment.noteLockAndMayWait(sql)) {
-            PlainSql.query(
-                    sql,
-                    "SELECT caller, payment_id FROM refund_jobs WHERE " + where,
-                    found -> LockedPayment.lockExisting(sql, found.getString(1), found.getString(2)),
-                    keyValues.toArray());
-        }
-        List<Object> values = new ArrayList<>(keyValues);
-        if (fence != null) {
-            Collections.addAll(values, fence.attempt().number(), fence.claimId().toString());
-        }
-        LockedRefund refund = PlainSql.query(
+    private static @Nullable LockedRefund lock(DSLContext sql, Condition which) {
+        return lock(
                 sql,
-                LOCK_SQL.formatted(where, fence == null ? "" : " WHERE attempt = ? AND claim_id = ?"),
-                rows -> {
-                    LockedPayment payment = LockedPayment.fromLockedRow(sql, rows);
-                    return new LockedRefund(
-                            payment, PlainSql.fill(new RefundJobsRecord(), rows, payment.row.size() + 1));
-                },
-                values.toArray());
-        PausePoint.ROW_LOCKED.reach();
-        return refund;
+                which,
+                id -> sql.selectFrom(REFUND_JOBS)
+                        .where(REFUND_JOBS.ID.eq(id))
+                        .forUpdate()
+                        .fetchOne());
     }
 
-    /** The refund's claims, provider reports and pauses, read from the database at the first use. */
-    public RefundHistory history() {
-        if (history == null) {
-            history = RefundHistory.read(sql, row);
-            if (!history.hasOtherRefundsToLoad() && !history.hasOutflows()) {
-                payment.preloadOnlyRefund(history.asBooksEntry(row.original()));
-            }
+    /** The order of locks: finds the refund without a lock, locks its payment, and then lets {@code lockRow} lock the refund by its id. */
+    static @Nullable LockedRefund lock(
+            DSLContext sql, Condition which, Function<Long, @Nullable RefundJobsRecord> lockRow) {
+        var found = sql.select(REFUND_JOBS.ID, REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)
+                .from(REFUND_JOBS)
+                .where(which)
+                .fetchOne();
+        if (found == null) {
+            return null;
         }
+        LockedPayment payment =
+                LockedPayment.lockExisting(sql, found.get(REFUND_JOBS.CALLER), found.get(REFUND_JOBS.PAYMENT_ID));
+        RefundJobsRecord row = lockRow.apply(found.get(REFUND_JOBS.ID));
+        PausePoint.ROW_LOCKED.reach();
+        return row == null ? null : new LockedRefund(payment, row);
+    }
+
+    /** A copy of the stored row. Changing the copy changes nothing. */
+    public RefundJobsRecord row() {
+        return row.original();
+    }
+
+    /** The refund's claims, evidence and pauses, including the evidence that was stored through this object. */
+    public RefundHistory history() {
         return history;
+    }
+
+    /** Stores a provider's report about this refund, as {@link ObservationLog#append} does. Evidence needs no fence. */
+    public long appendObservation(
+            Origin origin,
+            String dedupKey,
+            ObservationLog.RefundReference about,
+            ProviderOutcome outcome,
+            Reply reply) {
+        long id = ObservationLog.append(sql, origin, dedupKey, about, outcome, reply);
+        reloadCallsAndEvidence();
+        return id;
+    }
+
+    /** Attaches a report that was stored without a refund. Fails with a duplicate key if the report is attached already. */
+    public Observation matchObservation(long id) {
+        sql.insertInto(OBSERVATION_MATCHES)
+                .set(OBSERVATION_MATCHES.OBSERVATION_ID, id)
+                .set(OBSERVATION_MATCHES.JOB_ID, row.getId())
+                .set(OBSERVATION_MATCHES.AT, DatabaseClock.NOW)
+                .execute();
+        reloadCallsAndEvidence();
+        return history.observation(id);
+    }
+
+    /** Flags a new observation for the worker that next writes a result. */
+    void markUnread(long observationId) {
+        sql.insertInto(UNREAD_EVIDENCE)
+                .set(UNREAD_EVIDENCE.JOB_ID, row.getId())
+                .set(UNREAD_EVIDENCE.OBSERVATION_ID, observationId)
+                .set(UNREAD_EVIDENCE.SINCE, now())
+                .execute();
+        reloadCallsAndEvidence();
+    }
+
+    void markAllEvidenceRead() {
+        if (!history.unread().isEmpty()) {
+            sql.deleteFrom(UNREAD_EVIDENCE)
+                    .where(UNREAD_EVIDENCE.JOB_ID.eq(row.getId()))
+                    .execute();
+            reloadCallsAndEvidence();
+        }
+    }
+
+    private void reloadCallsAndEvidence() {
+        history = history.with(RefundHistoryReader.claims(sql, row), RefundHistoryReader.evidence(sql, row));
     }
 
     /** The facts that the rules decide on, including this transaction's changes to the row. */
@@ -142,19 +169,19 @@ public final class LockedRefund {
         return history().facts();
     }
 
-    /** The payment's refunds and money movements. This refund is always listed singly, even if the others are loaded only as a sum. */
+    /** Reads the payment's refunds and outflows. This refund is always listed singly, even if the others are loaded only as a sum. */
     public PaymentBooks books() {
-        history();
         return payment.books(row.getId());
     }
 
-    /** The movements of money that are attributed to this refund, including failed ones. */
+    /** Reads the outflows that are attributed to this refund, including failed ones. */
     List<Outflow> outflows() {
-        return books().outflows().stream()
-                .filter(outflow -> row.getId().equals(outflow.paysRefundId()))
-                .toList();
+        return sql.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
+                .where(Outflows.ofPayment(row.getCaller(), row.getPaymentId()), OUTFLOWS.JOB_ID.eq(row.getId()))
+                .fetch(Outflows::toOutflow);
     }
 
+    /** The database's time just after the lock was taken. */
     public Instant now() {
         return history().now();
     }
@@ -178,15 +205,9 @@ public final class LockedRefund {
         return Jobs.sendRequest(row, payment.row.getProviderPaymentId());
     }
 
-    /** Ends the current claim, if any. {@link #update} must follow. */
-    void endClaim(String endedAs) {
-        if (row.getClaimId() != null) {
-            claimRowChanges.setEndedAt(now());
-            claimRowChanges.setEndedAs(endedAs);
-            claimRowChanges.setOutcome(history().claims().getLast().call().outcome());
-            row.setClaimId(null);
-            row.setLeaseUntil(null);
-        }
+    /** The workflow will see this transaction's changes itself, so the dispatcher need not wake it for them. */
+    void markLockedByItsWorkflow() {
+        isLockedByItsWorkflow = true;
     }
 
     /** Whether the dispatcher has admitted the refund (reserved rate limit for its next call), and no worker has claimed it since. */
@@ -199,7 +220,7 @@ public final class LockedRefund {
      * for its next step. An update of the row must follow.
      */
     void acknowledgeWakeUp() {
-        isLockedByItsWorkflow = true;
+        markLockedByItsWorkflow();
         row.setPermits(isAdmitted() ? row.getPermits() : 0);
         // If the refund is claimed, the claim may belong to an older workflow run that the reading run has replaced.
         // Nothing tells the reading run if the older one closes the refund, so wake it when the claim's lease ends.
@@ -211,14 +232,15 @@ public final class LockedRefund {
      * After a worker was refused a claim, writes only {@code lane} and {@code wake_at}, if the latter changed. Returns whether it wrote.
      */
     boolean saveWakeUpIfChanged() {
-        return !Objects.equals(row.getWakeAt(), row.original(REFUND_JOBS.WAKE_AT))
-                && 1
-                        == PlainSql.execute(
-                                sql,
-                                "UPDATE refund_jobs SET lane = ?, wake_at = ? WHERE id = ?",
-                                row.getLane(),
-                                row.getWakeAt(),
-                                row.getId());
+        if (Objects.equals(row.getWakeAt(), row.original(REFUND_JOBS.WAKE_AT))) {
+            return false;
+        }
+        sql.update(REFUND_JOBS)
+                .set(REFUND_JOBS.LANE, row.getLane())
+                .set(REFUND_JOBS.WAKE_AT, row.getWakeAt())
+                .where(REFUND_JOBS.ID.eq(row.getId()))
+                .execute();
+        return true;
     }
 
     // Sets the lane (the dispatcher's queue) for the refund's next step, and wake_at if the workflow must learn of a
@@ -238,36 +260,57 @@ public final class LockedRefund {
         }
     }
 
-    /**
-     * Writes the changed columns of the refund, its claim and its payment. The WHERE clause rejects a stale writer: state, attempt and
-     * claim id must be as they were read, and {@code called_at} can be set only once.
-     */
-    void update() {
+    /** An UPDATE of a refund's row. */
+    interface Statement {
+        /** Writes the changed columns, and returns whether the WHERE clause matched. */
+        boolean update(RefundJobsRecord changes);
+    }
+
+    /** Queues the refund for its next step, and writes its row with {@code statement}. Returns whether that matched. */
+    boolean save(Statement statement) {
         row.setUpdatedAt(now());
         requeue();
-        List<@Nullable Object> values = new ArrayList<>();
-        String text = "UPDATE refund_jobs"
-                + (claimRowChanges.touched() ? JOIN_CLAIM : "")
-                + (payment.row.touched() ? JOIN_PAYMENT : "")
-                + PlainSql.buildSetClause(values, row, claimRowChanges, payment.row)
-                + " WHERE id = ? AND state = ? AND refund_jobs.attempt = ? AND refund_jobs.claim_id <=> ?"
-                + (claimRowChanges.touched(REFUND_ATTEMPTS.CALLED_AT) ? " AND called_at IS NULL" : "");
-        Stream.of(REFUND_JOBS.ID, REFUND_JOBS.STATE, REFUND_JOBS.ATTEMPT, REFUND_JOBS.CLAIM_ID)
-                .forEach(column -> values.add(row.original(column)));
-        List<TableRecord<?>> written = Stream.<TableRecord<?>>of(row, claimRowChanges, payment.row)
-                .filter(TableRecord::touched)
-                .toList();
-        if (PlainSql.execute(sql, text, values.toArray()) != written.size()) {
-            throw new IllegalStateException("refund " + Jobs.key(row) + " changed under its lock; nothing is written");
+        boolean matched = statement.update(row);
+        row.touched(false);
+        return matched;
+    }
+
+    /** Writes when the refund is due and what it waits for, as after a hold or a webhook. Cannot change its state or its claim. */
+    void saveSchedule() {
+        if (!save(this::updateSchedule)) {
+            throw changedUnderLock();
         }
-        written.forEach(record -> record.touched(false));
+    }
+
+    private boolean updateSchedule(RefundJobsRecord changes) {
+        if (Stream.of(REFUND_JOBS.STATE, REFUND_JOBS.ATTEMPT, REFUND_JOBS.CLAIM_ID)
+                .anyMatch(changes::touched)) {
+            throw new IllegalStateException(
+                    "only a transition may change the state or the claim of refund " + Jobs.key(row));
+        }
+        int rows = sql.update(REFUND_JOBS).set(changes).where(isAsLoaded()).execute();
+        return rows == 1;
+    }
+
+    /** Selects the refund, unless this transaction has moved it through another object, which would be a bug. */
+    Condition isAsLoaded() {
+        return REFUND_JOBS.ID.eq(row.getId()).and(REFUND_JOBS.STATE.eq(row.original(REFUND_JOBS.STATE)));
+    }
+
+    IllegalStateException changedUnderLock() {
+        return new IllegalStateException("refund " + Jobs.key(row) + " changed under its lock; nothing is written");
+    }
+
+    /** Notes on the row that no failover so far has lost a send of the refund. */
+    void markNoSendLost() {
+        row.setDoubtClearedEpoch(history.lostCommits().epoch());
     }
 
     /** Doubts again whether a failover lost a send. For a corrected payment id: the send was looked for only under the old id. */
     public void unmarkNoSendLost() {
         if (row.getDoubtClearedEpoch() > 0) {
             row.setDoubtClearedEpoch(0L);
-            update();
+            saveSchedule();
         }
     }
 }

@@ -4,12 +4,10 @@ import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
-import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.ProposalStatus;
-import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
@@ -151,13 +149,12 @@ public final class LowBalances {
         if (operator == null) {
             return false;
         }
-        row.setNextRunAt(refund.now());
+
         if (refund.state() == RefundState.MANUAL_REVIEW) {
-            row.setNextAction(NextAction.SEND.word());
-            row.setPendingReason("the balance was topped up");
-            Transitions.apply(refund, TransitionCause.SEND_AGAIN, operator, "send: the balance was topped up");
+            new UnclaimedRefund(refund, operator, "send: the balance was topped up").sendAfterTopUp();
         } else {
-            refund.update();
+            row.setNextRunAt(refund.now());
+            refund.saveSchedule();
         }
         return true;
     }

@@ -37,8 +37,8 @@ final class RefundedTotalLookUps {
                 .map(ProviderOutcome.Pending.class::cast);
     }
 
-    /** Derives the send's outcome from {@code total}, just fetched from the provider, and stores that total in {@code refund_attempts}. */
-    static CallResult storeTotalAndInferOutcome(
+    /** Derives the send's outcome from {@code total}, just fetched from the provider. */
+    static CallResult inferOutcome(
             LockedRefund refund, long capturedMinor, RefundedTotal total, ProviderContract contract) {
         RefundJobsRecord row = refund.row;
         PaymentBooks books = refund.payment.allBooks();
@@ -61,9 +61,7 @@ final class RefundedTotalLookUps {
         ProviderOutcome outcome = stored == null
                 ? outcomeWithoutRecordedSend(refund, total, books)
                 : DifferenceRules.inferOutcome(describeSend(refund, stored, contract, localId), read);
-        refund.claimRowChanges.setRefundedMinor(total.minor());
-        refund.claimRowChanges.setPaymentRead(total.evidence());
-        refund.update();
+
         // If the outcome is unclear, name the provider refund id under which operators would record the refund as paid.
         String likelyRefundId = send != null && outcome.equals(DifferenceRules.UNCLEAR)
                 ? Objects.requireNonNullElse(read.bookingId(row.getAmountMinor(), localId), localId)

@@ -4,6 +4,7 @@ import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.fence.rules.SendFacts;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.provider.ProviderContract;
@@ -36,19 +37,17 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
      * failure or a manual review.
      */
     static SendFacts.RefundWithoutPayment checkBeforeSend(
-            LockedRefund refund, ProviderContract contract, Instant askedAt) {
-        boolean mayBePaidByHand = refund.books().hasUnpaidRequestOrOutsideOutflow()
-                || refund.history().wasInReview();
-        if (!mayBePaidByHand && !refund.history().hasSimilarRefundWithoutPayment()) {
-            return SendFacts.RefundWithoutPayment.NONE;
-        }
+            LockedRefund refund, PaymentBooks books, ProviderContract contract, Instant askedAt) {
+        boolean mayBePaidByHand =
+                books.hasUnpaidRequestOrOutsideOutflow() || refund.history().wasInReview();
+
         RefundsWithoutPayment all = ofAnyAmount(refund.sql, refund.row);
         Condition hasSameOrUnknownAmount =
                 OUTFLOWS.AMOUNT_MINOR.eq(refund.row.getAmountMinor()).or(OUTFLOWS.AMOUNT_MINOR.isNull());
         RefundsWithoutPayment candidates = mayBePaidByHand
                 ? all
                 : new RefundsWithoutPayment(refund.sql, all.condition.and(hasSameOrUnknownAmount));
-        if (!refund.sql.fetchExists(OUTFLOWS, candidates.condition)) {
+        if (!refund.sql.fetchExists(OUTFLOWS.forceIndex("ix_outflows_provider_payment"), candidates.condition)) {
             return SendFacts.RefundWithoutPayment.NONE;
         }
         return candidates.mustWaitForTheirPaymentIds(contract, askedAt)

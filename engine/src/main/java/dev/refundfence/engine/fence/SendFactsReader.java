@@ -6,6 +6,7 @@ import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.fence.rules.SendFacts;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
@@ -22,8 +23,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the {@link SendFacts} on which {@code SendRules} allow or refuse a refund's provider call, mostly from rows that are already
- * loaded.
+ * Collects the {@link SendFacts} on which {@code SendRules} allow or refuse a refund's provider call.
  */
 final class SendFactsReader {
 
@@ -46,6 +46,8 @@ final class SendFactsReader {
         RefundFacts facts = history.facts();
         RefundFacts.Call claim = history.claims().getLast().call();
         boolean isSend = claim.kind() == NextAction.SEND;
+        PaymentBooks books =
+                isSend && facts.trust().needsAllRefundsLoaded() ? refund.payment.allBooks() : refund.books();
         return new SendFacts(
                 history.now(),
                 contract,
@@ -66,10 +68,10 @@ final class SendFactsReader {
                         facts.isDeclineUnexplained()
                                 && history.reviewReasonOfLastRefusal() == ReviewReason.REFUSAL_UNCLEAR),
                 new SendFacts.Payment(
-                        isSend && facts.trust().needsAllRefundsLoaded() ? refund.payment.allBooks() : refund.books(),
+                        books,
                         Disputes.isDisputed(refund.payment.row),
                         isSend && contract != null
-                                ? RefundsWithoutPayment.checkBeforeSend(refund, contract, claim.claimedAt())
+                                ? RefundsWithoutPayment.checkBeforeSend(refund, books, contract, claim.claimedAt())
                                 : SendFacts.RefundWithoutPayment.NONE,
                         read instanceof PaymentRead.Described && readVersion != refund.payment.row.getReadVersion()
                                 ? PaymentRead.NOT_READ

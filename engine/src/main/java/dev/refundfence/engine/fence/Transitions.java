@@ -1,12 +1,14 @@
 package dev.refundfence.engine.fence;
 
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
+
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.PaymentReads;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.outbox.OutboxWriter;
 import dev.refundfence.engine.db.MetricEvent;
-import dev.refundfence.engine.db.PlainSql;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Witnesses;
 import dev.refundfence.engine.fence.rules.RefundTransitions;
@@ -17,16 +19,14 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.DuplicateKeyException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The only place that changes a refund's state. Applies a row of {@link RefundTransitions}: the UPDATE that rejects stale writers, the
- * payment's balance, the row in {@code refund_transitions} and the outgoing event. An open refund reserves its amount, so only an
+ * What goes with every change of a refund's state: the check against {@link RefundTransitions}, the payment's balance, the row in
+ * {@code refund_transitions} and the outgoing event. An open refund reserves its amount, so only an
  * acceptance and a transition to a closed state change the balance.
  */
 public final class Transitions {
@@ -53,9 +53,11 @@ public final class Transitions {
         }
         setStateAndDependentColumns(row, transition.to(), row.getCreatedAt());
         row.setRefused(cause == TransitionCause.REFUSED);
-        List<@Nullable Object> values = new ArrayList<>();
-        String text = "INSERT INTO refund_jobs" + PlainSql.buildSetClause(values, row);
-        row.setId(PlainSql.insert(sql, text, values.toArray()));
+        row.setId(sql.insertInto(REFUND_JOBS)
+                .set(row)
+                .returningResult(REFUND_JOBS.ID)
+                .fetchSingle()
+                .value1());
         String actor = Objects.requireNonNullElse(row.getRequestedBy(), "caller " + row.getCaller());
         appendHistoryAndEvent(sql, row, transition, actor, row.getFailureCode());
         if (!transition.to().isClosed()) {
@@ -68,13 +70,17 @@ public final class Transitions {
         }
     }
 
-    /** Applies the transition, and saves any other changes to {@code refund.row}. Save the refund's money movements first. */
-    public static void apply(LockedRefund refund, TransitionCause cause, String actor, String reason) {
+    /**
+     * Applies the transition, and saves any other changes to {@code refund.row}. Save the refund's outflows first.
+     *
+     * @param statement the UPDATE, whose WHERE clause says who may make this change
+     * @return false if the statement matched no row; roll back then
+     */
+    static boolean apply(
+            LockedRefund refund, TransitionCause cause, String actor, String reason, LockedRefund.Statement statement) {
         RefundTransitions.Row transition = RefundTransitions.require(refund.state(), cause);
         RefundState to = transition.to();
-        if (to != RefundState.RUNNING) {
-            refund.endClaim(cause.word());
-        }
+
         if (transition.from() == RefundState.MANUAL_REVIEW) {
             Waits.setWaitingForProvider(refund.row);
         }
@@ -86,15 +92,18 @@ public final class Transitions {
         // The provider's replies and webhooks count as evaluated once the refund leaves RUNNING or closes. If one still
         // needs the provider's confirmation, the query for that stays scheduled in the table outflows.
         if (to.isClosed() || (transition.from() == RefundState.RUNNING && to != RefundState.RUNNING)) {
-            EvidenceApplier.clearUnreadEvidence(refund);
+            refund.markAllEvidenceRead();
         }
         if (to.isClosed()) {
             refund.payment.applyRefundChange(
                     refund.row.getId(), books -> books.with(refund.history().asBooksEntry(refund.row)));
         }
-        refund.update();
+        if (!refund.save(statement)) {
+            return false;
+        }
         releaseNextRefundOfPayment(refund, transition);
         appendHistoryAndEvent(refund.sql, refund.row, transition, actor, reason);
+        return true;
     }
 
     /**
@@ -156,8 +165,14 @@ public final class Transitions {
         historyRow.setReason(Truncate.textOrNull(reason, MAX_REASON_LENGTH));
         historyRow.setReviewReason(row.getReviewReason());
         historyRow.setAt(row.getUpdatedAt());
-        Long id = PlainSql.insertOrDefer(sql, historyRow);
-        if (id != null && CAUSES_CHECKED_BY_HISTORY_ROW.contains(transition.cause())) {
+        long id = sql.insertInto(REFUND_TRANSITIONS)
+                .set(historyRow)
+                .returningResult(REFUND_TRANSITIONS.ID)
+                .fetchSingle()
+                .value1();
+        // The transaction that accepts a batch's lines also changes the batch, so it must raise the counter.
+        boolean isNewBatchLine = from == null && row.getBatchId() != null;
+        if (!isNewBatchLine && CAUSES_CHECKED_BY_HISTORY_ROW.contains(transition.cause())) {
             Witnesses.rememberTransitionOnCommit(sql, id, row.getUpdatedAt());
         }
         if (transition.event() != null) {

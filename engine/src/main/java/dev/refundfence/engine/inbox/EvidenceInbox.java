@@ -18,9 +18,9 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.EvidenceApplier;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
-import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.evidence.ObservationLog;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentHint;
@@ -329,36 +329,23 @@ public final class EvidenceInbox {
     static long appendUnmatched(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
         ReportedRefund reported = event.refund();
         ProviderOutcome outcome = reported == null ? ProviderEvent.CHANGED : reported.outcome();
-        return appendObservation(
-                sql, origin, dedupKey, event, null, event.refundRef().providerKey(), outcome);
+        Transactions.reportAfterCommit(
+                sql, new MetricEvent.EvidenceStored(origin.source().word(), false));
+        var about = new ObservationLog.RefundReference(
+                null, null, event.refundRef().providerKey(), event.refundRef().providerRefundId());
+        return ObservationLog.append(sql, origin, dedupKey, about, outcome, event.reply());
     }
 
     static InboxAnswer.Matched storeMatched(LockedRefund refund, Origin origin, String dedupKey, ProviderEvent event) {
         ProviderOutcome outcome = event.outcomeFor().apply(refund.sendRequest());
-        long id = appendObservation(
-                refund.sql, origin, dedupKey, event, refund.row.getId(), refund.row.getProviderKey(), outcome);
-        if (!refund.state().isClosed()) {
-            EvidenceApplier.onNewObservation(
-                    refund,
-                    new Observation(
-                            id, origin.source().word(), null, outcome, outcome.namedRefundId(), origin.isProof()));
-        }
-        return new InboxAnswer.Matched(id, Jobs.request(refund.row));
-    }
-
-    private static long appendObservation(
-            DSLContext sql,
-            Origin origin,
-            String dedupKey,
-            ProviderEvent event,
-            @Nullable Long jobId,
-            @Nullable String providerKey,
-            ProviderOutcome outcome) {
+        RefundJobsRecord row = refund.row();
         Transactions.reportAfterCommit(
-                sql, new MetricEvent.EvidenceStored(origin.source().word(), jobId != null));
+                refund.sql, new MetricEvent.EvidenceStored(origin.source().word(), true));
         var about = new ObservationLog.RefundReference(
-                jobId, null, providerKey, event.refundRef().providerRefundId());
-        return ObservationLog.append(sql, origin, dedupKey, about, outcome, event.reply());
+                row.getId(), null, row.getProviderKey(), event.refundRef().providerRefundId());
+        long id = refund.appendObservation(origin, dedupKey, about, outcome, event.reply());
+        EvidenceApplier.onNewObservation(refund, refund.history().observation(id));
+        return new InboxAnswer.Matched(id, Jobs.request(row));
     }
 
     /** Finds and locks our refund by the report's idempotency key, or else by the provider's refund id; null if neither finds one. */

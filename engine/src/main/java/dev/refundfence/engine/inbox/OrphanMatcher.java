@@ -8,7 +8,6 @@ import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.rules.Outflow;
-import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.RollingScan;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.EvidenceApplier;
@@ -93,9 +92,10 @@ public final class OrphanMatcher {
         try {
             return transactions.write(sql -> {
                 LockedRefund refund = LockedRefund.lock(sql, match.jobId());
-                storeMatches(refund, List.of(match.observationId()));
+                Observation orphan = refund.matchObservation(match.observationId());
+                EvidenceApplier.onNewObservation(refund, orphan);
                 if (refund.state().isClosed()) {
-                    scheduleOutflowLookUp(refund, refund.history().observation(match.observationId()));
+                    scheduleOutflowLookUp(refund, orphan);
                 }
                 return true;
             });
@@ -110,7 +110,7 @@ public final class OrphanMatcher {
         if (id == null) {
             return;
         }
-        RefundJobsRecord job = refund.row;
+        RefundJobsRecord job = refund.row();
         OutflowsRecord outflow = Outflows.findRefund(refund.sql, job.getProvider(), job.getProviderAccount(), id);
         if (outflow == null || !job.getId().equals(outflow.getJobId())) {
             Origin origin = refund.payment.origin(
@@ -120,32 +120,18 @@ public final class OrphanMatcher {
         }
     }
 
-    /** Matches the orphans with this refund id to {@code refund}. Call it before {@code refund.history()}, which is cached. */
+    /** Matches the orphans with this refund id to {@code refund}. */
     static void matchByProviderRefundId(LockedRefund refund, String providerRefundId) {
         List<Long> orphans = refund.sql
                 .select(PROVIDER_OBSERVATIONS.ID)
                 .from(PROVIDER_OBSERVATIONS)
                 .leftAntiJoin(OBSERVATION_MATCHES)
                 .on(OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID))
-                .where(PROVIDER_OBSERVATIONS.PROVIDER.eq(refund.row.getProvider()))
-                .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(refund.row.getProviderAccount()))
+                .where(PROVIDER_OBSERVATIONS.PROVIDER.eq(refund.row().getProvider()))
+                .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(refund.row().getProviderAccount()))
                 .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(providerRefundId))
                 .and(PROVIDER_OBSERVATIONS.JOB_ID.isNull())
                 .fetch(PROVIDER_OBSERVATIONS.ID);
-        storeMatches(refund, orphans);
-    }
-
-    // All matches are inserted first, because refund.history() loads the refund's reports once and then caches them.
-    private static void storeMatches(LockedRefund refund, List<Long> observationIds) {
-        for (long id : observationIds) {
-            refund.sql
-                    .insertInto(OBSERVATION_MATCHES)
-                    .set(OBSERVATION_MATCHES.OBSERVATION_ID, id)
-                    .set(OBSERVATION_MATCHES.JOB_ID, refund.row.getId())
-                    .set(OBSERVATION_MATCHES.AT, DatabaseClock.NOW)
-                    .execute();
-        }
-        observationIds.forEach(
-                id -> EvidenceApplier.onNewObservation(refund, refund.history().observation(id)));
+        orphans.forEach(id -> EvidenceApplier.onNewObservation(refund, refund.matchObservation(id)));
     }
 }

@@ -142,7 +142,7 @@ public final class OutflowLookUps {
             }
             Origin origin = newest ? claim.origin() : claim.origin().with(Origin.Grade.PROOF);
             Outflow before = outflow.outflow();
-            outflow.applyReport(reported, origin, refund == null ? null : refund.row);
+            outflow.applyReport(reported, origin, refund == null ? null : refund.row());
             if (newest) {
                 OutflowStatus status = before.status()
                         .afterFound(reported.status(), contract.isFailureFinal(), contract, outflow.now());
@@ -167,7 +167,8 @@ public final class OutflowLookUps {
                         && contract.capabilities().readsPayment()) {
                     // Somebody may now pay the customer another way. First fetch the payment from the provider, because
                     // the refund may have failed because another refund or a chargeback has already paid the customer.
-                    var unknown = new PaymentHint(List.of(), new Money(0, refund.row.getCurrency()));
+                    var unknown =
+                            new PaymentHint(List.of(), new Money(0, refund.row().getCurrency()));
                     Outflows.applyPaymentHint(refund.payment, origin, Objects.requireNonNullElse(hint, unknown));
                 }
             } else if (changed && payment != null) {

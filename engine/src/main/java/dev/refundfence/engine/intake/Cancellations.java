@@ -52,7 +52,7 @@ public final class Cancellations {
         if (status.state().isClosed()) {
             return status.state() == RefundState.CANCELLED ? new Cancelled(status) : new Closed(status);
         }
-        return refund.row.getFirstSentAt() == null
+        return refund.row().getFirstSentAt() == null
                 ? new InProgress(Objects.requireNonNullElse(status.dueIn(), RETRY_AFTER_WHILE_IN_REVIEW))
                 : new AlreadyBegun(status);
     }

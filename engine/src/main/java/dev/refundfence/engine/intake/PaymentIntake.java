@@ -268,7 +268,7 @@ public final class PaymentIntake {
                 .findAny()
                 .orElse(null);
         if (other != null) {
-            throw conflict("refund " + other.row.getOperationKey()
+            throw conflict("refund " + other.row().getOperationKey()
                     + " was asked for by the old provider_payment_id; cancel it,"
                     + " or have operators end its review, and repeat this correction");
         }

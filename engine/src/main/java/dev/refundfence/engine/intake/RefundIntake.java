@@ -14,7 +14,6 @@ import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.OperatorActions;
-import dev.refundfence.engine.db.PlainSql;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.fence.Holds;
@@ -249,7 +248,7 @@ public final class RefundIntake {
                 requests.stream()
                         .map(request -> request.key().operationKey().value())
                         .toList());
-        PlainSql.deferInserts(sql);
+
         DailyLimits.BatchTally dailyTally = limits.new BatchTally(sql, batch.caller());
         List<AcceptAnswer> answers = new ArrayList<>();
         for (BatchRequest line : lines) {

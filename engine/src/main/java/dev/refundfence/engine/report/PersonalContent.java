@@ -19,7 +19,6 @@ import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
 import dev.refundfence.engine.db.OperatorActions.ActionTarget;
 import dev.refundfence.engine.db.OperatorActions.Kind;
-import dev.refundfence.engine.db.PlainSql;
 import dev.refundfence.engine.db.RollingScan;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.WaitingRefunds;
@@ -278,10 +277,12 @@ public final class PersonalContent {
         }
 
         int erase(DSLContext sql, List<Record> rows) {
-            String call = "CALL erase_" + table.getName() + "("
-                    + PlainSql.placeholders(primaryKeyColumns().size()) + ")";
-            rows.forEach(row -> PlainSql.execute(
-                    sql, call, primaryKeyColumns().stream().map(row::get).toArray()));
+            for (Record row : rows) {
+                var key = DSL.list(primaryKeyColumns().stream()
+                        .map(column -> DSL.val(row.get(column), column))
+                        .toList());
+                sql.execute("CALL {0}({1})", DSL.name("erase_" + table.getName()), key);
+            }
             return rows.size();
         }
     }

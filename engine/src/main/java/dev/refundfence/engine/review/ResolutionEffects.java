@@ -3,9 +3,7 @@ package dev.refundfence.engine.review;
 import static dev.refundfence.engine.schema.Tables.CASES;
 import static dev.refundfence.engine.schema.Tables.SUSPECT_ANSWERS;
 
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
-import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.Cases;
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.LockedOutflow;
@@ -22,16 +20,13 @@ import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.RefundHistory;
-import dev.refundfence.engine.fence.Transitions;
-import dev.refundfence.engine.fence.rules.RefundPolicy;
+import dev.refundfence.engine.fence.UnclaimedRefund;
 import dev.refundfence.engine.review.ResolutionAnswer.Applied;
 import dev.refundfence.engine.schema.tables.records.CasesRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.Resolution;
-import dev.refundfence.engine.types.TransitionCause;
-import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
 import java.util.Objects;
@@ -121,63 +116,46 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     }
 
     private void applyToRefund(LockedRefund refund, String actor) {
-        RefundJobsRecord row = refund.row;
-        TransitionCause cause =
-                LowerCaseEnum.parse(TransitionCause.class, proposed.resolution().word());
+        // The history gets only the decision's id: the operator's note may hold personal data, so it stays where it can
+        // be erased.
+        var decided = new UnclaimedRefund(
+                refund, actor, "resolution " + proposed.row().getId());
         switch (proposed.resolution()) {
-            case CONFIRM_SUCCEEDED -> recordAsPaidByProvider(refund);
+            case LOOK_UP_AGAIN -> decided.lookUpAgain();
+            case SEND_AGAIN -> decided.sendAgain(rules.contract());
+            case BOTH_OWED -> {
+                recordSuspectsAsNotDuplicates();
+                if (rules.isInReviewAsPossibleDuplicate()) {
+                    decided.sendAsAlsoOwed();
+                }
+            }
+            case CONFIRM_SUCCEEDED -> recordAsPaidByProvider(decided);
             case CONFIRM_NOTHING_MOVED -> {
                 Outflow pending = rules.stuckPendingOutflow();
                 if (pending != null) {
                     saveOutflowInDecidedState(LockedOutflow.lock(sql(), pending.id()), Outflow.State.REVERSED);
                 }
-                // Tell a caller that asked to cancel "cancelled". After "failed" it might request the money again.
-                if (row.getCancelRequested() && refund.state() == RefundState.MANUAL_REVIEW) {
-                    cause = TransitionCause.CANCELLED;
-                } else {
-                    recordAsNotPaidByProvider(refund, cause);
-                }
+                decided.confirmNothingMoved();
             }
             case PAID_ANOTHER_WAY -> {
                 saveOutflowInDecidedState(lockOrAddTransfer(), Outflow.State.CONFIRMED);
-                recordAsNotPaidByProvider(refund, cause);
+                decided.closeAsPaidAnotherWay();
             }
             case ALREADY_PAID -> {
                 LockedOutflow other = LockedOutflow.lock(sql(), proposed.row().getOutflowId());
                 other.setStatus(other.outflow().status().afterOperatorsAssignToRefund(other.now()));
                 other.save();
                 storeDuplicateVerdict(proposed.row().getOutflowId(), duplicateRefundId(other.outflow()), true);
-                recordAsNotPaidByProvider(refund, TransitionCause.PAID_ANOTHER_WAY);
+                decided.closeAsAlreadyPaid();
             }
-            default -> {
-                if (cause == TransitionCause.BOTH_OWED) {
-                    recordSuspectsAsNotDuplicates();
-                    if (!rules.isInReviewAsPossibleDuplicate()) {
-
-                        return;
-                    }
-                }
-                // The operators have decided to send although a failover may have lost the record of an earlier send.
-                // Drop that suspicion only if it was the review's reason and more look-ups can tell nothing; a second
-                // failover would require new ones.
-                if (cause == TransitionCause.SEND_AGAIN
-                        && ReviewReason.LOST_COMMITS.word().equals(row.getReviewReason())
-                        && RefundPolicy.areLookUpsForLostSendExhausted(refund.facts(), rules.contract())) {
-                    refund.history().lostCommits().markNoSendLost(row);
-                }
-                row.setNextAction(
-                        (cause == TransitionCause.LOOK_UP_AGAIN ? NextAction.RECONCILE : NextAction.SEND).word());
-                row.setNextRunAt(refund.now());
-                row.setPendingReason("reviewed: " + cause.word());
-            }
+            case SEND, CONFIRM_OUTFLOW, DISMISS_OUTFLOW, RECORD_TRANSFER, ACCEPT_DIFFERENCE, CLOSE_DISPUTE ->
+                throw new IllegalStateException(proposed.resolution().word() + " changes no refund's state");
         }
-        // The history gets only the decision's id: the operator's note may hold personal data, so it stays where it can
-        // be erased.
-        Transitions.apply(refund, cause, actor, "resolution " + proposed.row().getId());
     }
 
-    private void recordAsPaidByProvider(LockedRefund refund) {
-        RefundJobsRecord row = refund.row;
+    private void recordAsPaidByProvider(UnclaimedRefund decided) {
+        LockedRefund refund = decided.refund();
+        RefundJobsRecord row = refund.row();
         String id = Objects.requireNonNull(proposed.details().providerRefundId());
         Money moved = proposed.details().movedOrRequested(Jobs.amount(row));
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql(), operatorOrigin(), Outflow.Kind.REFUND, id);
@@ -191,23 +169,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         // a refund whose success webhook was lost would stay pending for ever.
         outflow.setStatusAfterHint(rules.contract().lookup().ways().isEmpty() ? booked.withoutPendingProof() : booked);
         outflow.save();
-        row.setProviderRefundId(id);
-        row.setMovedMinor(moved.minor());
-        row.setMovedCurrency(moved.currency().equals(row.getCurrency()) ? null : moved.currency());
-        row.setFailureCode(null);
-    }
-
-    private void recordAsNotPaidByProvider(LockedRefund refund, TransitionCause code) {
-        RefundJobsRecord row = refund.row;
-        row.setFailureCode(code.word());
-        // Undo the booking of a succeeded refund: operators have decided that the provider's refund on record did not
-        // pay it.
-        if (refund.state() == RefundState.SUCCEEDED && code == TransitionCause.CONFIRM_NOTHING_MOVED) {
-            Outflows.clearPayoutMarkOfRefund(sql(), row);
-            row.setProviderRefundId(null);
-            row.setMovedMinor(null);
-            row.setMovedCurrency(null);
-        }
+        decided.confirmSucceeded(id, moved);
     }
 
     /**

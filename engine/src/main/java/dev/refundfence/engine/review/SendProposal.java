@@ -5,13 +5,11 @@ import dev.refundfence.engine.fence.CancelRule;
 import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
-import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.fence.UnclaimedRefund;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.ResolutionAnswer.Refused;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.types.ProposalStatus;
-import dev.refundfence.engine.types.TransitionCause;
 import org.jspecify.annotations.Nullable;
 
 /** Approves or rejects a refund that is not sent to its provider until an operator approves it ({@code Resolution.SEND}). */
@@ -40,7 +38,7 @@ final class SendProposal {
     /** Records the approval and lets the refund be sent. Returns null, or else a refusal, after which the transaction must roll back. */
     static @Nullable Refused approve(
             LockedRefund refund, ProposedResolution proposed, OtherMoney shown, String approver, DailyLimits limits) {
-        RefundJobsRecord row = refund.row;
+        RefundJobsRecord row = refund.row();
         proposed.row().setNewestIdShownToApprover(shown.newestRefundId());
         proposed.markApplied(approver, refund.now());
         Holds.setOrLift(refund);
@@ -66,8 +64,7 @@ final class SendProposal {
                     Obstacle.TOO_EARLY,
                     "the refund must be looked up before it can be rejected; try again when it is held");
         }
-        refund.row.setFailureCode(ProposalStatus.REJECTED.word());
-        Transitions.apply(refund, TransitionCause.CANCELLED, operator, reason);
+        new UnclaimedRefund(refund, operator, reason).reject();
         return null;
     }
 }

@@ -1,10 +1,10 @@
 package dev.refundfence.engine.settlement;
 
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_FILES;
+import static dev.refundfence.engine.schema.Tables.SETTLEMENT_LINES;
 
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
-import dev.refundfence.engine.db.PlainSql;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
@@ -13,8 +13,6 @@ import dev.refundfence.engine.settlement.SettlementFile.Content;
 import dev.refundfence.provider.SettlementLine;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -114,27 +112,35 @@ public final class SettlementFiles {
 
     /** Stores 1 to {@link #CHUNK_SIZE} lines. {@code precedingLines}: how many refund lines of the file precede them. */
     public void addLines(long fileId, long precedingLines, List<SettlementLine> lines) {
-        List<@Nullable Object> values = new ArrayList<>();
-        for (SettlementLine line : lines) {
-            Collections.addAll(
-                    values,
-                    fileId,
-                    line.line(),
-                    line.providerRefundId(),
-                    line.providerKey(),
-                    String.join(" ", line.providerPaymentIds()),
-                    line.bookingId(),
-                    line.status().word(),
-                    line.amount().minor(),
-                    line.amount().currency(),
-                    line.mayBeConverted(),
-                    line.bookedAt());
-        }
-        String text = "INSERT IGNORE INTO settlement_lines (file_id, line, provider_refund_id, provider_key,"
-                + " provider_payment_ids, entry, status, amount_minor, currency, may_be_converted, at) VALUES "
-                + String.join(", ", Collections.nCopies(lines.size(), "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"));
         transactions.write(sql -> {
-            PlainSql.execute(sql, text, values.toArray());
+            var insert = sql.insertInto(
+                    SETTLEMENT_LINES,
+                    SETTLEMENT_LINES.FILE_ID,
+                    SETTLEMENT_LINES.LINE,
+                    SETTLEMENT_LINES.PROVIDER_REFUND_ID,
+                    SETTLEMENT_LINES.PROVIDER_KEY,
+                    SETTLEMENT_LINES.PROVIDER_PAYMENT_IDS,
+                    SETTLEMENT_LINES.ENTRY,
+                    SETTLEMENT_LINES.STATUS,
+                    SETTLEMENT_LINES.AMOUNT_MINOR,
+                    SETTLEMENT_LINES.CURRENCY,
+                    SETTLEMENT_LINES.MAY_BE_CONVERTED,
+                    SETTLEMENT_LINES.AT);
+            for (SettlementLine line : lines) {
+                insert = insert.values(
+                        fileId,
+                        line.line(),
+                        line.providerRefundId(),
+                        line.providerKey(),
+                        String.join(" ", line.providerPaymentIds()),
+                        line.bookingId(),
+                        line.status().word(),
+                        line.amount().minor(),
+                        line.amount().currency(),
+                        line.mayBeConverted(),
+                        line.bookedAt());
+            }
+            insert.onDuplicateKeyIgnore().execute();
             return recordProgress(sql, fileId, precedingLines + lines.size(), SETTLEMENT_FILES.STORED_AT.isNull());
         });
     }

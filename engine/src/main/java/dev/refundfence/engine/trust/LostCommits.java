@@ -4,19 +4,20 @@ import static dev.refundfence.engine.schema.Tables.CLOSED_WEBHOOK_GAPS;
 import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Witnesses;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.trust.rules.DatabaseTrust;
 import dev.refundfence.engine.trust.rules.DatabaseTrust.LossCheck;
 import dev.refundfence.engine.trust.rules.FailoverDoubt;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Record;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -41,12 +42,8 @@ public record LostCommits(
         @Nullable Instant doubtUntil,
         @Nullable Instant paymentIdCorrectedAt) {
 
-    /** The columns that {@link #fromRow} reads. Their SQL parameters are {@link Witnesses#noCommitLostParameters}. */
-    public static final String COLUMNS =
-            "(i.unadopted OR i.server <> " + Witnesses.SERVER_NAME_SQL + " OR NOT " + Witnesses.NO_COMMIT_LOST_SQL
-                    + ") AS database_changed, " + Witnesses.SERVER_START_SQL
-                    + " AS server_start, i.unadopted, i.epoch, i.epoch_before_loss, g.closed_epoch,"
-                    + " i.lost_from, i.lost_until, i.cancels_lost_until, i.doubt_until, p.id_corrected_at,\n";
+    private static final Field<String> SERVER_NAME = DSL.field(Witnesses.SERVER_NAME_SQL, String.class);
+    private static final Field<Long> SERVER_START = DSL.field(Witnesses.SERVER_START_SQL, Long.class);
 
     /** Selects the refunds whose send may be among the commits that were lost in the last failover or restore. */
     public static final Condition MAY_HAVE_LOST_SEND = DSL.exists(DSL.selectOne()
@@ -76,31 +73,58 @@ public record LostCommits(
                 DSL.or(
                         DATABASE_IDENTITY.UNADOPTED.isTrue(),
                         DATABASE_IDENTITY.DOUBT_UNTIL.gt(now),
-                        DATABASE_IDENTITY.SERVER.ne(DSL.field(Witnesses.SERVER_NAME_SQL, String.class))));
+                        DATABASE_IDENTITY.SERVER.ne(SERVER_NAME)));
     }
 
-    public static LostCommits fromRow(ResultSet row, Witnesses witnesses) throws SQLException {
+    /** Reads what may be lost about this payment, and checks that the database still has this process's latest commits. Takes no lock. */
+    public static LostCommits read(DSLContext sql, PaymentsRecord payment) {
+        Witnesses witnesses = Transactions.of(sql).witnesses();
+        Field<Boolean> isIntact = DATABASE_IDENTITY
+                .SERVER
+                .eq(SERVER_NAME)
+                .and(witnesses.noCommitIsLost())
+                .as("intact");
+        Record row = sql.select(
+                        isIntact,
+                        SERVER_START,
+                        DATABASE_IDENTITY.UNADOPTED,
+                        DATABASE_IDENTITY.EPOCH,
+                        DATABASE_IDENTITY.EPOCH_BEFORE_LOSS,
+                        DATABASE_IDENTITY.LOST_FROM,
+                        DATABASE_IDENTITY.LOST_UNTIL,
+                        DATABASE_IDENTITY.CANCELS_LOST_UNTIL,
+                        DATABASE_IDENTITY.DOUBT_UNTIL)
+                .from(DATABASE_IDENTITY)
+                .where(DATABASE_IDENTITY.ID.eq(1))
+                .fetchOne();
+        if (row == null) {
+            // A new database, which no instance has checked yet.
+            return new LostCommits(
+                    lossCheck(witnesses, sql.fetchValue(SERVER_START)), false, 0, 0, 0, null, null, null, null, null);
+        }
+        boolean awaitsAdoption = row.get(DATABASE_IDENTITY.UNADOPTED);
+        Instant lostUntil = row.get(DATABASE_IDENTITY.LOST_UNTIL);
         return new LostCommits(
-                readLossCheck(row, witnesses),
-                row.getBoolean("unadopted"),
-                row.getLong("epoch"),
-                row.getLong("epoch_before_loss"),
-                row.getLong("closed_epoch"),
-                DatabaseClock.timeOrNull(row, "lost_from"),
-                DatabaseClock.timeOrNull(row, "lost_until"),
-                DatabaseClock.timeOrNull(row, "cancels_lost_until"),
-                DatabaseClock.timeOrNull(row, "doubt_until"),
-                DatabaseClock.timeOrNull(row, "id_corrected_at"));
+                awaitsAdoption || !row.get(isIntact) ? LossCheck.FAILED : lossCheck(witnesses, row.get(SERVER_START)),
+                awaitsAdoption,
+                row.get(DATABASE_IDENTITY.EPOCH),
+                row.get(DATABASE_IDENTITY.EPOCH_BEFORE_LOSS),
+                lostUntil == null ? 0 : readWebhookGapClosedEpoch(sql, payment.getProvider()),
+                row.get(DATABASE_IDENTITY.LOST_FROM),
+                lostUntil,
+                row.get(DATABASE_IDENTITY.CANCELS_LOST_UNTIL),
+                row.get(DATABASE_IDENTITY.DOUBT_UNTIL),
+                payment.getIdCorrectedAt());
+    }
+
+    private static long readWebhookGapClosedEpoch(DSLContext sql, String provider) {
+        return Objects.requireNonNullElse(
+                sql.fetchValue(CLOSED_WEBHOOK_GAPS.CLOSED_EPOCH, CLOSED_WEBHOOK_GAPS.PROVIDER.eq(provider)), 0L);
     }
 
     // This instance may send only during a short lease that starts with each check of the database for lost commits.
-    // The lease is tested after the query has read the database's time, so if the test passes, the time that is
-    // recorded for the send lies within the lease.
-    private static LossCheck readLossCheck(ResultSet row, Witnesses witnesses) throws SQLException {
-        if (row.getBoolean("database_changed")) {
-            return LossCheck.FAILED;
-        }
-        if (witnesses.hasUncheckedRestart(row.getLong("server_start"))) {
+    private static LossCheck lossCheck(Witnesses witnesses, long serverStart) {
+        if (witnesses.hasUncheckedRestart(serverStart)) {
             return LossCheck.RESTARTED;
         }
         return witnesses.maySendAndCancel() ? LossCheck.PASSED : LossCheck.OVERDUE;
@@ -160,10 +184,5 @@ public record LostCommits(
 
     private boolean wasAcceptedBeforeLoss(RefundJobsRecord job) {
         return job.getCreatedAt().isBefore(cancelsLostUntil);
-    }
-
-    /** Records that no send of the refund was lost in any failover so far. The row must be locked, and updated afterwards. */
-    public void markNoSendLost(RefundJobsRecord job) {
-        job.setDoubtClearedEpoch(epoch);
     }
 }

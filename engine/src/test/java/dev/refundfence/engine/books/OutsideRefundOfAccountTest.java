@@ -35,7 +35,7 @@ class OutsideRefundOfAccountTest {
                     ReportedRefund.Status.SUCCEEDED);
             LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, "by-hand");
             outflow.applyReport(byHand, origin, null);
-            outflow.recordAsPayoutOf(refund.row, refund.now());
+            outflow.recordAsPayoutOf(refund.row(), refund.now());
             outflow.save();
             return Outflows.newestRefundNotSentByUs(sql, StoreFixture.LEDGER, StoreFixture.ACCOUNT, Instant.EPOCH)
                     .getReference();

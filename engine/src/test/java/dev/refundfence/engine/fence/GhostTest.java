@@ -18,6 +18,7 @@ import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.WriteAnswer;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -63,7 +64,7 @@ class GhostTest {
     private static Function<DSLContext, Runnable> withTheFence(Fence old) {
         return sql -> {
             LockedRefund refund = sendAgain(sql, old);
-            return refund::update;
+            return () -> new FenceStatements(sql, old).endClaim(RefundState.READY, refund.row);
         };
     }
 
@@ -79,7 +80,7 @@ class GhostTest {
     }
 
     private static LockedRefund sendAgain(DSLContext sql, Fence old) {
-        LockedRefund refund = LockedRefund.lock(sql, old);
+        LockedRefund refund = ClaimedRefund.lock(sql, old).refund;
         refund.row.setState("ready");
         refund.row.setNextAction("send");
         refund.row.setNextRunAt(refund.now());

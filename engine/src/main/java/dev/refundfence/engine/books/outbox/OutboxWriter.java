@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
-import dev.refundfence.engine.db.PlainSql;
 import dev.refundfence.engine.schema.tables.records.OutboxEventsRecord;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
@@ -62,7 +61,7 @@ public final class OutboxWriter {
         event.setType(type);
         event.setPayload(payload);
         event.setCreatedAt(at);
-        PlainSql.insertOrDefer(sql, event);
+        sql.executeInsert(event);
     }
 
     // Null fields are omitted. Reason and metadata are left out, because they may hold personal data.

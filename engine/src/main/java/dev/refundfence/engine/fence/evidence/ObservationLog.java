@@ -6,13 +6,14 @@ import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.Origin;
-import dev.refundfence.engine.db.PlainSql;
-import dev.refundfence.engine.fence.rules.CallResult;
+import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.Reply;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Record1;
+import org.jooq.Select;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -62,79 +63,50 @@ public final class ObservationLog {
         Money amount = reply.amount();
         Declined declined = outcome instanceof Declined refusal ? refusal : null;
 
-        return PlainSql.insert(
-                sql,
-                "INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, is_proof, "
-                        + "job_id, attempt, provider_key, outcome, provider_refund_id, detail, status_word, "
-                        + "amount_minor, currency, bank_reference, payload, reason, review_reason, replayed, received_at) "
-                        + "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(6))",
-                origin.provider(),
-                origin.account(),
-                dedupKey,
-                origin.source().word(),
-                origin.isProof() && about.jobId() != null,
-                about.jobId(),
-                about.attempt(),
-                Truncate.textOrNull(about.providerKey(), MAX_PROVIDER_KEY_LENGTH),
-                outcome.word(),
-                providerRefundIdToStore(about, outcome, reply),
-                OutcomeColumns.detail(outcome),
-                Truncate.text(reply.statusWord(), MAX_STATUS_WORD_LENGTH),
-                amount == null ? null : amount.minor(),
-                amount == null ? null : amount.currency(),
-                reply.bankReference(),
-                reply.payload(),
-                reply.reason(),
-                OutcomeColumns.reviewReason(outcome),
-                declined != null && declined.replayed());
+        return sql.insertInto(PROVIDER_OBSERVATIONS)
+                .set(PROVIDER_OBSERVATIONS.PROVIDER, origin.provider())
+                .set(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT, origin.account())
+                .set(PROVIDER_OBSERVATIONS.DEDUP_KEY, dedupKey)
+                .set(PROVIDER_OBSERVATIONS.KIND, origin.source().word())
+                .set(PROVIDER_OBSERVATIONS.IS_PROOF, origin.isProof() && about.jobId() != null)
+                .set(PROVIDER_OBSERVATIONS.JOB_ID, about.jobId())
+                .set(PROVIDER_OBSERVATIONS.ATTEMPT, about.attempt())
+                .set(
+                        PROVIDER_OBSERVATIONS.PROVIDER_KEY,
+                        Truncate.textOrNull(about.providerKey(), MAX_PROVIDER_KEY_LENGTH))
+                .set(PROVIDER_OBSERVATIONS.OUTCOME, outcome.word())
+                .set(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID, providerRefundIdToStore(about, outcome, reply))
+                .set(PROVIDER_OBSERVATIONS.DETAIL, OutcomeColumns.detail(outcome))
+                .set(PROVIDER_OBSERVATIONS.STATUS_WORD, Truncate.text(reply.statusWord(), MAX_STATUS_WORD_LENGTH))
+                .set(PROVIDER_OBSERVATIONS.AMOUNT_MINOR, amount == null ? null : amount.minor())
+                .set(PROVIDER_OBSERVATIONS.CURRENCY, amount == null ? null : amount.currency())
+                .set(PROVIDER_OBSERVATIONS.BANK_REFERENCE, reply.bankReference())
+                .set(PROVIDER_OBSERVATIONS.PAYLOAD, reply.payload())
+                .set(PROVIDER_OBSERVATIONS.REASON, reply.reason())
+                .set(PROVIDER_OBSERVATIONS.REVIEW_REASON, OutcomeColumns.reviewReason(outcome))
+                .set(PROVIDER_OBSERVATIONS.REPLAYED, declined != null && declined.replayed())
+                .set(PROVIDER_OBSERVATIONS.RECEIVED_AT, DatabaseClock.NOW)
+                .returningResult(PROVIDER_OBSERVATIONS.ID)
+                .fetchSingle()
+                .value1();
     }
 
     /**
-     * Locks the refund and stores the reply to a successful send, in one statement. Returns false, and stores nothing, if the sending
-     * worker's claim (its exclusive right to the refund) has ended. A repeat fails as in {@link #append}.
-     */
-    public static boolean appendSuccessIfStillClaimed(DSLContext sql, CallResult result, Reply reply) {
-        Money amount = reply.amount();
-        return PlainSql.execute(
-                        sql,
-                        "INSERT INTO provider_observations (provider, provider_account, provider_key, job_id, attempt, kind,"
-                                + " is_proof, received_at, dedup_key, outcome, provider_refund_id, status_word, amount_minor,"
-                                + " currency, bank_reference, payload) SELECT provider, provider_account, provider_key, id,"
-                                + " attempt, 'send', TRUE, UTC_TIMESTAMP(6), ?, ?, ?, ?, ?, ?, ?, ? FROM refund_jobs"
-                                + " WHERE id = ? AND claim_id = ? FOR UPDATE",
-                        replyDedupKey("send", result.fence().claimId().toString()),
-                        result.outcome().word(),
-                        result.outcome().namedRefundId(),
-                        Truncate.text(reply.statusWord(), MAX_STATUS_WORD_LENGTH),
-                        amount == null ? null : amount.minor(),
-                        amount == null ? null : amount.currency(),
-                        reply.bankReference(),
-                        reply.payload(),
-                        result.fence().jobId(),
-                        result.fence().claimId().toString())
-                == 1;
-    }
-
-    /**
-     * The {@code dedup_key} of the reply to the one provider call that was made under this claim id. {@code kind}: {@code send} or
-     * {@code lookup}.
-     */
-    public static String replyDedupKey(String kind, String claimId) {
-        return kind + "/" + claimId;
-    }
-
-    /**
-     * Selects a refund's observations, including those that were stored without a refund and matched to it later. Uses UNION, because with
+     * Selects the ids of a refund's observations, including those that were stored without a refund and matched to it later. Uses UNION, because with
      * OR the server scans the whole log.
      */
-    public static Condition isAbout(long jobId) {
-        Table<?> ids = DSL.select(PROVIDER_OBSERVATIONS.ID)
+    public static Select<Record1<Long>> idsAbout(long jobId) {
+        return DSL.select(PROVIDER_OBSERVATIONS.ID)
                 .from(PROVIDER_OBSERVATIONS)
                 .where(PROVIDER_OBSERVATIONS.JOB_ID.eq(jobId))
                 .unionAll(DSL.select(OBSERVATION_MATCHES.OBSERVATION_ID)
                         .from(OBSERVATION_MATCHES)
-                        .where(OBSERVATION_MATCHES.JOB_ID.eq(jobId)))
-                .asTable("about");
+                        .where(OBSERVATION_MATCHES.JOB_ID.eq(jobId)));
+    }
+
+    /** Selects the observations of {@link #idsAbout}. */
+    public static Condition isAbout(long jobId) {
+        Table<?> ids = idsAbout(jobId).asTable("about");
         return PROVIDER_OBSERVATIONS.ID.in(
                 DSL.select(ids.field(PROVIDER_OBSERVATIONS.ID)).from(ids));
     }

@@ -1,0 +1,71 @@
+package dev.refundfence.engine.fence;
+
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.provider.RefundedTotal;
+import dev.refundfence.refund.Fence;
+import java.time.Duration;
+import java.util.Objects;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A refund that a worker has locked under its {@link Fence}. A worker's writes are methods of this class, and only a fence yields an
+ * instance. Each write returns false if one of its {@link FenceStatements} matched no row; roll back then. Not thread-safe.
+ */
+final class ClaimedRefund {
+    final LockedRefund refund;
+    private final FenceStatements fenced;
+
+    private ClaimedRefund(LockedRefund refund, FenceStatements fenced) {
+        this.refund = refund;
+        this.fenced = fenced;
+    }
+
+    /** Null unless the fence is that of the refund's current claim. A claim whose lease has ended stays current until it is replaced. */
+    static @Nullable ClaimedRefund lock(DSLContext sql, Fence fence) {
+        var fenced = new FenceStatements(sql, fence);
+        LockedRefund refund = LockedRefund.lock(sql, REFUND_JOBS.ID.eq(fence.jobId()), id -> fenced.lock());
+        if (refund == null) {
+            return null;
+        }
+        refund.markLockedByItsWorkflow();
+        return new ClaimedRefund(refund, fenced);
+    }
+
+    boolean beginLookUp() {
+        return refund.save(fenced::updateDuringClaim) && fenced.beginCall(refund.now());
+    }
+
+    /** Also stores the first send's time and request, which later sends repeat byte for byte. */
+    boolean beginSend(String request) {
+        RefundJobsRecord row = refund.row;
+        row.setSentRequest(Objects.requireNonNullElse(row.getSentRequest(), request));
+        row.setFirstSentAt(Objects.requireNonNullElse(row.getFirstSentAt(), refund.now()));
+        return refund.save(fenced::updateDuringClaim) && fenced.beginCall(refund.now());
+    }
+
+    boolean stopCall(BeginAnswer.Refused refusal, Duration retryAfter) {
+        return refund.save(fenced::updateDuringClaim) && fenced.stopCall(refusal.reason(), refusal.note(), retryAfter);
+    }
+
+    /** {@code onlyRefunder}: whether the total precedes a send, and the merchant has declared that nobody else refunds on the account. */
+    boolean recordRefundedTotal(RefundedTotal total, boolean onlyRefunder) {
+        return fenced.recordRefundedTotal(total, onlyRefunder);
+    }
+
+    /** Moves the refund out of {@code running}, together with the other changes to its row. */
+    boolean endClaim(TransitionCause cause, String worker, String reason) {
+        refund.row.setClaimId(null);
+        refund.row.setLeaseUntil(null);
+        return Transitions.apply(
+                refund,
+                cause,
+                worker,
+                reason,
+                changes -> fenced.endClaim(refund.state(), changes) && fenced.closeAttempt(cause, refund.now()));
+    }
+}

@@ -1,0 +1,154 @@
+package dev.refundfence.engine.fence;
+
+import static dev.refundfence.engine.schema.Tables.BATCHES;
+import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
+import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
+import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
+import static dev.refundfence.engine.schema.Tables.UNREAD_EVIDENCE;
+
+import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.fence.evidence.Observation;
+import dev.refundfence.engine.fence.evidence.ObservationLog;
+import dev.refundfence.engine.fence.evidence.OutcomeColumns;
+import dev.refundfence.engine.fence.rules.RefundFacts;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.schema.tables.records.ProviderControlsRecord;
+import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.trust.LostCommits;
+import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.Attempt;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record;
+
+/** The queries behind a {@link RefundHistory}, one for each of its parts. None takes a lock. */
+final class RefundHistoryReader {
+    private static final List<Field<?>> OBSERVATION_COLUMNS = List.of(
+            PROVIDER_OBSERVATIONS.ID,
+            PROVIDER_OBSERVATIONS.KIND,
+            PROVIDER_OBSERVATIONS.ATTEMPT,
+            PROVIDER_OBSERVATIONS.OUTCOME,
+            PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID,
+            PROVIDER_OBSERVATIONS.PROVIDER_KEY,
+            PROVIDER_OBSERVATIONS.DETAIL,
+            PROVIDER_OBSERVATIONS.REVIEW_REASON,
+            PROVIDER_OBSERVATIONS.REPLAYED,
+            PROVIDER_OBSERVATIONS.IS_PROOF);
+
+    private RefundHistoryReader() {}
+
+    static RefundHistory read(DSLContext sql, RefundJobsRecord job, PaymentsRecord payment) {
+        // The clock comes before LostCommits, which tests whether this instance may still send. If it may, the time
+        // that is recorded for a send lies within that permission.
+        Instant now = DatabaseClock.read(sql);
+        LostCommits lostCommits = LostCommits.read(sql, payment);
+        return new RefundHistory(job, now, pauses(sql, job), lostCommits, claims(sql, job), evidence(sql, job));
+    }
+
+    private static RefundHistory.Pauses pauses(DSLContext sql, RefundJobsRecord job) {
+        ProviderControlsRecord provider = sql.fetchOptional(
+                        PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(job.getProvider()))
+                .orElseGet(ProviderControlsRecord::new);
+        String pauseReason = Boolean.TRUE.equals(provider.getSendsPaused())
+                ? Objects.requireNonNullElse(provider.getPauseReason(), "sends_paused")
+                : null;
+        Instant changedAt = provider.getChangedAt();
+        BatchGate gate = BatchGate.OPEN;
+        if (job.getBatchId() != null) {
+            var batch = sql.select(BatchGate.OF_BATCH, BATCHES.CHANGED_AT)
+                    .from(BATCHES)
+                    .where(BATCHES.ID.eq(job.getBatchId()))
+                    .fetchSingle();
+            gate = LowerCaseEnum.parse(BatchGate.class, batch.get(BatchGate.OF_BATCH));
+            if (changedAt == null || changedAt.isBefore(batch.get(BATCHES.CHANGED_AT))) {
+                changedAt = batch.get(BATCHES.CHANGED_AT);
+            }
+        }
+        return new RefundHistory.Pauses(pauseReason, gate, changedAt, provider.getLockedUntil());
+    }
+
+    static List<RefundHistory.Claim> claims(DSLContext sql, RefundJobsRecord job) {
+        if (job.getAttempt() == 0) {
+            return List.of();
+        }
+        return sql.selectFrom(REFUND_ATTEMPTS)
+                .where(REFUND_ATTEMPTS.JOB_ID.eq(job.getId()))
+                .orderBy(REFUND_ATTEMPTS.ATTEMPT)
+                .fetch(RefundHistoryReader::toClaim);
+    }
+
+    private static RefundHistory.Claim toClaim(RefundAttemptsRecord row) {
+        var call = new RefundFacts.Call(
+                new Attempt(row.getAttempt()),
+                NextAction.of(row.getKind()),
+                row.getClaimedAt(),
+                row.getCalledAt(),
+                row.getOutcome(),
+                row.getStopReason() == null ? null : StopReason.of(row.getStopReason()));
+        return new RefundHistory.Claim(
+                row.getClaimId(),
+                call,
+                row.getDetail(),
+                Duration.ofMillis(Objects.requireNonNullElse(row.getRetryAfterMs(), 0L)),
+                row.getRefundedMinor() != null,
+                TransitionCause.REVIEW.word().equals(row.getEndedAs()));
+    }
+
+    static RefundHistory.Evidence evidence(DSLContext sql, RefundJobsRecord job) {
+        List<Long> ids = sql.fetchValues(ObservationLog.idsAbout(job.getId()));
+        if (ids.isEmpty()) {
+            return new RefundHistory.Evidence(List.of(), List.of(), Map.of());
+        }
+        var rows = sql.select(OBSERVATION_COLUMNS)
+                .select(UNREAD_EVIDENCE.SINCE)
+                .from(PROVIDER_OBSERVATIONS)
+                .leftJoin(UNREAD_EVIDENCE)
+                .on(UNREAD_EVIDENCE.JOB_ID.eq(job.getId()), UNREAD_EVIDENCE.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID))
+                .where(PROVIDER_OBSERVATIONS.ID.in(ids))
+                .orderBy(PROVIDER_OBSERVATIONS.ID)
+                .fetch();
+        List<Observation> all = new ArrayList<>();
+        List<Observation> ofEarlierKeys = new ArrayList<>();
+        Map<Observation, Instant> unread = new HashMap<>();
+        for (Record row : rows) {
+            Observation observation = toObservation(row);
+            all.add(observation);
+            String key = row.get(PROVIDER_OBSERVATIONS.PROVIDER_KEY);
+            if (job.getKeyRenewedAfterAttempt() > 0 && key != null && !key.equals(job.getProviderKey())) {
+                ofEarlierKeys.add(observation);
+            }
+            if (row.get(UNREAD_EVIDENCE.SINCE) != null) {
+                unread.put(observation, row.get(UNREAD_EVIDENCE.SINCE));
+            }
+        }
+        return new RefundHistory.Evidence(List.copyOf(all), List.copyOf(ofEarlierKeys), Map.copyOf(unread));
+    }
+
+    private static Observation toObservation(Record row) {
+        ProviderOutcome outcome = OutcomeColumns.toOutcome(
+                row.get(PROVIDER_OBSERVATIONS.OUTCOME),
+                row.get(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID),
+                row.get(PROVIDER_OBSERVATIONS.DETAIL),
+                row.get(PROVIDER_OBSERVATIONS.REVIEW_REASON),
+                row.get(PROVIDER_OBSERVATIONS.REPLAYED));
+        return new Observation(
+                row.get(PROVIDER_OBSERVATIONS.ID),
+                row.get(PROVIDER_OBSERVATIONS.KIND),
+                row.get(PROVIDER_OBSERVATIONS.ATTEMPT),
+                outcome,
+                row.get(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID),
+                row.get(PROVIDER_OBSERVATIONS.IS_PROOF));
+    }
+}

@@ -1,0 +1,132 @@
+package dev.refundfence.engine.fence;
+
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.books.Outflows;
+import dev.refundfence.engine.fence.rules.RefundPolicy;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.RefundState;
+
+/**
+ * The changes of state that need no fence: those by callers, operators and new evidence. None can move a refund that a worker has claimed.
+ * Check the rules and save the refund's outflows first. Each method throws {@link IllegalStateException} if the state machine does not
+ * allow it. Not thread-safe.
+ *
+ * @param actor who makes the change, for the refund's history
+ * @param reason why, likewise; it cannot be erased, so it must hold no personal data
+ */
+public record UnclaimedRefund(LockedRefund refund, String actor, String reason) {
+
+    void cancel() {
+        move(TransitionCause.CANCELLED);
+    }
+
+    /** Takes the refund out of review, because there is something new to look up. */
+    void reopen() {
+        move(TransitionCause.REOPENED);
+    }
+
+    void markReturned() {
+        move(TransitionCause.RETURNED);
+    }
+
+    void sendAfterTopUp() {
+        makeDue(NextAction.SEND, TransitionCause.SEND_AGAIN, "the balance was topped up");
+    }
+
+    /** Cancels a refund whose approval an operator has refused. */
+    public void reject() {
+        refund.row.setFailureCode(ProposalStatus.REJECTED.word());
+        cancel();
+    }
+
+    /** Ends the review with a look-up, which is due at once. */
+    public void lookUpAgain() {
+        makeDue(NextAction.RECONCILE, TransitionCause.LOOK_UP_AGAIN, "reviewed: look_up_again");
+    }
+
+    /** Ends the review with a send, which is due at once and must pass every check again. */
+    public void sendAgain(ProviderContract contract) {
+        // The operators have decided to send although a failover may have lost the record of an earlier send.
+        // Drop that suspicion only if it was the review's reason and more look-ups can tell nothing; a second
+        // failover would require new ones.
+        if (ReviewReason.LOST_COMMITS.word().equals(refund.row.getReviewReason())
+                && RefundPolicy.areLookUpsForLostSendExhausted(refund.facts(), contract)) {
+            refund.markNoSendLost();
+        }
+        makeDue(NextAction.SEND, TransitionCause.SEND_AGAIN, "reviewed: send_again");
+    }
+
+    /** Ends the review with a send, because the suspected duplicate paid for something else. */
+    public void sendAsAlsoOwed() {
+        makeDue(NextAction.SEND, TransitionCause.BOTH_OWED, "reviewed: both_owed");
+    }
+
+    /** Books the refund as paid by this refund of the provider. {@code moved} may differ from the requested amount. */
+    public void confirmSucceeded(String providerRefundId, Money moved) {
+        RefundJobsRecord row = refund.row;
+        row.setProviderRefundId(providerRefundId);
+        row.setMovedMinor(moved.minor());
+        row.setMovedCurrency(moved.currency().equals(row.getCurrency()) ? null : moved.currency());
+        row.setFailureCode(null);
+        move(TransitionCause.CONFIRM_SUCCEEDED);
+    }
+
+    /** Closes the refund as unpaid. A succeeded refund loses its booking. */
+    public void confirmNothingMoved() {
+        RefundJobsRecord row = refund.row;
+        // Tell a caller that asked to cancel "cancelled". After "failed" it might request the money again.
+        if (row.getCancelRequested() && refund.state() == RefundState.MANUAL_REVIEW) {
+            cancel();
+            return;
+        }
+        if (refund.state() == RefundState.SUCCEEDED) {
+            Outflows.clearPayoutMarkOfRefund(refund.sql, row);
+            row.setProviderRefundId(null);
+            row.setMovedMinor(null);
+            row.setMovedCurrency(null);
+        }
+        row.setFailureCode(TransitionCause.CONFIRM_NOTHING_MOVED.word());
+        move(TransitionCause.CONFIRM_NOTHING_MOVED);
+    }
+
+    /** Closes the refund because a bank transfer has paid the customer. */
+    public void closeAsPaidAnotherWay() {
+        refund.row.setFailureCode(TransitionCause.PAID_ANOTHER_WAY.word());
+        move(TransitionCause.PAID_ANOTHER_WAY);
+    }
+
+    /** Closes the refund because other money, such as a dashboard refund, has paid the customer. */
+    public void closeAsAlreadyPaid() {
+        refund.row.setFailureCode(TransitionCause.PAID_ANOTHER_WAY.word());
+        move(TransitionCause.ALREADY_PAID);
+    }
+
+    private void makeDue(NextAction next, TransitionCause cause, String pendingReason) {
+        refund.row.setNextAction(next.word());
+        refund.row.setNextRunAt(refund.now());
+        refund.row.setPendingReason(pendingReason);
+        move(cause);
+    }
+
+    private void move(TransitionCause cause) {
+        if (!Transitions.apply(refund, cause, actor, reason, this::updateUnlessClaimed)) {
+            throw refund.changedUnderLock();
+        }
+    }
+
+    private boolean updateUnlessClaimed(RefundJobsRecord changes) {
+        int rows = refund.sql
+                .update(REFUND_JOBS)
+                .set(changes)
+                .where(refund.isAsLoaded(), REFUND_JOBS.CLAIM_ID.isNull())
+                .execute();
+        return rows == 1;
+    }
+}

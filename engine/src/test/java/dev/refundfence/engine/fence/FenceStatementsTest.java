@@ -1,0 +1,196 @@
+package dev.refundfence.engine.fence;
+
+import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.provider.RefundedTotal;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.services.DatabaseServer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Each condition of the fence's statements, alone: in every test only that condition tells the stale fence from the current one. */
+@Tag("service")
+class FenceStatementsTest {
+    private static final Instant NOW = Instant.parse("2027-01-01T10:00:00Z");
+
+    static StoreFixture store;
+
+    enum Statement {
+        LOCK,
+        TAKE_OVER,
+        UPDATE_DURING_CLAIM,
+        END_CLAIM,
+        BEGIN_CALL,
+        STOP_CALL,
+        RECORD_REFUNDED_TOTAL,
+        CLOSE_ATTEMPT;
+
+        /** Runs the statement, and rolls it back. */
+        boolean matches(Fence fence) {
+            return store.transactions.read(sql -> {
+                var fenced = new FenceStatements(sql, fence);
+                return switch (this) {
+                    case LOCK -> fenced.lock() != null;
+                    case TAKE_OVER -> fenced.takeOver(newFence(fence.jobId(), 9), newLease());
+                    case UPDATE_DURING_CLAIM -> fenced.updateDuringClaim(newLease());
+                    case END_CLAIM -> fenced.endClaim(RefundState.READY, new RefundJobsRecord());
+                    case BEGIN_CALL -> fenced.beginCall(NOW);
+                    case STOP_CALL -> fenced.stopCall(StopReason.PAUSED, "paused", Duration.ZERO);
+                    case RECORD_REFUNDED_TOTAL ->
+                        fenced.recordRefundedTotal(
+                                new RefundedTotal(RefundedTotal.Capture.DONE, 0, false, Map.of(), ""), false);
+                    case CLOSE_ATTEMPT -> fenced.closeAttempt(TransitionCause.RESCHEDULED, NOW);
+                };
+            });
+        }
+    }
+
+    @BeforeAll
+    static void migrate() {
+        store = StoreFixture.on(DatabaseServer.shared());
+        // This CHECK ties the state to the claim id, and would hide a missing condition on the state.
+        store.asOwner("ALTER TABLE refund_jobs DROP CONSTRAINT ck_refund_jobs_claim");
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void current_fence_matches_even_after_its_lease(Statement statement) {
+        Fence fence = store.held();
+        store.rows.leaseIsOver(fence.jobId());
+
+        assertThat(statement.matches(fence)).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void fence_with_another_refunds_id_matches_nothing(Statement statement) {
+        Fence fence = store.held();
+
+        assertThat(statement.matches(new Fence(store.held().jobId(), fence.attempt(), fence.claimId())))
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void fence_with_an_earlier_attempt_matches_nothing(Statement statement) {
+        Fence late = store.held();
+        Fence current = store.takenOver(late);
+
+        assertThat(statement.matches(new Fence(late.jobId(), late.attempt(), current.claimId())))
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void fence_whose_attempt_was_issued_again_after_lost_commits_matches_nothing(Statement statement) {
+        assertThat(statement.matches(newFence(store.held().jobId(), 1))).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOCK", "TAKE_OVER", "UPDATE_DURING_CLAIM", "END_CLAIM"})
+    void refund_that_is_not_running_is_under_no_fence(Statement statement) {
+        Fence fence = store.held();
+        store.rows.execute("UPDATE refund_jobs SET state = 'ready' WHERE id = " + fence.jobId());
+
+        assertThat(statement.matches(fence)).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void worker_that_was_taken_over_matches_nothing(Statement statement) {
+        Fence late = store.held();
+        store.takenOver(late);
+
+        assertThat(statement.matches(late)).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BEGIN_CALL", "STOP_CALL"})
+    void call_that_has_begun_is_neither_begun_again_nor_declared_stopped(Statement statement) {
+        assertThat(statement.matches(store.sending())).isFalse();
+    }
+
+    @Test
+    void claim_takes_only_its_own_refund() {
+        store.accepted();
+
+        assertThat(claims(store.accepted(), 1)).isTrue();
+    }
+
+    @Test
+    void claim_does_not_take_a_running_refund() {
+        assertThat(claims(store.held().jobId(), 2)).isFalse();
+    }
+
+    @Test
+    void claim_does_not_issue_an_attempt_twice() {
+        Fence first = store.held();
+        store.write(
+                first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Decision.Explanation.because("later")));
+
+        assertThat(List.of(claims(first.jobId(), 1), claims(first.jobId(), 2))).containsExactly(false, true);
+    }
+
+    @Test
+    void result_whose_update_matches_no_row_books_nothing() {
+        Fence fence = store.sending();
+
+        WriteAnswer answer = store.writes.write(fence, (refund, contract) -> {
+            // As if the lock had failed to keep a takeover out.
+            refund.sql.execute("UPDATE refund_jobs SET attempt = 2 WHERE id = ?", fence.jobId());
+            return new Decision.Complete("pr-" + fence.jobId());
+        });
+
+        assertThat(answer).isEqualTo(WriteAnswer.SUPERSEDED);
+        assertThat(store.rows.count(OUTFLOWS, fence.jobId())).isZero();
+        assertThat(store.rows.paymentOf(fence.jobId()).getRefundedMinor()).isZero();
+    }
+
+    @Test
+    void begin_call_whose_update_matches_no_row_allows_no_send() {
+        Fence fence = store.held();
+        store.transactions.write(sql -> new FenceStatements(sql, fence).closeAttempt(TransitionCause.TAKEN_OVER, NOW));
+
+        assertThat(store.begin(fence, NextAction.SEND)).isInstanceOf(BeginAnswer.Superseded.class);
+        assertThat(store.rows.job(fence.jobId()).getFirstSentAt()).isNull();
+    }
+
+    private static boolean claims(long jobId, long attempt) {
+        return store.transactions.read(sql -> new FenceStatements(sql, newFence(jobId, attempt)).claim(newLease()));
+    }
+
+    private static Fence newFence(long jobId, long attempt) {
+        return new Fence(jobId, new Attempt(attempt), UUID.randomUUID());
+    }
+
+    private static RefundJobsRecord newLease() {
+        var changes = new RefundJobsRecord();
+        changes.setLeaseUntil(NOW);
+        return changes;
+    }
+}
