@@ -3,7 +3,7 @@ package dev.refundfence.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.ClaimAnswer;

@@ -13,7 +13,7 @@ import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
-import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.http.ProblemException;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -4,8 +4,8 @@ import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.engine.report.RefundDetails.Refund;
-import dev.refundfence.engine.review.ReviewState;
-import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.http.ProblemException;
 import java.time.Instant;

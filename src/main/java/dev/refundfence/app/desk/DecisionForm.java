@@ -5,7 +5,7 @@ import static dev.refundfence.app.desk.Messages.message;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.review.ReviewState;
+import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.http.ProblemException;
 import java.math.BigDecimal;

@@ -4,7 +4,7 @@ import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.report.RefundDetails.ResolutionRow;
-import dev.refundfence.engine.review.ReviewState;
+import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ReportedRefund.Status;
 import java.util.Objects;

@@ -11,7 +11,7 @@ import dev.refundfence.engine.report.RefundDetails.Observation;
 import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.RefundDetails.ResolutionRow;
 import dev.refundfence.engine.report.RefundDetails.Transition;
-import dev.refundfence.engine.review.ReviewState;
+import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.TransitionCause;

@@ -1,8 +1,8 @@
 package dev.refundfence.app.operator;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.review.Proposal;
-import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.review.rules.Proposal;
+import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;

@@ -1,9 +1,9 @@
 package dev.refundfence.app.operator;
 
-import dev.refundfence.engine.review.ResolutionAnswer;
 import dev.refundfence.engine.review.Resolutions;
-import dev.refundfence.engine.review.ReviewState;
-import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;

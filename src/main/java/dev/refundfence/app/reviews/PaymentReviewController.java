@@ -12,7 +12,7 @@ import dev.refundfence.engine.report.PaymentQueries;
 import dev.refundfence.engine.report.PersonalContent;
 import dev.refundfence.engine.report.PersonalContent.ErasureResult;
 import dev.refundfence.engine.report.RefundDetails;
-import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;

@@ -14,7 +14,7 @@ import dev.refundfence.engine.review.Orphans;
 import dev.refundfence.engine.review.Orphans.Orphan;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
-import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;

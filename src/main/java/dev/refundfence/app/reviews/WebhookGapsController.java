@@ -2,9 +2,9 @@ package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
-import dev.refundfence.engine.review.Proposal;
 import dev.refundfence.engine.review.WebhookGaps;
 import dev.refundfence.engine.review.WebhookGaps.Gap;
+import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.http.Created;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.security.Principal;

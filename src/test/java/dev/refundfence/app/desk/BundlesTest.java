@@ -11,7 +11,7 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.dispatch.StandstillCause;
 import dev.refundfence.engine.fence.WaitingRefunds;
-import dev.refundfence.engine.review.MoneyEffect;
+import dev.refundfence.engine.review.rules.MoneyEffect;
 import dev.refundfence.engine.settlement.DifferenceKind;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;

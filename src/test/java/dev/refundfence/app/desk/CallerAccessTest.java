@@ -10,7 +10,7 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchUploads;
-import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.review.rules.Subject;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
-import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.http.ProblemException;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 package dev.refundfence.engine.review;
 
-import dev.refundfence.core.Money;
+import dev.refundfence.engine.review.rules.FourEyesLimits;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -39,7 +39,7 @@ public record OperatorPermissions(Function<String, Set<Role>> roles, Map<String,
         return hasRole(operator, Role.REVIEWER) || hasRole(operator, Role.APPROVER);
     }
 
-    boolean mayDecideAlone(Money amount) {
-        return amount.minor() <= fourEyesAbove.getOrDefault(amount.currency(), 0L);
+    FourEyesLimits fourEyesLimits() {
+        return new FourEyesLimits(fourEyesAbove);
     }
 }

@@ -12,7 +12,13 @@ import dev.refundfence.engine.db.OperatorActions.Action;
 import dev.refundfence.engine.db.OperatorActions.ActionTarget;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.RefundHistory;
-import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.rules.DecisionFacts;
+import dev.refundfence.engine.review.rules.MoneyEffect;
+import dev.refundfence.engine.review.rules.Proposal;
+import dev.refundfence.engine.review.rules.Proposal.Details;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.StoredProposal;
+import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.Resolution;
@@ -24,12 +30,12 @@ import org.jspecify.annotations.Nullable;
 /** An operator's decision, waiting or applied: a row of {@code review_resolutions}. It changes only under its payment's lock. */
 record ProposedResolution(ReviewResolutionsRecord row) {
 
-    static ProposedResolution add(DecisionFacts facts, Proposal proposal, String requestHash, MoneyEffect effect) {
-        ReviewResolutionsRecord row = facts.sql().newRecord(REVIEW_RESOLUTIONS);
-        RefundHistory job = facts.job();
+    static ProposedResolution add(SubjectRows rows, DecisionFacts facts, Proposal proposal, String requestHash, MoneyEffect effect) {
+        ReviewResolutionsRecord row = rows.sql().newRecord(REVIEW_RESOLUTIONS);
+        RefundHistory job = rows.job();
         Details details = proposal.details();
-        row.setCaller(facts.payment().getCaller());
-        row.setPaymentId(facts.payment().getPaymentId());
+        row.setCaller(rows.payment().getCaller());
+        row.setPaymentId(rows.payment().getPaymentId());
         row.setJobId(job == null ? null : job.row().getId());
         row.setAttempt(job == null ? null : job.row().getAttempt());
         row.setRequestHash(requestHash);
@@ -50,7 +56,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         row.setEvidence(proposal.justification().evidence());
         row.setReason(proposal.justification().reason());
         row.setProposedBy(proposal.proposedBy());
-        row.setProposedAt(DatabaseClock.read(facts.sql()));
+        row.setProposedAt(DatabaseClock.read(rows.sql()));
         row.insert();
         return new ProposedResolution(row);
     }
@@ -66,6 +72,16 @@ record ProposedResolution(ReviewResolutionsRecord row) {
                 : new Subject.OfRefund(Jobs.key(sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(row.getJobId()))));
     }
 
+    /** The row's present values, for the rules. */
+    StoredProposal snapshot() {
+        return new StoredProposal(
+                row.getId(),
+                LowerCaseEnum.parse(ProposalStatus.class, row.getStatus()),
+                row.getVersion(),
+                row.getRequestHash(),
+                row.getEffect());
+    }
+
     Resolution resolution() {
         return LowerCaseEnum.parse(Resolution.class, row.getResolution());
     }
@@ -78,8 +94,8 @@ record ProposedResolution(ReviewResolutionsRecord row) {
 
     /** The operator who proposed the decision or asked for the refund; null if a caller asked for it. */
     @Nullable
-    String author(DecisionFacts facts) {
-        return resolution() == Resolution.SEND ? facts.refundRow().getRequestedBy() : row.getProposedBy();
+    String author(SubjectRows rows) {
+        return resolution() == Resolution.SEND ? rows.refundRow().getRequestedBy() : row.getProposedBy();
     }
 
     void closeWithStatus(String status) {
@@ -112,14 +128,14 @@ record ProposedResolution(ReviewResolutionsRecord row) {
                 row.getDisputeId());
     }
 
-    void writeAuditLog(DecisionFacts facts, OperatorActions.Kind kind, String operator, String reason) {
-        RefundHistory job = facts.job();
+    void writeAuditLog(SubjectRows rows, DecisionFacts facts, OperatorActions.Kind kind, String operator, String reason) {
+        RefundHistory job = rows.job();
         Money amount = facts.amountAtStake(details());
         ActionTarget about = job == null
                 ? new ActionTarget(row.getCaller(), null, row.getPaymentId(), amount)
                 : ActionTarget.refund(Jobs.key(job.row()), amount);
         OperatorActions.record(
-                facts.sql(), new Action(operator, kind, about, row.getResolution(), reason, row.getEvidence()));
+                rows.sql(), new Action(operator, kind, about, row.getResolution(), reason, row.getEvidence()));
     }
 
     /** {@code approver} is null if no approval was needed. */

@@ -21,8 +21,10 @@ import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.RefundHistory;
 import dev.refundfence.engine.fence.UnclaimedRefund;
-import dev.refundfence.engine.review.ResolutionAnswer.Applied;
-import dev.refundfence.engine.schema.tables.records.CasesRecord;
+import dev.refundfence.engine.review.rules.DecisionFacts;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Applied;
+import dev.refundfence.engine.review.rules.ResolutionRules;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.engine.types.CaseReason;
@@ -39,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param locked the refund that the resolution is about; null for a decision about the payment
  */
-record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, ProposedResolution proposed) {
+record ResolutionEffects(SubjectRows rows, ResolutionRules rules, @Nullable LockedRefund locked, ProposedResolution proposed) {
 
     /** Lowers the refundable balance by a proposed transfer before its approval, because the operator may pay as soon as it is proposed. */
     void reserveProposedTransfer() {
@@ -76,8 +78,8 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     private void acceptCase(long caseId) {
         sql().update(CASES).set(CASES.ACCEPTED, true).where(CASES.ID.eq(caseId)).execute();
         DecisionFacts facts = rules.facts();
-        CasesRecord accepted = Objects.requireNonNull(facts.findCase(caseId));
-        if (CaseReason.PAYMENT_UNREAD.word().equals(accepted.getReason())) {
+        DecisionFacts.Case accepted = Objects.requireNonNull(facts.findCase(caseId));
+        if (accepted.stored().reason() == CaseReason.PAYMENT_UNREAD) {
             PaymentReads.endRequestAndResumeSends(payment());
         }
         if (facts.isAboutUnderpaidRefund(accepted)) {
@@ -215,7 +217,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     /** The transfer that is already recorded for the refund and not dismissed, or else a new one for this decision. */
     private LockedOutflow lockOrAddTransfer() {
         DecisionFacts facts = rules.facts();
-        RefundHistory job = facts.job();
+        RefundHistory job = rows.job();
         List<Outflow> made = job == null ? List.of() : facts.outflowsPayingRefund(Outflow.Kind.TRANSFER);
         if (!made.isEmpty()) {
             return LockedOutflow.lock(sql(), made.getFirst().id());
@@ -225,14 +227,14 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 operatorOrigin(),
                 Outflow.Kind.TRANSFER,
                 Outflow.transferReference(proposed.row().getId()));
-        transfer.setPayment(facts.payment());
+        transfer.setPayment(rows.payment());
         if (job != null) {
             transfer.linkToRefund(job.row());
         }
         transfer.setAmount(
                 job == null
                         ? new Money(
-                                proposed.row().getMovedMinor(), facts.payment().getCurrency())
+                                proposed.row().getMovedMinor(), rows.payment().getCurrency())
                         : Jobs.amount(job.row()));
         return transfer;
     }
@@ -242,10 +244,10 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     }
 
     private LockedPayment payment() {
-        return rules.facts().lockPayment();
+        return rows.lockPayment();
     }
 
     private DSLContext sql() {
-        return rules.facts().sql();
+        return rows.sql();
     }
 }

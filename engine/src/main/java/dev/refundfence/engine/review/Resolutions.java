@@ -16,13 +16,22 @@ import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.RefundHistory;
 import dev.refundfence.engine.intake.DailyLimits;
-import dev.refundfence.engine.review.DecisionStep.ReadFirst;
-import dev.refundfence.engine.review.Proposal.Details;
-import dev.refundfence.engine.review.ResolutionAnswer.Applied;
-import dev.refundfence.engine.review.ResolutionAnswer.AwaitingApproval;
-import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
-import dev.refundfence.engine.review.ResolutionAnswer.Refused;
-import dev.refundfence.engine.review.ResolutionAnswer.Rejected;
+import dev.refundfence.engine.review.rules.BookingRules;
+import dev.refundfence.engine.review.rules.DecisionFacts;
+import dev.refundfence.engine.review.rules.DecisionStep;
+import dev.refundfence.engine.review.rules.DecisionStep.ReadFirst;
+import dev.refundfence.engine.review.rules.LoadedDetails;
+import dev.refundfence.engine.review.rules.PaymentReadRules;
+import dev.refundfence.engine.review.rules.Proposal;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Applied;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.AwaitingApproval;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Rejected;
+import dev.refundfence.engine.review.rules.ResolutionRules;
+import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
@@ -88,12 +97,16 @@ public final class Resolutions {
     /** The facts and choices to show an operator. Takes no lock. Null if there is no such refund or payment. */
     public @Nullable ReviewState reviewState(Subject subject) {
         return transactions
-                .read(sql -> Optional.ofNullable(readWithoutLock(sql, subject)).map(facts -> {
-                    ResolutionRules rules = rulesIfProviderKnown(facts);
-                    return facts.reviewState(rules == null ? List.of() : rules.choices());
-                }))
+                .read(sql -> Optional.ofNullable(readWithoutLock(sql, subject)).map(this::readReviewState))
                 .filter(state -> VisibleCallers.isVisible(subject.caller().value()))
                 .orElse(null);
+    }
+
+    private ReviewState readReviewState(SubjectRows rows) {
+        var reader = new DecisionFactsReader(rows);
+        DecisionFacts facts = reader.readWithoutLock();
+        ResolutionRules rules = rulesIfProviderKnown(facts);
+        return facts.reviewState(rules == null ? List.of() : rules.choices(reader.readDetails(facts, rules.suggestedDetails())));
     }
 
     /** Applies the proposal if one operator may decide it. Otherwise stores it for approval, replacing any waiting proposal. */
@@ -110,15 +123,17 @@ public final class Resolutions {
             DecisionFacts facts = locked.facts();
             String hash = Sha256.hex(proposal.toString());
             ReviewResolutionsRecord same = sql.fetchOne(
-                    REVIEW_RESOLUTIONS, facts.resolutionsAboutSubject(), REVIEW_RESOLUTIONS.REQUEST_HASH.eq(hash));
+                    REVIEW_RESOLUTIONS, locked.rows().resolutionsAboutSubject(), REVIEW_RESOLUTIONS.REQUEST_HASH.eq(hash));
             if (same != null) {
                 return TransactionResult.rollBack(answerForRepeatedRequest(same));
             }
-            DecisionStep refused = facts.version().equals(proposal.seenVersion())
-                    ? refusalOrReadFirst(facts, proposal.resolution(), proposal.details(), mode, locked.read(), false)
-                    : FACTS_CHANGED;
+            if (!facts.version().equals(proposal.seenVersion())) {
+                return rollBackWith(FACTS_CHANGED);
+            }
+            LoadedDetails details = locked.reader().readDetails(facts, proposal.details());
+            DecisionStep refused = refusalOrReadFirst(locked, proposal.resolution(), details, mode, false);
             return refused == null
-                    ? TransactionResult.commit(storeOrApply(locked, proposal, hash, mode))
+                    ? TransactionResult.commit(storeOrApply(locked, proposal, details, hash, mode))
                     : rollBackWith(refused);
         });
         // The operator may pay by bank transfer as soon as this returns. So first copy the number of recorded transfers
@@ -129,30 +144,32 @@ public final class Resolutions {
         return answer;
     }
 
-    private ResolutionAnswer storeOrApply(LockedSubject locked, Proposal proposal, String hash, DecisionMode mode) {
+    private ResolutionAnswer storeOrApply(LockedSubject locked, Proposal proposal, LoadedDetails details, String hash, DecisionMode mode) {
         DecisionFacts facts = locked.facts();
         ResolutionRules rules = Objects.requireNonNull(rulesIfProviderKnown(facts));
         Resolution resolution = proposal.resolution();
-        boolean needsTwo = rules.needsSecondOperator(resolution, proposal.details())
+        boolean needsTwo = rules.needsSecondOperator(resolution, details)
                 || (mode == DecisionMode.BULK && resolution != Resolution.LOOK_UP_AGAIN);
-        facts.sql()
+        locked.rows().sql()
                 .update(REVIEW_RESOLUTIONS)
                 .set(REVIEW_RESOLUTIONS.STATUS, ProposalStatus.OUTDATED.word())
-                .where(facts.resolutionsAboutSubject(), REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word()))
+                .where(locked.rows().resolutionsAboutSubject(), REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word()))
                 .execute();
         ProposedResolution stored =
-                ProposedResolution.add(facts, proposal, hash, rules.effect(resolution, proposal.details()));
-        stored.writeAuditLog(
+                ProposedResolution.add(locked.rows(), facts, proposal, hash, rules.effect(resolution, proposal.details()));
+        stored.writeAuditLog(locked.rows(), 
                 facts,
                 needsTwo ? Kind.PROPOSE_RESOLUTION : Kind.RESOLVE,
                 proposal.proposedBy(),
                 proposal.justification().reason());
-        var effects = new ResolutionEffects(rules, locked.refund(), stored);
+        var effects = new ResolutionEffects(locked.rows(), rules, locked.refund(), stored);
         if (!needsTwo) {
             return effects.apply(null);
         }
         effects.reserveProposedTransfer();
-        stored.row().setVersion(facts.flushAndReadAgain().version());
+        // The proposal and its transfer have changed the facts. The approval is checked against the new ones.
+        locked.rows().lockPayment().flush();
+        stored.row().setVersion(locked.reader().readLocked().version());
         stored.row().update();
         return new AwaitingApproval(stored.row().getId());
     }
@@ -166,7 +183,7 @@ public final class Resolutions {
                 id, (sql, gap) -> WebhookGaps.approve(sql, gap, effect, approver, permissions), (locked, stored) -> {
                     ReviewResolutionsRecord row = stored.row();
                     DecisionFacts facts = locked.facts();
-                    Refused notThisApprover = stored.refusalOfApprover(stored.author(facts), approver, permissions);
+                    Refused notThisApprover = stored.refusalOfApprover(stored.author(locked.rows()), approver, permissions);
                     if (notThisApprover != null) {
                         return rollBackWith(notThisApprover);
                     }
@@ -180,10 +197,10 @@ public final class Resolutions {
                                 : rollBackWith(FACTS_CHANGED);
                     }
 
-                    if (!facts.isStillApprovable(row)) {
+                    if (!facts.isStillApprovable(stored.snapshot())) {
                         return closeAsOutdated(locked, stored);
                     }
-                    String now = facts.effectText(row);
+                    String now = facts.effectText(stored.snapshot());
                     if (!now.equals(effect)) {
                         return rollBackWith(new Refused(
                                 Obstacle.REVIEW_CHANGED,
@@ -201,7 +218,9 @@ public final class Resolutions {
                     if (refused != null) {
                         return rollBackWith(refused);
                     }
-                    stored.writeAuditLog(facts, Kind.APPROVE_RESOLUTION, approver, row.getReason());
+                    // The audit log takes a won dispute's amount only while that dispute is open.
+                    DecisionFacts after = facts.withDisputes(locked.reader().readDisputes());
+                    stored.writeAuditLog(locked.rows(), after, Kind.APPROVE_RESOLUTION, approver, row.getReason());
                     return TransactionResult.commit(new Applied(id, false));
                 });
     }
@@ -210,10 +229,10 @@ public final class Resolutions {
     private @Nullable DecisionStep applyUnlessRefused(
             LockedSubject locked, ProposedResolution stored, String approver, DecisionMode mode) {
         DecisionFacts facts = locked.facts();
-        DecisionStep refused =
-                refusalOrReadFirst(facts, stored.resolution(), stored.details(), mode, locked.read(), true);
+        LoadedDetails details = locked.reader().readDetails(facts, stored.details());
+        DecisionStep refused = refusalOrReadFirst(locked, stored.resolution(), details, mode, true);
         if (refused == null) {
-            new ResolutionEffects(Objects.requireNonNull(rulesIfProviderKnown(facts)), locked.refund(), stored)
+            new ResolutionEffects(locked.rows(), Objects.requireNonNull(rulesIfProviderKnown(facts)), locked.refund(), stored)
                     .apply(approver);
         }
         return refused;
@@ -236,7 +255,7 @@ public final class Resolutions {
                     }
                     if (stored.resolution() == Resolution.SEND
                             && !row.getStatus().equals(ProposalStatus.REJECTED.word())) {
-                        if (!locked.facts().isStillApprovable(row)) {
+                        if (!locked.facts().isStillApprovable(stored.snapshot())) {
                             return closeAsOutdated(locked, stored);
                         }
                         Refused refused =
@@ -247,7 +266,7 @@ public final class Resolutions {
                     }
                     if (stored.isAwaitingApproval()) {
                         stored.closeWithStatus(ProposalStatus.REJECTED.word());
-                        stored.writeAuditLog(locked.facts(), Kind.REJECT_RESOLUTION, operator, reason);
+                        stored.writeAuditLog(locked.rows(), locked.facts(), Kind.REJECT_RESOLUTION, operator, reason);
                     }
                     return TransactionResult.commit(new Rejected(id));
                 });
@@ -291,18 +310,14 @@ public final class Resolutions {
 
     /** Why the decision is refused, or a request to fetch the payment from its provider first; null if it may be applied. */
     private @Nullable DecisionStep refusalOrReadFirst(
-            DecisionFacts facts,
-            Resolution resolution,
-            Details details,
-            DecisionMode mode,
-            PaymentReadRules.@Nullable CompletedRead read,
-            boolean isApproval) {
+            LockedSubject locked, Resolution resolution, LoadedDetails details, DecisionMode mode, boolean isApproval) {
+        DecisionFacts facts = locked.facts();
         ResolutionRules rules = rulesIfProviderKnown(facts);
         if (rules == null) {
             return new Refused(
                     Obstacle.PROVIDER_UNKNOWN,
                     "the provider is not configured here: set or enable refunds.providers."
-                            + facts.payment().getProvider());
+                            + facts.payment().provider());
         }
         if (mode == DecisionMode.BULK
                 && (!resolution.isAllowedInBulk()
@@ -321,15 +336,18 @@ public final class Resolutions {
         if (query != null && mode == DecisionMode.BULK) {
             return new Refused(Obstacle.NOT_IN_BULK, "its payment must be read first: decide it by itself");
         }
-        if (query != null && read == null) {
-            return new ReadFirst(query, DatabaseClock.read(facts.sql()));
+        if (query != null && locked.read() == null) {
+            return new ReadFirst(query, DatabaseClock.read(locked.rows().sql()));
         }
-        return reads.refusal(resolution, query == null ? null : read);
+        PaymentReadRules.CompletedRead read = query == null ? null : locked.read();
+        boolean isRefundWithoutPaymentAwaited = reads.waitsForOtherRefunds(resolution)
+                && locked.reader().isRefundWithoutPaymentAwaited(rules.contract(), reads.askedAt(read));
+        return reads.refusal(resolution, read, isRefundWithoutPaymentAwaited);
     }
 
     private @Nullable ResolutionRules rulesIfProviderKnown(DecisionFacts facts) {
-        ProviderContract contract = contracts.apply(facts.payment().getProvider());
-        return contract == null ? null : new ResolutionRules(facts, contract, permissions);
+        ProviderContract contract = contracts.apply(facts.payment().provider());
+        return contract == null ? null : new ResolutionRules(facts, contract, permissions.fourEyesLimits());
     }
 
     /** One try at a decision. {@code read} is null at first; after a {@link ReadFirst}, it is the payment as the provider shows it. */
@@ -360,29 +378,38 @@ public final class Resolutions {
 
     /** {@code refund} is null for a decision about the payment, and {@code read} until the payment has been read at its provider. */
     private record LockedSubject(
-            @Nullable LockedRefund refund, DecisionFacts facts, PaymentReadRules.@Nullable CompletedRead read) {}
+            @Nullable LockedRefund refund, SubjectRows rows, DecisionFacts facts, PaymentReadRules.@Nullable CompletedRead read) {
+
+        static LockedSubject load(@Nullable LockedRefund refund, SubjectRows rows, PaymentReadRules.@Nullable CompletedRead read) {
+            return new LockedSubject(refund, rows, new DecisionFactsReader(rows).readLocked(), read);
+        }
+
+        DecisionFactsReader reader() {
+            return new DecisionFactsReader(rows);
+        }
+    }
 
     private static @Nullable LockedSubject lock(
             DSLContext sql, Subject subject, PaymentReadRules.@Nullable CompletedRead read) {
         if (subject instanceof Subject.OfPayment(Caller caller, String paymentId)) {
             LockedPayment payment = LockedPayment.lock(sql, caller.value(), paymentId);
-            return payment == null ? null : new LockedSubject(null, DecisionFacts.of(payment, null), read);
+            return payment == null ? null : LockedSubject.load(null, new SubjectRows(sql, payment.row, null), read);
         }
         LockedRefund refund = LockedRefund.lock(sql, ((Subject.OfRefund) subject).key());
         return refund == null
                 ? null
-                : new LockedSubject(refund, DecisionFacts.of(refund.payment, refund.history()), read);
+                : LockedSubject.load(refund, new SubjectRows(sql, refund.payment.row, refund.history()), read);
     }
 
-    private static @Nullable DecisionFacts readWithoutLock(DSLContext sql, Subject subject) {
+    private static @Nullable SubjectRows readWithoutLock(DSLContext sql, Subject subject) {
         if (subject instanceof Subject.OfPayment(Caller caller, String paymentId)) {
             PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);
-            return payment == null ? null : DecisionFacts.readWithoutLock(sql, payment, null);
+            return payment == null ? null : new SubjectRows(sql, payment, null);
         }
         RefundJobsRecord row = Jobs.find(sql, ((Subject.OfRefund) subject).key());
         PaymentsRecord payment = row == null ? null : PaymentTables.find(sql, row.getCaller(), row.getPaymentId());
         return row == null || payment == null
                 ? null
-                : DecisionFacts.readWithoutLock(sql, payment, RefundHistory.read(sql, row));
+                : new SubjectRows(sql, payment, RefundHistory.read(sql, row));
     }
 }

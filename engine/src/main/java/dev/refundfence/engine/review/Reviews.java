@@ -17,6 +17,7 @@ import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.fence.Waits;
 import dev.refundfence.engine.review.Orphans.Orphan;
+import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;

@@ -1,14 +1,14 @@
 package dev.refundfence.engine.review;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.engine.fence.CancelRule;
 import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.UnclaimedRefund;
 import dev.refundfence.engine.intake.DailyLimits;
-import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
-import dev.refundfence.engine.review.ResolutionAnswer.Refused;
+import dev.refundfence.engine.review.rules.OtherMoney;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -16,24 +16,6 @@ import org.jspecify.annotations.Nullable;
 final class SendProposal {
 
     private SendProposal() {}
-
-    /**
-     * The text that the approver must quote, such as {@code send 15.00 EUR}. It also names the payment's other refunds, which may pay for
-     * the same thing: after a dashboard refund of 5.00, it is {@code send 15.00 EUR beside 5.00 EUR given back elsewhere}.
-     */
-    static String effectText(RefundJobsRecord refund, OtherMoney other) {
-        String effect = "send " + Jobs.amount(refund);
-        if (other.outsideMinor() > 0) {
-            effect += " beside " + new Money(other.outsideMinor(), refund.getCurrency()) + " given back elsewhere";
-        }
-        if (other.refundsMinor() > 0) {
-            effect += (other.outsideMinor() > 0 ? " and " : " beside ")
-                    + new Money(other.refundsMinor(), refund.getCurrency())
-                    + " in other refunds up to id " + other.newestRefundId()
-                    + (other.hasSameAmount() ? " including the same amount" : "");
-        }
-        return effect;
-    }
 
     /** Records the approval and lets the refund be sent. Returns null, or else a refusal, after which the transaction must roll back. */
     static @Nullable Refused approve(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.Together;
 import dev.refundfence.engine.report.ConsistencyCheck;
-import dev.refundfence.engine.review.Proposal;
+import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;

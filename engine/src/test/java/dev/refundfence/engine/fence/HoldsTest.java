@@ -15,7 +15,7 @@ import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.report.BacklogCounts;
-import dev.refundfence.engine.review.Proposal;
+import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Lane;

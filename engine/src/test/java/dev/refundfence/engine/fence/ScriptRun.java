@@ -11,7 +11,7 @@ import dev.refundfence.engine.model.Script;
 import dev.refundfence.engine.model.Script.Line;
 import dev.refundfence.engine.model.Script.Outcome;
 import dev.refundfence.engine.model.Script.Request;
-import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.KeyPromise;

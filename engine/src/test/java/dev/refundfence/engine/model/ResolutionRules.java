@@ -1,6 +1,6 @@
 package dev.refundfence.engine.model;
 
-import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.refund.RefundState;
 import java.util.Arrays;

@@ -6,7 +6,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.Decision.Explanation;
-import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotFound;

@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.ExpectedVersion;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.review.OtherMoney;
-import dev.refundfence.engine.review.Proposal.Details;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.ReviewFixture;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
-import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.review.rules.OtherMoney;
+import dev.refundfence.engine.review.rules.Proposal.Details;
+import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;

@@ -4,6 +4,9 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.provider.PaymentRead;
 import java.util.Map;
 

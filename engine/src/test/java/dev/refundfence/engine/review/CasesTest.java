@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.Fence;

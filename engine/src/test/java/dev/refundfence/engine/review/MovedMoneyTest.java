@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.report.ConsistencyCheck;
-import dev.refundfence.engine.review.Proposal.Details;
-import dev.refundfence.engine.review.ResolutionAnswer.Applied;
-import dev.refundfence.engine.review.ResolutionAnswer.AwaitingApproval;
-import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.Proposal.Details;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Applied;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.AwaitingApproval;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderOutcome.Failed;

@@ -1,6 +1,6 @@
 package dev.refundfence.engine.review;
 
-import dev.refundfence.engine.review.Proposal.Details;
+import dev.refundfence.engine.review.rules.Proposal.Details;
 
 /** The details of the proposals that name one thing. */
 public final class ProposalDetails {

@@ -4,11 +4,11 @@ import static dev.refundfence.engine.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.books.rules.Outflow;
-import dev.refundfence.engine.review.Proposal;
 import dev.refundfence.engine.review.ProposalDetails;
-import dev.refundfence.engine.review.ResolutionAnswer;
 import dev.refundfence.engine.review.Resolutions;
-import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.review.rules.Proposal;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ReportedRefund;

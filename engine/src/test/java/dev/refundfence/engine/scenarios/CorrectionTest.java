@@ -8,7 +8,7 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.intake.RegisterAnswer;
-import dev.refundfence.engine.review.Proposal;
+import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.refund.AcceptAnswer;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Caller;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.intake.RegisterAnswer;
-import dev.refundfence.engine.review.Subject;
+import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import java.util.Set;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.rules.Outflow;
-import dev.refundfence.engine.review.Proposal.Details;
-import dev.refundfence.engine.review.ResolutionAnswer;
-import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.rules.Proposal.Details;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentRead;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.review.Proposal;
+import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ReportedRefund.Status;

@@ -2,9 +2,9 @@ package dev.refundfence.engine.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.review.Proposal.Details;
 import dev.refundfence.engine.review.ProposalDetails;
-import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.Proposal.Details;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderOutcome;
 import org.junit.jupiter.api.BeforeEach;

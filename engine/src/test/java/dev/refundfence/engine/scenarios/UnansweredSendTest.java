@@ -2,8 +2,8 @@ package dev.refundfence.engine.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.review.ResolutionAnswer;
-import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund.Status;
 import java.time.Duration;

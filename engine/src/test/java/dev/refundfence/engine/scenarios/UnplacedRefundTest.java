@@ -3,8 +3,8 @@ package dev.refundfence.engine.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.review.ResolutionAnswer;
-import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.scenarios.DashboardProvider.Form;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ReportedRefund;

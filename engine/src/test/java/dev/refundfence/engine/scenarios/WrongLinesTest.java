@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.review.Proposal.Details;
-import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.Proposal.Details;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.settlement.SettlementFile;
 import dev.refundfence.engine.settlement.SettlementFiles;
 import dev.refundfence.engine.types.Resolution;

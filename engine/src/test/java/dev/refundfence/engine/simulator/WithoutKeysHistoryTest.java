@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.engine.intake.RegisterAnswer;
-import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.refund.RefusalCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.report.ConsistencyCheck;
-import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.fake.FakeProviderWithoutKeys;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.intake.RegisterAnswer;
-import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.simulator.Line.Fault;
 import dev.refundfence.engine.types.Resolution;

@@ -13,7 +13,7 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.db.Witnesses;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.review.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.simulator.Line.Fault;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.fake.FakeEcPay;

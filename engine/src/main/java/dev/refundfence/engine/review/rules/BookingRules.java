@@ -1,19 +1,17 @@
-package dev.refundfence.engine.review;
+package dev.refundfence.engine.review.rules;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.rules.DifferenceRules;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.Outflow.Kind;
-import dev.refundfence.engine.fence.Holds;
-import dev.refundfence.engine.fence.evidence.Observation;
-import dev.refundfence.engine.review.Proposal.Details;
-import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
-import dev.refundfence.engine.review.ResolutionAnswer.Refused;
-import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
+import dev.refundfence.engine.review.rules.Proposal.Details;
+import dev.refundfence.engine.review.rules.RefundUnderReview.Report;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.provider.ReportedRefund;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,37 +19,37 @@ import org.jspecify.annotations.Nullable;
  * The rules for {@code confirm_succeeded}, by which operators book a refund (record it as paid) and name the provider's refund that paid
  * it. An outflow is our record of money that went back to the customer, such as that provider's refund.
  */
-record BookingRules(DecisionFacts facts) {
+public record BookingRules(DecisionFacts facts) {
 
     /**
      * One operator suffices only if the provider's refund that they name is confirmed as paid, is the only outflow that pays our refund,
      * and is small enough for one operator to decide.
      */
-    boolean needsSecondOperator(Details details, OperatorPermissions permissions) {
-        OutflowsRecord row = outflowNamedByOperator(details);
-        Money moved = details.movedOrRequested(facts.requestedAmount());
-        return row == null
-                || !facts.refundRow().getId().equals(row.getJobId())
-                || !Outflows.toOutflow(row).isConfirmed()
+    boolean needsSecondOperator(LoadedDetails loaded, FourEyesLimits limits) {
+        Outflow outflow = loaded.providerRefund() == null ? null : loaded.providerRefund().outflow();
+        Money moved = loaded.details().movedOrRequested(facts.requestedAmount());
+        return outflow == null
+                || !paysThisRefund(outflow)
+                || !outflow.isConfirmed()
                 // The provider has not confirmed the outflow, and only a settlement file or an operator reported it.
-                || (row.getProven() == null && Outflows.toOutflow(row).source().isSettlementFileOrOperator())
+                || (outflow.status().proven() == null && outflow.source().isSettlementFileOrOperator())
                 // We still poll the provider about this outflow (watched), for example because its success was only
                 // inferred from a refunded total, and operators have not set its state (overruled).
-                || (row.getWatched() && !row.getOverruled())
-                || !moved.equals(Outflows.toOutflow(row).amount())
+                || (outflow.watched() && !outflow.status().overruled())
+                || !moved.equals(outflow.amount())
                 || facts.books().unreversedOutflowsOf(facts.refund()).stream()
-                        .anyMatch(other -> other.id() != row.getId())
+                        .anyMatch(other -> other.id() != outflow.id())
                 || facts.refund().refused()
-                || Outflows.toOutflow(row).status().proven() == ReportedRefund.Status.PENDING
-                || Holds.lacksApproval(facts.sql(), facts.refundRow(), facts.payment())
+                || outflow.status().proven() == ReportedRefund.Status.PENDING
+                || facts.reviewed().approval().isMissing()
                 || !moved.currency().equals(facts.requestedAmount().currency())
-                || !permissions.mayDecideAlone(facts.requestedAmount())
-                || !permissions.mayDecideAlone(moved);
+                || !limits.mayDecideAlone(facts.requestedAmount())
+                || !limits.mayDecideAlone(moved);
     }
 
     /** The provider refund id and amount that an operator will probably enter: of the outflow that pays, or may have paid, the refund. */
     Details suggestedDetails() {
-        Observation unclear = newestUnclearLookUp();
+        Report unclear = newestUnclearLookUp();
         if (unclear != null
                 && unclear.providerRefundId() != null
                 && facts.outflowsPayingRefund(Kind.REFUND).isEmpty()) {
@@ -76,29 +74,30 @@ record BookingRules(DecisionFacts facts) {
 
     /** The newest look-up that could not tell whether the total that the provider shows as refunded includes our refund; null if none. */
     @Nullable
-    Observation newestUnclearLookUp() {
-        return facts.history().observations().stream()
-                .filter(observation -> observation.outcome().equals(DifferenceRules.UNCLEAR))
-                .max(Comparator.comparingLong(Observation::id))
+    Report newestUnclearLookUp() {
+        return facts.reviewed().reports().stream()
+                .filter(report -> report.outcome().equals(DifferenceRules.UNCLEAR))
+                .max(Comparator.comparingLong(Report::id))
                 .orElse(null);
     }
 
     @Nullable
-    Refused refusal(Details details) {
-        OutflowsRecord row = outflowNamedByOperator(details);
+    Refused refusal(LoadedDetails loaded) {
+        Details details = loaded.details();
+        LoadedDetails.ProviderRefund named = loaded.providerRefund();
         if (facts.refund().state().isClosed()
-                && (row == null || !facts.refundRow().getId().equals(row.getJobId()))) {
+                && (named == null || !paysThisRefund(named.outflow()))) {
             return new Refused(
                     Obstacle.NOT_APPLICABLE, "provider_refund_id must name an outflow that pays this closed refund");
         }
-        if (row == null) {
+        if (named == null) {
             return null;
         }
-        Outflow outflow = Outflows.toOutflow(row);
+        Outflow outflow = named.outflow();
         boolean ofPayment =
-                row.getCaller() == null ? Outflows.paymentIds(row).isEmpty() : facts.outflow(row.getId()) != null;
+                named.isAttached() ? facts.outflow(outflow.id()) != null : !named.namesPayment();
         if (!ofPayment
-                || (outflow.paysRefundId() != null && !facts.refundRow().getId().equals(outflow.paysRefundId()))) {
+                || (outflow.paysRefundId() != null && !paysThisRefund(outflow))) {
             return refundIdTakenRefusal();
         }
         if (!outflow.lowersBalance() && outflow.status().proven() != null) {
@@ -108,7 +107,7 @@ record BookingRules(DecisionFacts facts) {
                             + " has failed or was dismissed; if the customer has it, use confirm_outflow first");
         }
         Money reported = outflow.amount();
-        if (row.getBookedAt() != null
+        if (named.isBooked()
                 && facts.books().closedRefundMismatch(facts.refund()) == CaseReason.NOT_PAID_AFTER_ALL
                 && outflow.isConfirmed()) {
             return new Refused(
@@ -128,7 +127,7 @@ record BookingRules(DecisionFacts facts) {
                                 + " and moved_currency " + reported.currency());
     }
 
-    static Refused refundIdTakenRefusal() {
+    public static Refused refundIdTakenRefusal() {
         return new Refused(
                 Obstacle.PROVIDER_REFUND_ID_TAKEN,
                 "the provider's refund of that id belongs to another refund or payment");
@@ -143,14 +142,7 @@ record BookingRules(DecisionFacts facts) {
                                 || facts.requestedAmount().equals(outflow.amount())));
     }
 
-    private @Nullable OutflowsRecord outflowNamedByOperator(Details details) {
-        String id = details.providerRefundId();
-        return id == null
-                ? null
-                : Outflows.findRefund(
-                        facts.sql(),
-                        facts.refundRow().getProvider(),
-                        facts.refundRow().getProviderAccount(),
-                        id);
+    private boolean paysThisRefund(Outflow outflow) {
+        return Objects.equals(facts.reviewed().id(), outflow.paysRefundId());
     }
 }

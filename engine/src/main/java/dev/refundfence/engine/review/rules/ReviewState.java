@@ -1,4 +1,4 @@
-package dev.refundfence.engine.review;
+package dev.refundfence.engine.review.rules;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.PaymentBooks;

@@ -1,19 +1,14 @@
-package dev.refundfence.engine.review;
+package dev.refundfence.engine.review.rules;
 
-import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
-
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.Outflow.Kind;
 import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.fence.RefundHistory;
-import dev.refundfence.engine.fence.evidence.Observation;
-import dev.refundfence.engine.review.Proposal.Details;
-import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
-import dev.refundfence.engine.review.ResolutionAnswer.Refused;
-import dev.refundfence.engine.schema.tables.records.CasesRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.review.rules.DecisionFacts.Case;
+import dev.refundfence.engine.review.rules.Proposal.Details;
+import dev.refundfence.engine.review.rules.RefundUnderReview.Report;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderContract;
@@ -21,6 +16,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -31,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * list of choices and the check of a decision use these rules. An outflow is money that went back to the customer: a refund, a chargeback
  * or a bank transfer. A case is a question for operators about a payment's money.
  */
-record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorPermissions permissions) {
+public record ResolutionRules(DecisionFacts facts, ProviderContract contract, FourEyesLimits limits) {
 
     private static final Refused AWAITS_PROVIDER_CHECK = new Refused(
             Obstacle.MAY_BE_PAID,
@@ -48,13 +44,17 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
     private static final Set<String> POSSIBLY_NOT_OWED_REASONS = Set.of(
             ReviewReason.REFUSAL_UNCLEAR.word(), ReviewReason.NOT_CAPTURED.word(), ReviewReason.CAPTURED_LESS.word());
 
-    List<ReviewState.Choice> choices() {
-        return Stream.of(Resolution.values())
-                .filter(this::isApplicable)
+    /** The details that an operator will probably give to {@code confirm_succeeded}; none if that does not apply. */
+    public Details suggestedDetails() {
+        return isApplicable(Resolution.CONFIRM_SUCCEEDED) ? bookingRules().suggestedDetails() : Details.NONE;
+    }
+
+    /** The resolutions that apply, the safest first. {@code suggested}: the {@link #suggestedDetails}, with what they name. */
+    public List<ReviewState.Choice> choices(LoadedDetails suggested) {
+        return applicableResolutions()
                 .map(resolution -> {
-                    Details likely = resolution == Resolution.CONFIRM_SUCCEEDED
-                            ? bookingRules().suggestedDetails()
-                            : Details.NONE;
+                    LoadedDetails likely = resolution == Resolution.CONFIRM_SUCCEEDED
+                            ? suggested : LoadedDetails.NONE;
                     return new ReviewState.Choice(
                             resolution,
                             needsSecondOperator(resolution, likely),
@@ -64,18 +64,20 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
     }
 
     /** Null if the resolution may be applied now. */
-    @Nullable
-    Refused refusal(Resolution resolution, Details details) {
+    public @Nullable Refused refusal(Resolution resolution, LoadedDetails loaded) {
         if (!isApplicable(resolution)) {
             return new Refused(
                     Obstacle.NOT_APPLICABLE,
                     resolution.word() + " does not apply as things stand; what applies: "
-                            + choices().stream()
-                                    .map(choice -> choice.resolution().word())
+                            + applicableResolutions().map(Resolution::word)
                                     .toList());
         }
-        Refused named = refusalOfDetails(resolution, details);
-        return named == null ? refusalByCurrentFacts(resolution, details) : named;
+        Refused named = refusalOfDetails(resolution, loaded);
+        return named == null ? refusalByCurrentFacts(resolution, loaded) : named;
+    }
+
+    private Stream<Resolution> applicableResolutions() {
+        return Stream.of(Resolution.values()).filter(this::isApplicable);
     }
 
     private boolean isApplicable(Resolution resolution) {
@@ -103,15 +105,16 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
             case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
                 facts.books().outflows().stream().anyMatch(outflow -> wouldChangeOutflow(resolution, outflow));
             case ACCEPT_DIFFERENCE -> facts.cases().stream().anyMatch(ResolutionRules::isOpenAcceptableCase);
-            case CLOSE_DISPUTE -> facts.payment().getDisputeOpen();
+            case CLOSE_DISPUTE -> facts.disputes().isAnyOpen();
             case RECORD_TRANSFER -> true;
         };
     }
 
-    private @Nullable Refused refusalOfDetails(Resolution resolution, Details details) {
+    private @Nullable Refused refusalOfDetails(Resolution resolution, LoadedDetails loaded) {
+        Details details = loaded.details();
         Outflow outflow = facts.outflow(details.outflow());
         return switch (resolution) {
-            case CONFIRM_SUCCEEDED -> bookingRules().refusal(details);
+            case CONFIRM_SUCCEEDED -> bookingRules().refusal(loaded);
             case ALREADY_PAID ->
                 facts.suspects().outflowsThatMayHavePaid().contains(outflow)
                         ? null
@@ -141,7 +144,8 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
         };
     }
 
-    private @Nullable Refused refusalByCurrentFacts(Resolution resolution, Details details) {
+    private @Nullable Refused refusalByCurrentFacts(Resolution resolution, LoadedDetails loaded) {
+        Details details = loaded.details();
         return switch (resolution) {
             case CONFIRM_SUCCEEDED ->
                 bookingRules().isResultOfOurSend(details) ? null : sendRules().refusalToAdoptOutsideRefund();
@@ -177,30 +181,26 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
                                         () -> sendRules().refusalToEndUnpaid(),
                                         this::refusalIfPossiblyNotOwed));
             case BOTH_OWED -> refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund()));
-            case DISMISS_OUTFLOW -> refusalToDismissOutflow(facts.outflow(details.outflow()));
+            case DISMISS_OUTFLOW -> refusalToDismissOutflow(loaded.sendsOfPaidRefund());
             case ACCEPT_DIFFERENCE -> refusalToAcceptCase(facts.findCase(details.caseId()));
             case SEND, LOOK_UP_AGAIN, CONFIRM_OUTFLOW, CLOSE_DISPUTE, RECORD_TRANSFER -> null;
         };
     }
 
-    private @Nullable Refused refusalToDismissOutflow(@Nullable Outflow named) {
-        if (named == null || named.paysRefundId() == null) {
-            return null;
-        }
-        RefundJobsRecord paid = facts.sql().fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(named.paysRefundId()));
-        return new InFlightSendRules(RefundHistory.read(facts.sql(), paid), contract).refusalToDismissOutflow();
+    private @Nullable Refused refusalToDismissOutflow(@Nullable SendHistory sendsOfPaidRefund) {
+        return sendsOfPaidRefund == null ? null : new InFlightSendRules(sendsOfPaidRefund, contract).refusalToDismissOutflow();
     }
 
     /**
      * Operators may accept that a refund paid too little only if other confirmed outflows cover the rest. A payout that we have no record
      * of does not suffice: if it bounced, nothing would tell operators that the customer is owed money again.
      */
-    private @Nullable Refused refusalToAcceptCase(@Nullable CasesRecord named) {
+    private @Nullable Refused refusalToAcceptCase(@Nullable Case named) {
         if (named == null || !facts.isAboutUnderpaidRefund(named)) {
             return null;
         }
         PaymentBooks books = facts.books();
-        PaymentBooks.Refund refund = books.refund(named.getJobId());
+        PaymentBooks.Refund refund = books.refund(Objects.requireNonNull(named.refundId()));
         if (facts.disputed()) {
             return DISPUTED;
         }
@@ -216,7 +216,7 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
                 : new Refused(
                         Obstacle.NOT_APPLICABLE,
                         "our records have no confirmed money for "
-                                + new Money(missing, facts.payment().getCurrency())
+                                + new Money(missing, facts.currency())
                                 + " of this refund; if the customer has it, wait until the provider reports it, or use confirm_outflow"
                                 + " or record_transfer; if not, correct the refund with confirm_succeeded or confirm_nothing_moved");
     }
@@ -239,13 +239,13 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
                     payouts.getFirst().describe()
                             + " counts for this refund: book it, or have two operators dismiss it");
         }
-        return facts.history().unread().isEmpty()
+        return !facts.reviewed().hasUnreadEvidence()
                 ? null
                 : new Refused(Obstacle.REVIEW_CHANGED, "look again: new evidence has not been evaluated yet");
     }
 
     private @Nullable Refused refusalIfCancelled() {
-        return facts.refundRow().getCancelRequested()
+        return facts.reviewed().cancelRequested()
                 ? new Refused(
                         Obstacle.CANCEL_REQUESTED,
                         "its caller has cancelled it: book it if the provider has paid it, and otherwise end it with confirm_nothing_moved")
@@ -284,8 +284,8 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
         // Check the provider's last refusal too: a later lost reply, failover or outage replaces the review's
         // reason, which then no longer shows that refusal.
         return Stream.concat(
-                        Stream.ofNullable(facts.refundRow().getReviewReason()),
-                        Stream.ofNullable(facts.history().reviewReasonOfLastRefusal())
+                        Stream.ofNullable(facts.reviewed().reviewReason()),
+                        Stream.ofNullable(facts.reviewed().reviewReasonOfLastRefusal())
                                 .map(ReviewReason::word))
                 .filter(POSSIBLY_NOT_OWED_REASONS::contains)
                 .findFirst()
@@ -339,18 +339,18 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
     }
 
     /** Whether a second operator must approve. One suffices only for a look-up, or to confirm a provider's report of a small amount. */
-    boolean needsSecondOperator(Resolution resolution, Details details) {
+    public boolean needsSecondOperator(Resolution resolution, LoadedDetails loaded) {
         return switch (resolution) {
             case LOOK_UP_AGAIN -> false;
             case CONFIRM_NOTHING_MOVED ->
                 !isInReview()
-                        || !permissions.mayDecideAlone(facts.requestedAmount())
+                        || !limits.mayDecideAlone(facts.requestedAmount())
                         || refusalIfPossiblyNotOwed() != null
                         || mayHavePaidWithoutRefundId()
                         || stuckPendingOutflow() != null
                         || bookingRules().newestUnclearLookUp() != null
                         || sendRules().isSendOutcomeUnverified();
-            case CONFIRM_SUCCEEDED -> bookingRules().needsSecondOperator(details, permissions);
+            case CONFIRM_SUCCEEDED -> bookingRules().needsSecondOperator(loaded, limits);
             default -> true;
         };
     }
@@ -359,24 +359,23 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
      * The refund's only outflow, if the provider has left it pending for too long and offers no look-up; else null. For example, Adyen
      * refuses a refund, and its webhook saying so is lost. Two operators then end the refund and dismiss that outflow in one decision.
      */
-    @Nullable
-    Outflow stuckPendingOutflow() {
+    public @Nullable Outflow stuckPendingOutflow() {
         List<Outflow> own = facts.books().unreversedOutflowsOf(facts.refund());
         boolean isStuckWithoutLookUp = contract.lookup().ways().isEmpty()
-                && ReviewReason.PENDING_TOO_LONG.word().equals(facts.refundRow().getReviewReason());
+                && ReviewReason.PENDING_TOO_LONG.word().equals(facts.reviewed().reviewReason());
         return isStuckWithoutLookUp && own.size() == 1 && own.getFirst().isPending() ? own.getFirst() : null;
     }
 
     // Whether the provider called our refund pending, or showed other details than we sent, but gave no refund id.
     private boolean mayHavePaidWithoutRefundId() {
-        return facts.history().observations().stream()
-                .filter(observation -> observation.providerRefundId() == null)
-                .map(Observation::outcome)
+        return facts.reviewed().reports().stream()
+                .filter(report -> report.providerRefundId() == null)
+                .map(Report::outcome)
                 .anyMatch(outcome ->
                         outcome instanceof ProviderOutcome.Pending || outcome instanceof ProviderOutcome.Mismatch);
     }
 
-    MoneyEffect effect(Resolution resolution, Details details) {
+    public MoneyEffect effect(Resolution resolution, Details details) {
         return switch (resolution) {
             case LOOK_UP_AGAIN -> MoneyEffect.NONE;
             case SEND, SEND_AGAIN -> MoneyEffect.SEND;
@@ -393,8 +392,8 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
     }
 
     /** Whether the refund is in review because the customer may have been paid elsewhere. Only then does {@code both_owed} send it. */
-    boolean isInReviewAsPossibleDuplicate() {
-        return ReviewReason.REFUNDED_OUTSIDE.word().equals(facts.refundRow().getReviewReason());
+    public boolean isInReviewAsPossibleDuplicate() {
+        return ReviewReason.REFUNDED_OUTSIDE.word().equals(facts.reviewed().reviewReason());
     }
 
     private static boolean wouldChangeOutflow(Resolution resolution, Outflow outflow) {
@@ -409,10 +408,8 @@ record ResolutionRules(DecisionFacts facts, ProviderContract contract, OperatorP
                 || (resolution == Resolution.CONFIRM_OUTFLOW ? !outflow.isConfirmed() : outflow.lowersBalance());
     }
 
-    private static boolean isOpenAcceptableCase(@Nullable CasesRecord stored) {
-        return stored != null
-                && !stored.getAccepted()
-                && LowerCaseEnum.parse(CaseReason.class, stored.getReason()).canBeAccepted();
+    private static boolean isOpenAcceptableCase(@Nullable Case named) {
+        return named != null && !named.stored().accepted() && named.stored().reason().canBeAccepted();
     }
 
     /** Whether the customer may still be owed this refund. One whose request we refused, or that was cancelled, was never owed. */

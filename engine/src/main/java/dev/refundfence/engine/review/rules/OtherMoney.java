@@ -1,5 +1,6 @@
-package dev.refundfence.engine.review;
+package dev.refundfence.engine.review.rules;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.refund.RefundState;
@@ -37,5 +38,23 @@ public record OtherMoney(long outsideMinor, long refundsMinor, long newestRefund
                         || books.unreversedOutflowsOf(refund).stream()
                                 .anyMatch(outflow -> outflow.kind() == Outflow.Kind.REFUND))
                 .toList();
+    }
+
+    /**
+     * The text that the approver must quote, such as {@code send 15.00 EUR}. It also names the payment's other refunds, which may pay for
+     * the same thing: after a dashboard refund of 5.00, it is {@code send 15.00 EUR beside 5.00 EUR given back elsewhere}.
+     */
+    String effectTextOfSend(Money amount) {
+        String effect = "send " + amount;
+        if (outsideMinor > 0) {
+            effect += " beside " + new Money(outsideMinor, amount.currency()) + " given back elsewhere";
+        }
+        if (refundsMinor > 0) {
+            effect += (outsideMinor > 0 ? " and " : " beside ")
+                    + new Money(refundsMinor, amount.currency())
+                    + " in other refunds up to id " + newestRefundId
+                    + (hasSameAmount ? " including the same amount" : "");
+        }
+        return effect;
     }
 }

@@ -1,13 +1,9 @@
-package dev.refundfence.engine.review;
+package dev.refundfence.engine.review.rules;
 
-import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
-
-import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.DifferenceRules;
 import dev.refundfence.engine.books.rules.Outflow.Kind;
-import dev.refundfence.engine.fence.RefundsWithoutPayment;
-import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
-import dev.refundfence.engine.review.ResolutionAnswer.Refused;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
@@ -22,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Says which operators' decisions need a payment read first, and refuses those that its result makes unsafe. A payment read fetches a
  * payment's captured amount, refunds and disputes from its provider. A transfer is a payout outside the provider, such as by bank.
  */
-record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
+public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
 
     // Refuses a payment whose provider_payment_id looks wrong. A transfer recorded there would not stop a second payout
     // once the caller registers the payment under the right id.
@@ -33,11 +29,9 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
                     + " register the right payment anew");
 
     /** The payment read that this decision needs; null if none. A decision to send needs none, because the send reads the payment. */
-    @Nullable
-    PaymentQuery requiredQuery(Resolution resolution, boolean isApproval) {
-        long amountMinor = facts.job() == null ? 0 : facts.requestedAmount().minor();
+    public @Nullable PaymentQuery requiredQuery(Resolution resolution, boolean isApproval) {
         return needsRead(resolution, isApproval) && contract.canReadRefundsOfPayment()
-                ? PaymentTables.toPayment(facts.payment()).query(amountMinor, null, null)
+                ? facts.payment().query()
                 : null;
     }
 
@@ -61,16 +55,9 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
 
     // A rise in the payment's refunded total at the provider is our only sign that it executed our send late.
     private boolean hasRefundedTotalChangedSinceLastCall(RefundedTotal total) {
-        return facts.sql()
-                .selectFrom(REFUND_ATTEMPTS)
-                .where(REFUND_ATTEMPTS.JOB_ID.eq(facts.refundRow().getId()), REFUND_ATTEMPTS.REFUNDED_MINOR.isNotNull())
-                .orderBy(REFUND_ATTEMPTS.ATTEMPT.desc())
-                .limit(1)
-                .fetchOptional()
-                // NewebPay's total may omit a pending refund, so while one is pending, any change of the reply counts.
-                .filter(seen -> total.minor() > seen.getRefundedMinor()
-                        || (total.pending() && !total.evidence().equals(seen.getPaymentRead())))
-                .isPresent();
+        RefundUnderReview.SeenTotal seen = facts.reviewed().lastRefundedTotal();
+        // NewebPay's total may omit a pending refund, so while one is pending, any change of the reply counts.
+        return seen != null && (total.minor() > seen.minor() || (total.pending() && !total.evidence().equals(seen.evidence())));
     }
 
     private boolean needsProvidersCurrentRefunds(Resolution resolution) {
@@ -80,25 +67,38 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
     }
 
     /** The provider's answer to {@link #requiredQuery}, whose refunds are stored already, and the database's time before that call. */
-    record CompletedRead(PaymentRead answer, Instant askedAt) {}
+    public record CompletedRead(PaymentRead answer, Instant askedAt) {}
 
-    /** Why the payment read, or a refund that may be under way, forbids the decision; else null. {@code read} is null if not needed. */
-    @Nullable
-    Refused refusal(Resolution resolution, @Nullable CompletedRead read) {
+    /** Whether the decision must wait for other refunds that may be under way. */
+    public boolean waitsForOtherRefunds(Resolution resolution) {
+        return resolution == Resolution.PAID_ANOTHER_WAY && needsProvidersCurrentRefunds(resolution);
+    }
+
+    /** The database's time before the payment read or, without one, when the refund's facts were loaded. */
+    public Instant askedAt(@Nullable CompletedRead read) {
+        return read == null ? facts.history().now() : read.askedAt();
+    }
+
+    /**
+     * Why the payment read, or a refund that may be under way, forbids the decision; else null.
+     *
+     * @param read null if not needed
+     * @param isRefundWithoutPaymentAwaited whether the provider has yet to name the payment of a refund that a read at {@link #askedAt}
+     *     may have missed; ignored unless the decision {@link #waitsForOtherRefunds}
+     */
+    public @Nullable Refused refusal(Resolution resolution, @Nullable CompletedRead read, boolean isRefundWithoutPaymentAwaited) {
         Refused refused = read == null ? null : refusalByProviderReply(resolution, read.answer());
-        if (refused != null || resolution != Resolution.PAID_ANOTHER_WAY || !needsProvidersCurrentRefunds(resolution)) {
+        if (refused != null || !waitsForOtherRefunds(resolution)) {
             return refused;
         }
-        Instant askedAt = read == null ? facts.history().now() : read.askedAt();
         // A provider's refund whose payment is still unknown may be this payment's. We hold the payment's lock, so none
         // can be attached to it unnoticed.
-        if (RefundsWithoutPayment.ofAnyAmount(facts.sql(), facts.refundRow())
-                .mustWaitForTheirPaymentIds(contract, askedAt)) {
+        if (isRefundWithoutPaymentAwaited) {
             return new Refused(
                     Obstacle.MAY_BE_PAID,
                     "a refund was reported whose payment is not known yet: try again when it has been looked up");
         }
-        return facts.books().mayOtherUnpaidRefundStillBePaid(facts.refund(), contract, askedAt)
+        return facts.books().mayOtherUnpaidRefundStillBePaid(facts.refund(), contract, askedAt(read))
                 ? new Refused(
                         Obstacle.MAY_BE_PAID,
                         "a send of another refund of this payment got no answer, and may still be carried out: try again later")
@@ -154,14 +154,14 @@ record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
                         "the provider did not say what has left this payment (" + notSent.why() + "): try again"
                                 + adviceIfPaidAnyway);
             case PaymentRead.Described shown
-            when !shown.captured().currency().equals(facts.payment().getCurrency()) ->
+            when !shown.captured().currency().equals(facts.currency()) ->
                 new Refused(
                         Obstacle.PAYMENT_UNREAD,
                         "the provider took this payment in " + shown.captured().currency()
                                 + ", so its refunds cannot be compared: end its open refunds, and have the caller correct the currency"
                                 + adviceIfPaidAnyway);
             case PaymentRead.Described shown
-            when shown.captured().minor() < facts.payment().getCapturedMinor() ->
+            when shown.captured().minor() < facts.payment().captured().minor() ->
                 new Refused(
                         Obstacle.PAYMENT_UNREAD,
                         "the provider shows only " + shown.captured()

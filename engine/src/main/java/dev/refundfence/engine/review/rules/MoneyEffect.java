@@ -1,4 +1,4 @@
-package dev.refundfence.engine.review;
+package dev.refundfence.engine.review.rules;
 
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
@@ -23,7 +23,7 @@ public enum MoneyEffect implements LowerCaseEnum {
     RECORD;
 
     /** The text that an approval must repeat, such as {@code book 15.00 EUR}. */
-    String text(Money amount) {
+    public String text(Money amount) {
         return this == NONE ? word() : word() + " " + amount;
     }
 }

@@ -1,4 +1,4 @@
-package dev.refundfence.engine.review;
+package dev.refundfence.engine.review.rules;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.RefundKey;

@@ -1,4 +1,4 @@
-package dev.refundfence.engine.review;
+package dev.refundfence.engine.review.rules;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.types.Resolution;
@@ -80,7 +80,7 @@ public record Proposal(
             return new Details(providerRefundId, movedMinor, null, null, null, null);
         }
 
-        Money movedOrRequested(Money requested) {
+        public Money movedOrRequested(Money requested) {
             return new Money(
                     movedMinor == null ? requested.minor() : movedMinor,
                     movedCurrency == null ? requested.currency() : movedCurrency);

@@ -1,10 +1,8 @@
-package dev.refundfence.engine.review;
+package dev.refundfence.engine.review.rules;
 
-import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.fence.RefundHistory;
 import dev.refundfence.engine.fence.rules.RefundFacts;
-import dev.refundfence.engine.review.ResolutionAnswer.Obstacle;
-import dev.refundfence.engine.review.ResolutionAnswer.Refused;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
 import dev.refundfence.engine.trust.rules.DatabaseTrust.LossCheck;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.OperatorText;
@@ -18,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * provider. That includes a send whose record a database failover may have lost. A returned {@link Refused} is null if the decision is
  * allowed.
  */
-record InFlightSendRules(RefundHistory history, ProviderContract contract) {
+record InFlightSendRules(SendHistory history, ProviderContract contract) {
 
     private static final Refused DATABASE_MAY_HAVE_LOST_SEND = new Refused(
             Obstacle.LOOK_UP_FIRST,
@@ -78,9 +76,9 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
                     Obstacle.TOO_EARLY,
                     "the database has just restarted, and is checked for lost sends; decide in a minute");
         }
-        Duration untilArrived = DatabaseClock.timeLeft(
-                history.now(),
-                facts().lastSendBegunAt().map(this::endOfWaitForSend).orElse(null));
+        Duration untilArrived = facts().lastSendBegunAt()
+                .map(sent -> Duration.between(history.now(), endOfWaitForSend(sent)))
+                .orElse(Duration.ZERO);
         return untilArrived.isPositive() && !isEverySendDeclined() && !isInReviewAfterRetryableFailure()
                 ? new Refused(
                         Obstacle.TOO_EARLY,
@@ -126,7 +124,7 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
     }
 
     private boolean isInReview() {
-        return RefundState.of(history.row().getState()) == RefundState.MANUAL_REVIEW;
+        return history.state() == RefundState.MANUAL_REVIEW;
     }
 
     private RefundFacts facts() {

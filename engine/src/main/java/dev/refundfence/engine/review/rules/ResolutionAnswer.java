@@ -1,4 +1,4 @@
-package dev.refundfence.engine.review;
+package dev.refundfence.engine.review.rules;
 
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ public sealed interface ResolutionAnswer extends DecisionStep {
     record Refused(
             Obstacle obstacle, String detail, @Nullable Duration retryAfter) implements ResolutionAnswer {
 
-        Refused(Obstacle obstacle, String detail) {
+        public Refused(Obstacle obstacle, String detail) {
             this(obstacle, detail, null);
         }
     }

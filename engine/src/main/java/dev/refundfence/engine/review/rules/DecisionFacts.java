@@ -1,0 +1,266 @@
+package dev.refundfence.engine.review.rules;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.books.rules.Suspects;
+import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.ProposalStatus;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an operator's decision about a refund or payment is checked against. That includes the payment's outflows (refunds, chargebacks and
+ * transfers to the customer) and cases (questions for operators). Consistent only if the payment was locked before it was read.
+ * Immutable: the transaction's later writes do not show here.
+ *
+ * @param job the refund; null for a decision about the payment
+ * @param newestResolution the newest decision that an operator proposed for the same refund or payment; null if there is none
+ */
+public record DecisionFacts(
+        PaymentUnderReview payment,
+        PaymentBooks books,
+        List<Case> cases,
+        DisputeState disputes,
+        ChangeMarks changeMarks,
+        @Nullable RefundUnderReview job,
+        @Nullable StoredProposal newestResolution) {
+
+    private static final int VERSION_LENGTH = 32;
+
+    /** A case of the payment. {@code refundId} is null unless it is about a refund. */
+    public record Case(ReviewState.StoredCase stored, @Nullable Long refundId) {}
+
+    /**
+     * @param isDisputed whether the payment is marked as disputed, or a dispute is open
+     * @param isAnyOpen whether the provider has reported a dispute that is still open
+     */
+    public record DisputeState(boolean isDisputed, boolean isAnyOpen, List<ReviewState.OpenDispute> open) {}
+
+    /**
+     * Values that only go into the {@link DecisionFacts#version}, so that a report which the operator has not seen voids their decision
+     * even if it changes no outflow. The two counts are 0 for a decision about a refund.
+     *
+     * @param readVersion the payment's {@code read_version}
+     * @param disputeWebhookDates oldest first
+     * @param outflowWebhooks the number of webhooks about the payment's outflows
+     * @param disputeLines the number of settlement lines about the payment's disputes: a new one may mean that money moved
+     */
+    public record ChangeMarks(long readVersion, List<Instant> disputeWebhookDates, int outflowWebhooks, int disputeLines) {}
+
+    boolean disputed() {
+        return disputes.isDisputed();
+    }
+
+    String currency() {
+        return payment.captured().currency();
+    }
+
+    /** Like every method that needs the refund, this throws if the decision is about the payment. */
+    RefundUnderReview reviewed() {
+        return Objects.requireNonNull(job);
+    }
+
+    SendHistory history() {
+        return reviewed().sends();
+    }
+
+    Money requestedAmount() {
+        return reviewed().amount();
+    }
+
+    /** Whether two operators have confirmed that a bank transfer paid the refund. */
+    boolean isTransferConfirmed() {
+        return outflowsPayingRefund(Outflow.Kind.TRANSFER).stream().anyMatch(Outflow::isConfirmed);
+    }
+
+    /** The outflows of this kind that pay the refund, except those that failed, came back or were dismissed. */
+    public List<Outflow> outflowsPayingRefund(Outflow.Kind kind) {
+        return books.unreversedOutflowsOf(refund()).stream()
+                .filter(outflow -> outflow.kind() == kind)
+                .toList();
+    }
+
+    public PaymentBooks.Refund refund() {
+        return books.refund(reviewed().id());
+    }
+
+    Suspects suspects() {
+        return new Suspects(books, refund(), history().facts().trust().loss());
+    }
+
+    /** Null unless the payment has an outflow with this id. */
+    public @Nullable Outflow outflow(@Nullable Long id) {
+        return books.outflows().stream()
+                .filter(outflow -> Objects.equals(id, outflow.id()))
+                .findAny()
+                .orElse(null);
+    }
+
+    /** Whether the case is about a refund whose own confirmed outflows paid the customer less than we told the caller. */
+    public boolean isAboutUnderpaidRefund(Case named) {
+        return named.refundId() != null
+                && (books.shortfall(books.refund(named.refundId()), List.of()) != 0
+                        || named.stored().reason() == CaseReason.NOT_PAID_AFTER_ALL);
+    }
+
+    /** Null unless the payment has a case with this id. */
+    public @Nullable Case findCase(@Nullable Long id) {
+        return cases.stream()
+                .filter(each -> Objects.equals(id, each.stored().id()))
+                .findAny()
+                .orElse(null);
+    }
+
+    /** These facts with the disputes replaced, for use after a decision that may have closed one. */
+    public DecisionFacts withDisputes(DisputeState current) {
+        return new DecisionFacts(payment, books, cases, current, changeMarks, job, newestResolution);
+    }
+
+    /** Null unless the payment has an open dispute with this id. */
+    ReviewState.@Nullable OpenDispute openDispute(@Nullable String id) {
+        return disputes.open().stream()
+                .filter(open -> open.id().equals(id))
+                .findAny()
+                .orElse(null);
+    }
+
+    /** The money that a resolution with these details is about. Null if the outflow or the case that they name is gone. */
+    public @Nullable Money amountAtStake(Proposal.Details details) {
+        if (job != null) {
+            return details.movedOrRequested(job.amount());
+        }
+        Outflow outflow = outflow(details.outflow());
+        if (outflow != null) {
+            return new Money(books.countedMinor(outflow), currency());
+        }
+        ReviewState.OpenDispute won = details.movedMinor() == null ? openDispute(details.disputeId()) : null;
+        if (won != null) {
+            return Objects.requireNonNullElse(
+                    won.amount(), payment.captured());
+        }
+        Case named = findCase(details.caseId());
+        if (named != null) {
+            return new Money(named.stored().amountMinor(), currency());
+        }
+        return details.movedMinor() == null ? null : new Money(details.movedMinor(), currency());
+    }
+
+    private List<Outflow> outflowsOfSubject() {
+        return books.outflows().stream()
+                .filter(outflow -> job == null || Objects.equals(job.id(), outflow.paysRefundId()))
+                .toList();
+    }
+
+    private List<Outflow> possibleDuplicateOutflows() {
+        return job == null
+                ? List.of()
+                : Stream.concat(
+                                Stream.concat(
+                                        suspects().outflowsThatMayHavePaid().stream(),
+                                        suspects().dismissedOutflowsShownAsPaid().stream()),
+                                books.outflowsAwaitingConfirmation().stream()
+                                        .filter(outflow -> !Objects.equals(job.id(), outflow.paysRefundId())))
+                        .toList();
+    }
+
+    private List<String> possibleDuplicateKeys() {
+        return job == null
+                ? List.of()
+                : suspects().possibleDuplicates().stream()
+                        .map(PaymentBooks.Refund::operationKey)
+                        .toList();
+    }
+
+    private List<Case> casesOfSubject() {
+        return cases.stream()
+                .filter(stored -> job == null || Objects.equals(job.id(), stored.refundId()))
+                .toList();
+    }
+
+    /**
+     * A digest of these facts, to detect stale decisions. It includes times, so it changes if money came back and left again.
+     * Waiting proposals store it, so a release that changes the digested text voids them all.
+     */
+    public String version() {
+        List<@Nullable Object> facts = new ArrayList<>();
+        Collections.addAll(
+                facts,
+                payment.caller(),
+                payment.paymentId(),
+                disputed(),
+                changeMarks.readVersion(),
+                changeMarks.disputeWebhookDates(),
+                newestResolution == null ? null : newestResolution.id(),
+                Stream.concat(outflowsOfSubject().stream(), possibleDuplicateOutflows().stream())
+                        .map(outflow -> outflow.fingerprint() + " " + outflow.confirmedAt())
+                        .toList(),
+                possibleDuplicateKeys(),
+                casesOfSubject().stream()
+                        .map(Case::stored).map(stored -> stored.id() + " " + stored.accepted())
+                        .toList());
+        if (job != null) {
+            Collections.addAll(facts, job.id(), job.sends().state().word(), job.attempt(), job.reports().size());
+        } else {
+            Collections.addAll(facts, changeMarks.outflowWebhooks(), changeMarks.disputeLines());
+        }
+        return Sha256.hex(facts.toString()).substring(0, VERSION_LENGTH);
+    }
+
+    /**
+     * Whether this decision, which waits for a second operator, can still be approved. An operator's proposal lapses when the
+     * {@link #version} changes. A refund request that waits for approval stays valid while the refund is open and unchanged, because nobody
+     * would propose it again. If its payment changes, the effect text that the approver must quote changes instead.
+     */
+    public boolean isStillApprovable(StoredProposal proposal) {
+        return switch (proposal.status()) {
+            case WAITING -> proposal.version().equals(version());
+            case REQUESTED ->
+                !refund().state().isClosed()
+                        && proposal.requestHash()
+                                .equals(reviewed().approval().digest());
+            default -> false;
+        };
+    }
+
+    public OtherMoney otherMoney() {
+        return job == null ? OtherMoney.NONE : OtherMoney.of(books, refund(), payment.outsideMinor());
+    }
+
+    /** The text, such as {@code send 15.00 EUR}, that the approver of this proposal must quote to confirm what it does to the money. */
+    public String effectText(StoredProposal proposal) {
+        return proposal.status() == ProposalStatus.REQUESTED
+                ? otherMoney().effectTextOfSend(requestedAmount())
+                : proposal.effect();
+    }
+
+    /** The proposed decision or refund request that a second operator can approve now; null if there is none. */
+    private @Nullable StoredProposal approvableProposal() {
+        if (job != null && job.approval().isAwaited()) {
+            return job.approval().request();
+        }
+        return newestResolution != null && isStillApprovable(newestResolution) ? newestResolution : null;
+    }
+
+    public ReviewState reviewState(List<ReviewState.Choice> choices) {
+        StoredProposal proposal = approvableProposal();
+        return new ReviewState(
+                version(),
+                choices,
+                outflowsOfSubject().stream().map(books::entry).toList(),
+                possibleDuplicateOutflows().stream().map(books::entry).toList(),
+                possibleDuplicateKeys(),
+                otherMoney(),
+                disputed(),
+                disputes.open(),
+                casesOfSubject().stream().map(Case::stored).toList(),
+                proposal == null ? null : proposal.id(),
+                proposal == null ? null : effectText(proposal));
+    }
+}

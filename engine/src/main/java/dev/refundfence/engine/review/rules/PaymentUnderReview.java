@@ -1,0 +1,13 @@
+package dev.refundfence.engine.review.rules;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.PaymentQuery;
+
+/**
+ * The payment that an operator's decision is about, or whose refund it is about.
+ *
+ * @param outsideMinor what was given back elsewhere, such as in the provider's dashboard, in minor units
+ * @param query how to fetch the payment from its provider, if the decision needs that
+ */
+public record PaymentUnderReview(
+        String caller, String paymentId, String provider, Money captured, long outsideMinor, PaymentQuery query) {}
