@@ -69,6 +69,67 @@
                       <converter>org.jooq.Converter.ofNullable(java.sql.Timestamp.class, java.time.Instant.class, java.sql.Timestamp::toInstant, java.sql.Timestamp::from)</converter>
                       <includeTypes>(?i:timestamp|datetime).*</includeTypes>
                     </forcedType>
+                    <!-- States and causes are types in the code, and words in the tables. -->
+                    <forcedType>
+                      <includeExpression>refund_jobs\.state|refund_transitions\.(from|to)_state</includeExpression>
+                      <userType>dev.refundfence.refund.RefundState</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(RefundState.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>refund_jobs\.next_action|refund_attempts\.kind</includeExpression>
+                      <userType>dev.refundfence.core.NextAction</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(NextAction.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>refund_(jobs|transitions)\.review_reason</includeExpression>
+                      <userType>dev.refundfence.provider.ReviewReason</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(ReviewReason.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>refund_attempts\.stop_reason</includeExpression>
+                      <userType>dev.refundfence.provider.StopReason</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(StopReason.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>refund_attempts\.ended_as|refund_transitions\.cause</includeExpression>
+                      <userType>dev.refundfence.engine.types.TransitionCause</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(TransitionCause.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>refund_jobs\.lane</includeExpression>
+                      <userType>dev.refundfence.engine.types.Lane</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(Lane.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>outflows\.state</includeExpression>
+                      <userType>dev.refundfence.engine.types.OutflowState</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(OutflowState.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>cases\.reason</includeExpression>
+                      <userType>dev.refundfence.engine.types.CaseReason</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(CaseReason.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>review_resolutions\.status</includeExpression>
+                      <userType>dev.refundfence.engine.types.ProposalStatus</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(ProposalStatus.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>batches\.state</includeExpression>
+                      <userType>dev.refundfence.engine.types.BatchState</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(BatchState.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>batches\.pause</includeExpression>
+                      <userType>dev.refundfence.engine.types.BatchPauseReason</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(BatchPauseReason.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>refund_jobs\.waits_for</includeExpression>
+                      <userType>dev.refundfence.engine.types.WaitsFor</userType>
+                      <converter>org.jooq.Converter.ofNullable(String.class, WaitsFor.class, WaitsFor::of, WaitsFor::word)</converter>
+                    </forcedType>
                     <!-- MariaDB has no JSON type to cast to; as text both servers take it. -->
                     <forcedType>
                       <name>CLOB</name>

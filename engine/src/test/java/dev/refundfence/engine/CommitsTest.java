@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,7 @@ class CommitsTest {
             observed.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
 
             assertThat(line.said()).filteredOn("commit"::equalsIgnoreCase).hasSize(5);
-            assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo("succeeded");
+            assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo(RefundState.SUCCEEDED);
         }
     }
 }

@@ -10,7 +10,6 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
 import static dev.refundfence.engine.schema.Tables.UNREAD_EVIDENCE;
 
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
@@ -103,9 +102,7 @@ public final class Rows {
 
     /** The causes of a refund's transitions, oldest first. */
     public List<String> causes(long jobId) {
-        return transitions(jobId).stream()
-                .map(RefundTransitionsRecord::getCause)
-                .toList();
+        return transitions(jobId).stream().map(move -> move.getCause().word()).toList();
     }
 
     /** The types of a refund's outgoing events, oldest first. */
@@ -143,9 +140,9 @@ public final class Rows {
 
     /** The lane from which the dispatcher would take the refund now; null if the refund is not due. */
     public @Nullable Lane dueLane(long jobId) {
-        String lane = transactions.read(sql -> sql.fetchValue(
+        Lane lane = transactions.read(sql -> sql.fetchValue(
                 REFUND_JOBS.LANE, REFUND_JOBS.ID.eq(jobId).and(REFUND_JOBS.DUE_AT.le(DatabaseClock.NOW))));
-        return lane == null ? null : LowerCaseEnum.parse(Lane.class, lane);
+        return lane;
     }
 
     /** The account's outflows whose look-up is due, the newest first. */
@@ -221,7 +218,7 @@ public final class Rows {
                 .from(CASES)
                 .where(CASES.PAYMENT_ID.eq(paymentId), CASES.ACCEPTED.isFalse())
                 .orderBy(CASES.ID)
-                .fetch(CASES.REASON));
+                .fetch(row -> row.value1().word()));
     }
 
     /** Makes the hints about the payment's outflows older; {@code time}: as in INTERVAL. */

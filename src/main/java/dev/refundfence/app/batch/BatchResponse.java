@@ -4,6 +4,8 @@ import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.batch.LineResult;
+import dev.refundfence.engine.types.BatchPauseReason;
+import dev.refundfence.engine.types.BatchState;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -179,8 +181,7 @@ public record BatchResponse(
 
     static BatchResponse of(
             Batch batch, boolean forOperator, @Nullable BatchPreview preview, @Nullable BatchProgress progress) {
-        boolean mayQuoteOperator =
-                batch.pause() == Batch.PauseReason.OPERATOR || batch.state() == Batch.State.CANCELLED;
+        boolean mayQuoteOperator = batch.pause() == BatchPauseReason.OPERATOR || batch.state() == BatchState.CANCELLED;
         return new BatchResponse(
                 batch.id(),
                 batch.caller().value(),

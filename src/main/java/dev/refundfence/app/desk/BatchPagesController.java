@@ -15,8 +15,9 @@ import dev.refundfence.engine.batch.Batches.Answer;
 import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.batch.LineVerdict;
 import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.WaitsFor;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Instant;
 import java.util.List;
@@ -63,9 +64,9 @@ class BatchPagesController {
     record CauseGroup(String cause, int count, @Nullable String form) {
 
         static CauseGroup of(BatchReports.CauseCount group, long batch, CurrentUser user) {
-            String cause = group.cause().equals(WaitingRefunds.TOP_UP)
+            String cause = group.cause().equals(WaitsFor.Simple.TOP_UP.word())
                     ? WorkList.LOW_BALANCE
-                    : group.cause().replaceFirst("^" + WaitingRefunds.REVIEW_PREFIX, "");
+                    : group.cause().replaceFirst("^" + WaitsFor.Review.PREFIX, "");
             return new CauseGroup(cause, group.lines(), InboxController.decideTogetherUrl(cause, batch, user));
         }
     }
@@ -126,7 +127,7 @@ class BatchPagesController {
         List<String> pausedProviders = totals.stream()
                 .map(Total::provider)
                 .distinct()
-                .filter(provider -> batch.state() == Batch.State.RUNNING
+                .filter(provider -> batch.state() == BatchState.RUNNING
                         && providerControls.get(provider).sendsPaused())
                 .toList();
         Instant expectedEnd = pausedProviders.isEmpty() ? progress.expectedEnd() : null;

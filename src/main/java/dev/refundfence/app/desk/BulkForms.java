@@ -18,6 +18,7 @@ import dev.refundfence.engine.review.rules.ReviewState.Choice;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.provider.ReviewReason;
@@ -44,6 +45,9 @@ final class BulkForms {
 
     static final String UNMATCHED_REPORTS = "orphans";
     static final String UNDELIVERED_EVENTS = "events";
+
+    /** The word of {@link WaitsFor.Simple#RETURNED}, as a constant for a switch. */
+    static final String RETURNED_REFUNDS = "returned";
 
     static final int MAX_ROWS = 100;
     // The limit for the HTML of all rows together, which keeps the page under 150 KB.
@@ -148,7 +152,7 @@ final class BulkForms {
     static boolean isAvailableTo(String cause, CurrentUser user) {
         return switch (cause) {
             case OpenReview.PROPOSED -> user.hasRole("approver");
-            case WaitingRefunds.RETURNED, UNMATCHED_REPORTS, UNDELIVERED_EVENTS ->
+            case RETURNED_REFUNDS, UNMATCHED_REPORTS, UNDELIVERED_EVENTS ->
                 user.hasRole("reviewer") || user.hasRole("approver");
             default -> user.hasRole("reviewer") && canBeDecidedInBulk(cause);
         };
@@ -158,7 +162,7 @@ final class BulkForms {
     BulkForm forCause(String cause, @Nullable Long batch, CurrentUser user) {
         return switch (cause) {
             case OpenReview.PROPOSED -> new BulkForm("approve", awaitingApprovalRows(user), List.of());
-            case WaitingRefunds.RETURNED -> new BulkForm(cause, returnedRefundRows(user), List.of());
+            case RETURNED_REFUNDS -> new BulkForm(cause, returnedRefundRows(user), List.of());
             case UNMATCHED_REPORTS -> new BulkForm(cause, unmatchedReportRows(), List.of());
             case UNDELIVERED_EVENTS -> new BulkForm(cause, undeliveredEventRows(user), List.of());
             default -> decisionForm(cause, batch, user);
@@ -166,7 +170,7 @@ final class BulkForms {
     }
 
     private List<Row> returnedRefundRows(CurrentUser user) {
-        return inboxEntries(WaitingRefunds.RETURNED).stream()
+        return inboxEntries(RETURNED_REFUNDS).stream()
                 .map(item ->
                         row("" + item.id(), item, item.caller() + " · " + Labels.provider(item.provider()), "", user))
                 .toList();
@@ -294,7 +298,7 @@ final class BulkForms {
         return batch == null
                 ? inboxEntries(cause)
                 : batches
-                        .openRefundsByCause(batch, WaitingRefunds.REVIEW_PREFIX + cause, WaitingRefunds.MAX_PER_GROUP)
+                        .openRefundsByCause(batch, WaitsFor.Review.PREFIX + cause, WaitingRefunds.MAX_PER_GROUP)
                         .stream()
                         .flatMap(key -> Stream.ofNullable(workList.find(key)))
                         .filter(item -> item.cause().equals(cause))

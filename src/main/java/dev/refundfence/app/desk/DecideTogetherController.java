@@ -8,7 +8,6 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
-import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Reviews;
@@ -191,7 +190,7 @@ class DecideTogetherController {
         return runOrShowFormAgain(form, user, () -> {
             String reason = ResolutionBody.requireText("reason", form.reason());
             int done = switch (cause) {
-                case WaitingRefunds.RETURNED -> workList.markReturnsHandled(selectedIds(form), user.name(), reason);
+                case BulkForms.RETURNED_REFUNDS -> workList.markReturnsHandled(selectedIds(form), user.name(), reason);
                 case BulkForms.UNMATCHED_REPORTS -> reviews.dismissOrphans(selectedIds(form), user.name(), reason);
                 default ->
                     events.retryDeadEvents(

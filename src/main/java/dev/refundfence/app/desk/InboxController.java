@@ -11,6 +11,7 @@ import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.report.WorkList.Total;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.types.BatchState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -142,6 +143,6 @@ class InboxController {
     }
 
     private static boolean needsOperator(Batch batch) {
-        return batch.pause() != null || (batch.state() == Batch.State.CHECKED && batch.needsApproval());
+        return batch.pause() != null || (batch.state() == BatchState.CHECKED && batch.needsApproval());
     }
 }

@@ -10,6 +10,7 @@ import dev.refundfence.engine.fence.LowBalances.LowBalance;
 import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ParsedRefund;
@@ -125,8 +126,8 @@ final class Labels {
     }
 
     public static String pauseTitle(Batch batch) {
-        Batch.PauseReason pause = Objects.requireNonNull(batch.pause());
-        return pause == Batch.PauseReason.LOW_BALANCE
+        BatchPauseReason pause = Objects.requireNonNull(batch.pause());
+        return pause == BatchPauseReason.LOW_BALANCE
                 ? message("low_balance.title", provider(String.valueOf(batch.note())))
                 : message("batch_pause." + pause.word(), batch.changedBy());
     }

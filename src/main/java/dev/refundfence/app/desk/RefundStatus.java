@@ -1,8 +1,8 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.core.LowerCaseEnum;
-import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.TransitionCause;
@@ -124,7 +124,7 @@ enum RefundStatus implements LowerCaseEnum {
         if (view.mayBePaid()) {
             return view.isInReview() ? IN_REVIEW_UNKNOWN : OUTCOME_UNKNOWN;
         }
-        if (view.details().cancelRequested() || view.batchState() == Batch.State.CANCELLED) {
+        if (view.details().cancelRequested() || view.batchState() == BatchState.CANCELLED) {
             return CANCELLING;
         }
         return unlessMaybePaidOtherwise(view, view.isInReview() ? IN_REVIEW_UNPAID : ofUnsent(view));
@@ -140,7 +140,7 @@ enum RefundStatus implements LowerCaseEnum {
                 case WEBHOOK_GAP -> DELAYED;
             };
         }
-        if (view.isPaused() || view.batchState() == Batch.State.PAUSED) {
+        if (view.isPaused() || view.batchState() == BatchState.PAUSED) {
             return PAUSED;
         }
         String stop = view.details().stopReason();

@@ -3,8 +3,8 @@ package dev.refundfence.app.desk;
 import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.report.RefundDetails.Refund;
+import dev.refundfence.engine.types.WaitsFor;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -31,7 +31,7 @@ record RefundSummary(RefundStatus status, String where, String when, String next
         String cause = view.cause();
         // The message advice.returned tells staff to pay again, which is wrong if the customer was paid in another way.
         // Only the status takes that into account, so a returned refund shows the status's next step instead.
-        boolean hasAdvice = cause != null && !cause.equals(WaitingRefunds.RETURNED);
+        boolean hasAdvice = cause != null && !cause.equals(WaitsFor.Simple.RETURNED.word());
         String nextStep = message(hasAdvice ? "advice." + cause : status.nextStep);
         // A review reason's advice, such as "end the refund as failed", ignores that this refund may be paid, so a
         // warning is added.

@@ -4,10 +4,8 @@ import dev.refundfence.app.desk.Timeline.Event;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
-import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.report.QueuePositions.QueuePosition;
 import dev.refundfence.engine.report.RefundDetails;
@@ -18,9 +16,11 @@ import dev.refundfence.engine.report.RefundDetails.ResolutionRow;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
@@ -51,7 +51,7 @@ record RefundView(
         Background background,
         @Nullable OpenReview inboxItem,
         boolean isPaused,
-        Batch.@Nullable State batchState,
+        @Nullable BatchState batchState,
         @Nullable QueuePosition queuePlace,
         boolean mayHaveLostSend,
         List<Event> otherRefunds,
@@ -93,7 +93,7 @@ record RefundView(
         if (inboxItem != null) {
             return inboxItem.reason();
         }
-        return details.hold() == null ? null : WaitingRefunds.HELD_PREFIX + details.hold();
+        return details.hold() == null ? null : WaitsFor.Held.PREFIX + details.hold();
     }
 
     public boolean waitsForTopUp() {

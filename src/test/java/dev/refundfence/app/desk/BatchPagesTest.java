@@ -15,6 +15,8 @@ import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.types.BatchPauseReason;
+import dev.refundfence.engine.types.BatchState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +83,7 @@ class BatchPagesTest {
     void the_uploader_cannot_approve() {
         check();
         assertThat(ann.open(page).send("/desk/batch/approve").text()).contains("The batch was not approved");
-        assertThat(batch().state()).isEqualTo(Batch.State.CHECKED);
+        assertThat(batch().state()).isEqualTo(BatchState.CHECKED);
     }
 
     @Test
@@ -93,7 +95,7 @@ class BatchPagesTest {
 
         DeskClient.Page again = confirmation.send("/desk/batch/cancel", "reason", "wrong file");
         assertThat(again.text()).contains("started meanwhile", "Will not be paid");
-        assertThat(batch().state()).isEqualTo(Batch.State.RUNNING);
+        assertThat(batch().state()).isEqualTo(BatchState.RUNNING);
         assertThat(again.send("/desk/batch/cancel", "reason", "wrong file").text())
                 .contains("Cancelled by ann", "wrong file");
     }
@@ -105,14 +107,14 @@ class BatchPagesTest {
         ann.open(page).send("/desk/batch/resume").send("/desk/batch/pause");
 
         assertThat(first.send("/desk/batch/resume").text()).contains("paused again", "Paused by ann");
-        assertThat(batch().state()).isEqualTo(Batch.State.PAUSED);
+        assertThat(batch().state()).isEqualTo(BatchState.PAUSED);
     }
 
     @Test
     void every_pause_has_its_cause_and_its_next_step_and_is_in_the_inbox() {
         check();
         bob.open(page).send("/desk/batch/approve").send("/desk/batch/pause");
-        for (Batch.PauseReason pause : Batch.PauseReason.values()) {
+        for (BatchPauseReason pause : BatchPauseReason.values()) {
             set("pause = '" + pause.word() + "', note = 'ledger'");
 
             assertThat(Messages.exists("batch_step." + pause.word()))
@@ -146,7 +148,7 @@ class BatchPagesTest {
                 StoreFixture.intake(store.transactions, StoreFixture::contract),
                 providers,
                 Duration.ZERO);
-        while (batch().state() == Batch.State.CHECKING) {
+        while (batch().state() == BatchState.CHECKING) {
             assertThat(runner.checkUploadedBatches()).isTrue();
         }
     }

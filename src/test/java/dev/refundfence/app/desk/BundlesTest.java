@@ -3,19 +3,21 @@ package dev.refundfence.app.desk;
 import static dev.refundfence.app.desk.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.batch.LineVerdict;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.dispatch.StandstillCause;
-import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.review.rules.MoneyEffect;
 import dev.refundfence.engine.settlement.DifferenceKind;
+import dev.refundfence.engine.types.BatchPauseReason;
+import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
@@ -93,18 +95,18 @@ class BundlesTest {
         assertHasMessages(Resolution.values(), "choice.", "money.", "books.");
         assertHasMessages(MoneyEffect.values(), "effect.");
         assertHasMessages(Outflow.Kind.values(), "kind.");
-        assertHasMessages(Outflow.State.values(), "state.");
+        assertHasMessages(OutflowState.values(), "state.");
         assertHasMessages(Outflow.Source.values(), "source.");
         assertHasMessages(Dispute.Status.values(), "dispute.");
         assertHasMessages(DifferenceKind.values(), "difference.", "explanation.");
         assertHasMessages(OperatorActions.Kind.values(), "action.");
         assertHasMessages(StandstillCause.values(), "standstill.", "standstill_step.");
-        assertHasMessages(Batch.PauseReason.values(), "batch_step.");
+        assertHasMessages(BatchPauseReason.values(), "batch_step.");
         assertHasMessages(allBut(Batches.RefusalReason.APPROVAL_REQUIRED), "obstacle.");
         assertHasMessages(LineVerdict.values(), "verdict.");
         assertHasMessages(LineResult.Outcome.values(), "line_outcome.");
-        assertHasMessages(allBut(Batch.State.UPLOADING), "batch_state.");
-        assertHasMessages(allBut(Batch.PauseReason.LOW_BALANCE), "batch_pause.");
+        assertHasMessages(allBut(BatchState.UPLOADING), "batch_state.");
+        assertHasMessages(allBut(BatchPauseReason.LOW_BALANCE), "batch_pause.");
         assertHasMessages(allBut(RefundState.READY, RefundState.RUNNING), "badge.");
         for (Class<?> outcome : ProviderOutcome.class.getPermittedSubclasses()) {
             String word = outcome.getSimpleName().replaceAll("\\B(\\p{Lu})", "_$1");
@@ -153,7 +155,7 @@ class BundlesTest {
         Set<String> codes = all("\"([a-z_.]+) ?\"", sources);
         all("\\b([A-Z_]{3,})\\b", sources).forEach(constant -> codes.add(constant.toLowerCase(Locale.ROOT)));
         codes.addAll(all("'([a-z_]+)'", TEMPLATES));
-        Stream.of(HoldReason.values()).forEach(hold -> codes.add(WaitingRefunds.HELD_PREFIX + hold.word()));
+        Stream.of(HoldReason.values()).forEach(hold -> codes.add(WaitsFor.Held.PREFIX + hold.word()));
         Set<String> named = namedKeys();
         Set<String> kinds = kindsOfCodes();
 

@@ -285,7 +285,7 @@ class CallerAccessTest {
                 case "asked" -> asked;
                 case "review" -> store.rows.key(review).operationKey().value();
                 case "version" -> store.standing(review).version();
-                case "cause" -> store.rows.job(review).getReviewReason();
+                case "cause" -> store.rows.job(review).getReviewReason().word();
                 case "proposal" -> "" + request.proposal();
                 case "effect" -> request.effect();
                 case "hex" -> "%016x".formatted(review);

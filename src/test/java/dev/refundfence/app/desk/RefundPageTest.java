@@ -5,9 +5,9 @@ import static dev.refundfence.app.desk.SampleRefund.held;
 import static dev.refundfence.app.desk.SampleRefund.inReview;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.TransitionCause;
@@ -119,7 +119,7 @@ class RefundPageTest {
                 "queued for funds",
                 ready().answered("pending", 1500).with(it -> it.inboxReason = WorkList.LOW_BALANCE));
         all.put("provider paused", ready().with(it -> it.isPaused = true));
-        all.put("batch cancelled", ready().with(it -> it.batchState = Batch.State.CANCELLED));
+        all.put("batch cancelled", ready().with(it -> it.batchState = BatchState.CANCELLED));
         all.put("declared", new SampleRefund(RefundState.SUCCEEDED).after(TransitionCause.DECLARED, null));
         all.put("transferred", failed("paid_another_way"));
         all.put("already paid", failed("paid_another_way").after(TransitionCause.ALREADY_PAID, null));

@@ -5,9 +5,9 @@ import static dev.refundfence.app.desk.SampleRefund.held;
 import static dev.refundfence.app.desk.SampleRefund.inReview;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.report.QueuePositions.QueuePosition;
+import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.provider.BankDetailsWait;
@@ -95,9 +95,9 @@ class RefundStatusTest {
 
     @Test
     void no_send_is_promised_while_the_batch_is_stopped() {
-        assertThat(ready().with(it -> it.batchState = Batch.State.PAUSED).status())
+        assertThat(ready().with(it -> it.batchState = BatchState.PAUSED).status())
                 .isEqualTo(RefundStatus.PAUSED);
-        assertThat(ready().with(it -> it.batchState = Batch.State.CANCELLED).status())
+        assertThat(ready().with(it -> it.batchState = BatchState.CANCELLED).status())
                 .isEqualTo(RefundStatus.CANCELLING);
     }
 

@@ -1,11 +1,9 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
-import dev.refundfence.engine.fence.Waits;
 import dev.refundfence.engine.report.QueuePositions.QueuePosition;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundDetails.Claim;
@@ -14,9 +12,12 @@ import dev.refundfence.engine.report.RefundDetails.Transition;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.OtherMoney;
 import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -37,7 +38,7 @@ final class SampleRefund {
     boolean isPaused;
     boolean isDisputed;
     boolean mayHaveLostSend;
-    Batch.State batchState;
+    BatchState batchState;
     QueuePosition place;
     String failureCode;
     StopReason stopReason;
@@ -71,7 +72,7 @@ final class SampleRefund {
         refund.hold = hold;
         refund.isDisputed = hold == HoldReason.DISPUTED;
         refund.inboxReason =
-                hold == HoldReason.DISPUTED || hold == HoldReason.APPROVAL ? Waits.waitsForValue(hold) : null;
+                hold == HoldReason.DISPUTED || hold == HoldReason.APPROVAL ? new WaitsFor.Held(hold).word() : null;
         return refund;
     }
 
@@ -112,17 +113,17 @@ final class SampleRefund {
     /** The provider has accepted the send with this outcome and amount. */
     SampleRefund answered(String outcome, long minor) {
         var proven = outcome.equals("pending") ? ReportedRefund.Status.PENDING : ReportedRefund.Status.SUCCEEDED;
-        outflows.add(outflow(Outflow.Kind.REFUND, Outflow.State.CONFIRMED, proven, minor, "key"));
+        outflows.add(outflow(Outflow.Kind.REFUND, OutflowState.CONFIRMED, proven, minor, "key"));
         return sent(outcome).observed("send", outcome, "a_raw_code", minor);
     }
 
     SampleRefund withUnconfirmed(Outflow.Kind kind) {
-        outflows.add(outflow(kind, Outflow.State.REPORTED, null, 1500, "key"));
+        outflows.add(outflow(kind, OutflowState.REPORTED, null, 1500, "key"));
         return this;
     }
 
     SampleRefund withOtherMoney(Outflow.Kind kind, long minor) {
-        suspects.add(outflow(kind, Outflow.State.CONFIRMED, null, minor, null));
+        suspects.add(outflow(kind, OutflowState.CONFIRMED, null, minor, null));
         return this;
     }
 
@@ -133,7 +134,7 @@ final class SampleRefund {
     }
 
     private static OutflowEntry outflow(
-            Outflow.Kind kind, Outflow.State state, ReportedRefund.Status proven, long minor, String pays) {
+            Outflow.Kind kind, OutflowState state, ReportedRefund.Status proven, long minor, String pays) {
         var status = new OutflowStatus(state, proven, false, null);
         var amount = new Money(minor, "EUR");
         return new OutflowEntry(

@@ -1,8 +1,9 @@
 package dev.refundfence.engine.batch;
 
 import dev.refundfence.core.Caller;
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
+import dev.refundfence.engine.types.BatchPauseReason;
+import dev.refundfence.engine.types.BatchState;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +36,8 @@ public record Batch(
         @Nullable String uploadedBy,
         List<String> header,
         String format,
-        State state,
-        @Nullable PauseReason pause,
+        BatchState state,
+        @Nullable BatchPauseReason pause,
         @Nullable String note,
         int lines,
         int checkedLines,
@@ -49,41 +50,6 @@ public record Batch(
         String changedBy,
         Instant changedAt,
         @Nullable Instant endedAt) {
-    /** The states of a batch, in their usual order. A batch can be cancelled from its check until it has finished. */
-    public enum State implements LowerCaseEnum {
-        /** Lines are being stored. No list shows the batch yet. */
-        UPLOADING,
-        /** The lines are checked in the background. No payment is registered yet, and no amount is reserved. */
-        CHECKING,
-        /** All lines are checked. The batch waits until an operator approves it, or its caller starts it. */
-        CHECKED,
-        /** Lines are turned into refunds and sent, until the batch is paused or its last refund has ended. */
-        RUNNING,
-        PAUSED,
-        /** Every line has a final outcome: paid, failed, refused or skipped. */
-        FINISHED,
-        /** No further refund is sent. Those that were already sent are still followed until they succeed or fail. */
-        CANCELLED
-    }
-
-    /** Why a batch is paused. A resume ends any pause, and some pauses also end by themselves. */
-    public enum PauseReason implements LowerCaseEnum {
-        /** An operator paused it, and only an operator can resume it. */
-        OPERATOR,
-        /** Its caller paused it. */
-        CALLER,
-        /** Six of its first ten refunds failed, or went to review, for the same cause. The batch's note names that cause. */
-        EARLY_FAILURES,
-        /** The merchant's balance ran out at the provider that the note names. The batch resumes once we learn of a top-up. */
-        LOW_BALANCE,
-        /**
-         * The next line would exceed the caller's daily limit. Refunds that were already accepted are still sent, and
-         * the batch resumes by itself when that line fits.
-         */
-        DAILY_LIMIT,
-        /** The database has lost commits, perhaps a pause or a cancel of this batch. Only an operator can resume it. */
-        FAILOVER
-    }
 
     static Batch of(BatchesRecord row) {
         return new Batch(
@@ -93,8 +59,8 @@ public record Batch(
                 row.getUploadedBy(),
                 List.of(BatchRows.parseJson(row.getHeader(), String[].class)),
                 row.getFormat(),
-                BatchRows.state(row),
-                BatchRows.pauseReason(row),
+                row.getState(),
+                row.getPause(),
                 row.getNote(),
                 row.getLineCount(),
                 row.getCheckedLines(),

@@ -14,6 +14,8 @@ import dev.refundfence.engine.intake.RegisterAnswer;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.BatchPauseReason;
+import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -96,7 +98,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
 
     private static List<CheckedLine> readChunk(DSLContext sql, BatchesRecord batch) {
         // While the daily limit pauses the batch, trying one line is enough to learn whether there is room again.
-        int limit = BatchRows.pauseReason(batch) == Batch.PauseReason.DAILY_LIMIT ? 1 : LINES_PER_CHUNK;
+        int limit = batch.getPause() == BatchPauseReason.DAILY_LIMIT ? 1 : LINES_PER_CHUNK;
         List<CheckedLine> lines = CheckedLine.readPage(sql, batch.getId(), null, batch.getAcceptedLines(), limit);
         int end = 0;
         for (int payable = 0;
@@ -142,7 +144,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                 row.getUploadedBy(),
                 row.getApprovedBy() != null,
                 mayHaveRun,
-                BatchRows.state(row) == Batch.State.CANCELLED);
+                row.getState() == BatchState.CANCELLED);
     }
 
     private static RefundIntake.BatchRequest toRefundRequest(BatchesRecord batch, CheckedLine line) {
@@ -188,10 +190,10 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
 
     private static void saveAndPauseOrResumeForLimit(
             DSLContext sql, BatchesRecord row, AcceptAnswer.@Nullable Refused overLimit) {
-        if (overLimit != null && BatchRows.state(row) == Batch.State.RUNNING) {
-            BatchRows.changeToPaused(sql, row, Batch.PauseReason.DAILY_LIMIT, Transitions.SYSTEM_ACTOR, null);
-        } else if (overLimit == null && BatchRows.pauseReason(row) == Batch.PauseReason.DAILY_LIMIT) {
-            BatchRows.changeState(sql, row, Batch.State.RUNNING, Transitions.SYSTEM_ACTOR, null);
+        if (overLimit != null && row.getState() == BatchState.RUNNING) {
+            BatchRows.changeToPaused(sql, row, BatchPauseReason.DAILY_LIMIT, Transitions.SYSTEM_ACTOR, null);
+        } else if (overLimit == null && row.getPause() == BatchPauseReason.DAILY_LIMIT) {
+            BatchRows.changeState(sql, row, BatchState.RUNNING, Transitions.SYSTEM_ACTOR, null);
         } else {
             row.update();
         }

@@ -22,6 +22,7 @@ import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -112,7 +113,7 @@ final class BatchCheck {
                     .set(
                             BATCHES.NOTE,
                             "the check waits for a provider that must be asked about a payment, and does not answer")
-                    .where(BATCHES.ID.eq(batch.getId()), BATCHES.STATE.eq(Batch.State.CHECKING.word()))
+                    .where(BATCHES.ID.eq(batch.getId()), BATCHES.STATE.eq(BatchState.CHECKING))
                     .execute());
         }
         return !verdicts.isEmpty() && storeVerdicts(verdicts);
@@ -277,8 +278,7 @@ final class BatchCheck {
                 .toList();
         return transactions.writeHousekeeping(sql -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
-            if (BatchRows.state(row) != Batch.State.CHECKING
-                    || !row.getCheckedLines().equals(batch.getCheckedLines())) {
+            if (row.getState() != BatchState.CHECKING || !row.getCheckedLines().equals(batch.getCheckedLines())) {
                 return false;
             }
             Inserts.all(sql, verdicts);
@@ -293,7 +293,7 @@ final class BatchCheck {
                         sums,
                         BatchReports.countByVerdict(sql, row.getId()),
                         needsApproval))));
-                BatchRows.changeState(sql, row, Batch.State.CHECKED, Transitions.SYSTEM_ACTOR, null);
+                BatchRows.changeState(sql, row, BatchState.CHECKED, Transitions.SYSTEM_ACTOR, null);
             } else {
                 row.update();
             }

@@ -15,6 +15,7 @@ import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
@@ -108,7 +109,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
 
     private Map<String, Long> dailyLimitLeft(DSLContext sql, BatchesRecord row) {
         Map<String, Long> before =
-                BatchRows.state(row) == Batch.State.CHECKED ? limits.leftToday(sql, row.getCaller()) : Map.of();
+                row.getState() == BatchState.CHECKED ? limits.leftToday(sql, row.getCaller()) : Map.of();
         Map<String, Long> after = new TreeMap<>();
         for (Total total : BatchRows.totals(row)) {
             String currency = total.amount().currency();
@@ -146,7 +147,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 .sorted(Comparator.comparingInt(CauseCount::lines).reversed())
                 .toList();
         int waiting = lines.getOrDefault(LineResult.Outcome.WAITING, 0);
-        boolean isSending = waiting > 0 && BatchRows.state(row) == Batch.State.RUNNING;
+        boolean isSending = waiting > 0 && row.getState() == BatchState.RUNNING;
         return new Progress(Batch.of(row), lines, needsPerson, isSending ? expectedEnd(sql, row, waiting) : null);
     }
 
@@ -211,8 +212,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return sql
                 .selectFrom(BATCHES.forceIndex("ix_batches_open"))
                 .where(BATCHES.ENDED_AT.isNull(), BATCHES.CHANGED_AT.lt(since))
-                .and(BATCHES.STATE.in(
-                        Batch.State.CHECKING.word(), Batch.State.RUNNING.word(), Batch.State.CANCELLED.word()))
+                .and(BATCHES.STATE.in(BatchState.CHECKING, BatchState.RUNNING, BatchState.CANCELLED))
                 .and(BATCHES.RUNNER_UNTIL.isNull().or(BATCHES.RUNNER_UNTIL.lt(since)))
                 .fetch()
                 .stream()
@@ -283,14 +283,16 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         String code = checked.getCode();
         String message = checked.getMessage();
         if (refund != null) {
-            code = refund.getFailureCode() == null ? refund.getReviewReason() : refund.getFailureCode();
+            code = refund.getFailureCode() == null
+                    ? LowerCaseEnum.wordOrNull(refund.getReviewReason())
+                    : refund.getFailureCode();
         }
         if (refund != null && line.verdict() == LineVerdict.KNOWN) {
             boolean isUnpaid = refund.getClosedAt() != null
-                    && RefundState.of(refund.getState()) != RefundState.SUCCEEDED
+                    && refund.getState() != RefundState.SUCCEEDED
                     && !TransitionCause.PAID_ANOTHER_WAY.word().equals(code);
             message = isUnpaid
-                    ? "operation_key: its refund is " + refund.getState()
+                    ? "operation_key: its refund is " + refund.getState().word()
                             + " and stays so; if it is still owed, use a new key"
                     : "operation_key: it was asked for before, and is not paid again";
         }
@@ -305,7 +307,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 outcome,
                 code,
                 message,
-                refund == null ? null : RefundState.of(refund.getState()),
+                refund == null ? null : refund.getState(),
                 refund == null ? null : refund.getProviderRefundId());
     }
 

@@ -4,11 +4,12 @@ import static dev.refundfence.engine.schema.Tables.BATCHES;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.DatabaseIdentityRecord;
+import dev.refundfence.engine.types.BatchPauseReason;
+import dev.refundfence.engine.types.BatchState;
 import java.util.List;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -28,28 +29,20 @@ final class BatchRows {
         return sql.selectFrom(BATCHES).where(BATCHES.ID.eq(id)).forUpdate().fetchOne();
     }
 
-    static Batch.State state(BatchesRecord row) {
-        return LowerCaseEnum.parse(Batch.State.class, row.getState());
-    }
-
-    static Batch.@Nullable PauseReason pauseReason(BatchesRecord row) {
-        return row.getPause() == null ? null : LowerCaseEnum.parse(Batch.PauseReason.class, row.getPause());
-    }
-
     /** Whether the batch's refunds may be sent. A pause for the daily limit only keeps further lines from becoming refunds. */
     static boolean maySend(BatchesRecord row) {
-        return state(row) == Batch.State.RUNNING || pauseReason(row) == Batch.PauseReason.DAILY_LIMIT;
+        return row.getState() == BatchState.RUNNING || row.getPause() == BatchPauseReason.DAILY_LIMIT;
     }
 
     static boolean hasLinesToAcceptOrCancel(BatchesRecord row) {
-        int handledLines = state(row) == Batch.State.CANCELLED ? row.getCancelledLines() : row.getAcceptedLines();
+        int handledLines = row.getState() == BatchState.CANCELLED ? row.getCancelledLines() : row.getAcceptedLines();
         return handledLines < row.getLineCount();
     }
 
     /** Changes the state of a locked row, and writes all its changed columns. */
-    static void changeState(DSLContext sql, BatchesRecord row, Batch.State state, String actor, @Nullable String note) {
-        row.setState(state.word());
-        if (state != Batch.State.PAUSED) {
+    static void changeState(DSLContext sql, BatchesRecord row, BatchState state, String actor, @Nullable String note) {
+        row.setState(state);
+        if (state != BatchState.PAUSED) {
             row.setPause(null);
         }
         row.setNote(truncate(note));
@@ -59,9 +52,9 @@ final class BatchRows {
     }
 
     static void changeToPaused(
-            DSLContext sql, BatchesRecord row, Batch.PauseReason pause, String actor, @Nullable String note) {
-        row.setPause(pause.word());
-        changeState(sql, row, Batch.State.PAUSED, actor, note);
+            DSLContext sql, BatchesRecord row, BatchPauseReason pause, String actor, @Nullable String note) {
+        row.setPause(pause);
+        changeState(sql, row, BatchState.PAUSED, actor, note);
     }
 
     /** Cuts a text to what the columns for notes and error messages hold. */

@@ -12,6 +12,7 @@ import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.DatabaseIdentityRecord;
+import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
 import java.util.List;
@@ -53,8 +54,8 @@ public final class BatchRunner {
      */
     public boolean checkUploadedBatches() {
         return stepEachBatch(
-                List.of(Batch.State.UPLOADING, Batch.State.CHECKING),
-                batch -> BatchRows.state(batch) == Batch.State.CHECKING
+                List.of(BatchState.UPLOADING, BatchState.CHECKING),
+                batch -> batch.getState() == BatchState.CHECKING
                         ? new BatchCheck(transactions, intake, providers, batch).checkChunk()
                         : new BatchUploads(transactions).deleteChunkIfAbandoned(batch.getId()));
     }
@@ -62,14 +63,12 @@ public final class BatchRunner {
     /** Gives each started batch a due state change, or accepts or cancels a chunk. Calls no provider. True if any batch made progress. */
     public boolean advanceStartedBatches() {
         return stepEachBatch(
-                List.of(Batch.State.RUNNING, Batch.State.PAUSED, Batch.State.CANCELLED), this::advanceStartedBatch);
+                List.of(BatchState.RUNNING, BatchState.PAUSED, BatchState.CANCELLED), this::advanceStartedBatch);
     }
 
-    private boolean stepEachBatch(List<Batch.State> states, Predicate<BatchesRecord> step) {
+    private boolean stepEachBatch(List<BatchState> states, Predicate<BatchesRecord> step) {
         List<BatchesRecord> open = transactions.read(sql -> sql.selectFrom(BATCHES.forceIndex("ix_batches_open"))
-                .where(
-                        BATCHES.ENDED_AT.isNull(),
-                        BATCHES.STATE.in(states.stream().map(Batch.State::word).toList()))
+                .where(BATCHES.ENDED_AT.isNull(), BATCHES.STATE.in(states))
                 .and(DSL.or(
                         BATCHES.RUNNER.isNull(),
                         BATCHES.RUNNER.eq(runnerId),
@@ -108,7 +107,7 @@ public final class BatchRunner {
         var acceptance = new BatchAcceptance(transactions, intake);
         boolean hasLinesToAccept = batch.getAcceptedLines() < batch.getLineCount();
         boolean mayHaveLostLines = hasLinesToAccept && BatchRows.mayHaveRunUnrecorded(batch, database);
-        if (BatchRows.state(batch) != Batch.State.CANCELLED) {
+        if (batch.getState() != BatchState.CANCELLED) {
             return BatchRows.maySend(batch) && hasLinesToAccept && acceptance.acceptChunk(batch, mayHaveLostLines);
         }
         if (batch.getCancelledLines().equals(batch.getLineCount())) {

@@ -4,6 +4,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.books.outbox.OutboxWriter;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
@@ -11,9 +12,10 @@ import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.BatchPauseReason;
+import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -48,18 +50,18 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
             endAndPublishEvent();
             return true;
         }
-        Batch.PauseReason pause = BatchRows.pauseReason(row);
-        if (BatchRows.state(row) == Batch.State.CANCELLED
-                || pause == Batch.PauseReason.OPERATOR
-                || pause == Batch.PauseReason.FAILOVER) {
+        BatchPauseReason pause = row.getPause();
+        if (row.getState() == BatchState.CANCELLED
+                || pause == BatchPauseReason.OPERATOR
+                || pause == BatchPauseReason.FAILOVER) {
             return false;
         }
         if (epoch > row.getEpoch()) {
-            return pause(Batch.PauseReason.FAILOVER, null);
+            return pause(BatchPauseReason.FAILOVER, null);
         }
-        if (pause == Batch.PauseReason.LOW_BALANCE
+        if (pause == BatchPauseReason.LOW_BALANCE
                 && LowBalances.providerLackingBalance(sql, row.getId(), Instant.EPOCH) == null) {
-            BatchRows.changeState(sql, row, Batch.State.RUNNING, Transitions.SYSTEM_ACTOR, null);
+            BatchRows.changeState(sql, row, BatchState.RUNNING, Transitions.SYSTEM_ACTOR, null);
             return true;
         }
         if (!BatchRows.maySend(row)) {
@@ -70,7 +72,7 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         String providerLackingBalance = LowBalances.providerLackingBalance(sql, row.getId(), row.getChangedAt());
         return providerLackingBalance == null
                 ? row.getTrialUntil() != null && endTrialIfDecided()
-                : pause(Batch.PauseReason.LOW_BALANCE, providerLackingBalance);
+                : pause(BatchPauseReason.LOW_BALANCE, providerLackingBalance);
     }
 
     /**
@@ -85,7 +87,9 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
                 .fetch();
         Map.Entry<String, Long> commonest = trialRefunds.stream()
                 .flatMap(refund -> Stream.ofNullable(
-                        refund.getFailureCode() == null ? refund.getReviewReason() : refund.getFailureCode()))
+                        refund.getFailureCode() == null
+                                ? LowerCaseEnum.wordOrNull(refund.getReviewReason())
+                                : refund.getFailureCode()))
                 .filter(cause -> !cause.equals(ReviewReason.INSUFFICIENT_BALANCE.word()))
                 .collect(Collectors.groupingBy(cause -> cause, Collectors.counting()))
                 .entrySet()
@@ -101,23 +105,22 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         }
         row.setOnTrial(false);
         row.setTrialUntil(null);
-        return mostFailedForOneCause ? pause(Batch.PauseReason.EARLY_FAILURES, commonest.getKey()) : row.update() == 1;
+        return mostFailedForOneCause ? pause(BatchPauseReason.EARLY_FAILURES, commonest.getKey()) : row.update() == 1;
     }
 
     // Until the trial ends, the dispatcher starts no refund that became due after trialUntil. The trial must not wait
     // for such a refund, or it would never end.
     private static boolean mustTrialWaitFor(RefundJobsRecord refund, Instant trialUntil) {
-        return switch (RefundState.of(refund.getState())) {
+        return switch (refund.getState()) {
             case RUNNING -> true;
             case READY ->
-                refund.getLane().equals(Lane.ADMITTED.word())
-                        || (refund.getLane().equals(Lane.BULK.word())
-                                && !refund.getDueAt().isAfter(trialUntil));
+                refund.getLane() == Lane.ADMITTED
+                        || (refund.getLane() == Lane.BULK && !refund.getDueAt().isAfter(trialUntil));
             case MANUAL_REVIEW, SUCCEEDED, FAILED, RETURNED, CANCELLED -> false;
         };
     }
 
-    private boolean pause(Batch.PauseReason pause, @Nullable String note) {
+    private boolean pause(BatchPauseReason pause, @Nullable String note) {
         BatchRows.changeToPaused(sql, row, pause, Transitions.SYSTEM_ACTOR, note);
         Transactions.afterCommit(
                 sql, () -> LOG.warn("batch_paused: batch {} has paused itself: {}", row.getId(), pause.word()));
@@ -135,15 +138,15 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
     private void endAndPublishEvent() {
         row.setEndedAt(DatabaseClock.read(sql));
         row.setTrialUntil(null);
-        if (BatchRows.state(row) == Batch.State.CANCELLED) {
+        if (row.getState() == BatchState.CANCELLED) {
             row.update();
         } else {
-            BatchRows.changeState(sql, row, Batch.State.FINISHED, Transitions.SYSTEM_ACTOR, null);
+            BatchRows.changeState(sql, row, BatchState.FINISHED, Transitions.SYSTEM_ACTOR, null);
         }
         ObjectNode event = JsonNodeFactory.instance.objectNode();
         event.put("batch_id", row.getId());
         event.put("caller", row.getCaller());
-        event.put("state", row.getState());
+        event.put("state", row.getState().word());
         event.put("lines", row.getLineCount());
         ObjectNode outcomes = event.putObject("outcomes");
         BatchReports.progress(sql, row).lines().forEach((outcome, lines) -> outcomes.put(outcome.word(), lines));

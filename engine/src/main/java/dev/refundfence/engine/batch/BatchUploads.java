@@ -12,6 +12,7 @@ import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
+import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.sql.DuplicateKeyException;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,7 +93,7 @@ public record BatchUploads(Transactions transactions) {
         row.setUploadedBy(file.operator());
         row.setHeader(BatchRows.toJson(file.header()));
         row.setFormat(file.format());
-        row.setState(Batch.State.UPLOADING.word());
+        row.setState(BatchState.UPLOADING);
         row.setTotals("[]");
         row.setNeedsApproval(file.operator() != null);
         row.setCreatedAt(now);
@@ -151,7 +152,7 @@ public record BatchUploads(Transactions transactions) {
         return transactions.write(sql -> {
             BatchesRecord row = lockIntactUpload(sql, id, stored);
             row.setSha256(sha256);
-            BatchRows.changeState(sql, row, Batch.State.CHECKING, row.getChangedBy(), null);
+            BatchRows.changeState(sql, row, BatchState.CHECKING, row.getChangedBy(), null);
             if (row.getUploadedBy() != null) {
                 Batches.auditIfByOperator(sql, row, row.getUploadedBy(), OperatorActions.Kind.UPLOAD_BATCH, null);
             }
@@ -162,7 +163,7 @@ public record BatchUploads(Transactions transactions) {
     // Throws if lines are missing: a failover has lost a chunk, or the runner has begun to delete a stalled upload.
     private static BatchesRecord lockIntactUpload(DSLContext sql, long id, int stored) {
         BatchesRecord row = BatchRows.lock(sql, id);
-        if (row == null || BatchRows.state(row) != Batch.State.UPLOADING || row.getLineCount() != stored) {
+        if (row == null || row.getState() != BatchState.UPLOADING || row.getLineCount() != stored) {
             throw new IllegalStateException("upload " + id + " has lost lines and pays nothing; upload the file again");
         }
         return row;
@@ -191,7 +192,7 @@ public record BatchUploads(Transactions transactions) {
     }
 
     static boolean isAbandoned(BatchesRecord row, Instant now) {
-        return BatchRows.state(row) == Batch.State.UPLOADING
+        return row.getState() == BatchState.UPLOADING
                 && row.getChangedAt().plus(ABANDONED_AFTER).isBefore(now);
     }
 }

@@ -11,6 +11,8 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
+import dev.refundfence.engine.types.BatchPauseReason;
+import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.sql.CommitUnknownException;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * lines it has, and is idempotent, also after a {@link CommitUnknownException}. Thread-safe.
  */
 public record Batches(Transactions transactions, OperatorPermissions permissions) {
-    private static final Condition UPLOAD_IS_COMPLETE = BATCHES.STATE.ne(Batch.State.UPLOADING.word());
+    private static final Condition UPLOAD_IS_COMPLETE = BATCHES.STATE.ne(BatchState.UPLOADING);
 
     /** Who gives a command: an operator, or a caller if {@code operator} is null. A caller sees only its batches. */
     public record Actor(@Nullable Caller caller, @Nullable String operator) {
@@ -117,7 +119,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                 return refuse(
                         RefusalReason.OWN_BATCH, "you have uploaded this batch; another operator must approve it");
             }
-            if (row.getDigest() == null || BatchRows.state(row) == Batch.State.CANCELLED) {
+            if (row.getDigest() == null || row.getState() == BatchState.CANCELLED) {
                 return wrongState(row, "started");
             }
             if (!row.getDigest().equals(digest)) {
@@ -141,7 +143,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
             row.setApprovedBy(operator);
             row.setStartedAt(DatabaseClock.read(sql));
             row.setEpoch(readDatabaseEpoch(sql));
-            BatchRows.changeState(sql, row, Batch.State.RUNNING, actor.name(), null);
+            BatchRows.changeState(sql, row, BatchState.RUNNING, actor.name(), null);
             auditIfByOperator(sql, row, operator, OperatorActions.Kind.APPROVE_BATCH, null);
             return null;
         });
@@ -153,9 +155,9 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
             if (!isRunningOrPaused(row)) {
                 return wrongState(row, "paused");
             }
-            Batch.PauseReason pause = actor.operator() == null ? Batch.PauseReason.CALLER : Batch.PauseReason.OPERATOR;
+            BatchPauseReason pause = actor.operator() == null ? BatchPauseReason.CALLER : BatchPauseReason.OPERATOR;
             // A caller must not replace a pause that only an operator can end, or it could then resume the batch.
-            if (BatchRows.pauseReason(row) != pause && (actor.operator() != null || !onlyOperatorMayResume(row))) {
+            if (row.getPause() != pause && (actor.operator() != null || !onlyOperatorMayResume(row))) {
                 BatchRows.changeToPaused(sql, row, pause, actor.name(), reason);
                 auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.PAUSE_BATCH, reason);
             }
@@ -166,7 +168,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     /** Ends a pause. The batch pauses again if another send is refused for a low balance, or the daily limit is still reached. */
     public Answer resume(long id, Actor actor) {
         return runCommand(id, actor, (sql, row) -> {
-            if (BatchRows.state(row) != Batch.State.PAUSED) {
+            if (row.getState() != BatchState.PAUSED) {
                 return isRunningOrPaused(row) ? null : wrongState(row, "resumed");
             }
             if (actor.operator() != null) {
@@ -174,7 +176,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
             } else if (onlyOperatorMayResume(row)) {
                 return refuse(RefusalReason.NOT_ALLOWED, "only an operator can end this pause");
             }
-            BatchRows.changeState(sql, row, Batch.State.RUNNING, actor.name(), null);
+            BatchRows.changeState(sql, row, BatchState.RUNNING, actor.name(), null);
             auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.RESUME_BATCH, null);
             return null;
         });
@@ -185,7 +187,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
      * after this has returned, and {@link BatchRunner} closes their refunds in the background.
      */
     public Answer cancel(long id, Actor actor, @Nullable String reason) {
-        return runCommand(id, actor, (sql, row) -> switch (BatchRows.state(row)) {
+        return runCommand(id, actor, (sql, row) -> switch (row.getState()) {
             case UPLOADING, FINISHED -> wrongState(row, "cancelled");
             case CANCELLED -> null;
             case CHECKING, CHECKED, RUNNING, PAUSED -> {
@@ -201,7 +203,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                 row.setOnTrial(false);
                 row.setTrialUntil(null);
                 row.setCancelledLines(mayHaveRun ? 0 : row.getLineCount());
-                BatchRows.changeState(sql, row, Batch.State.CANCELLED, actor.name(), reason);
+                BatchRows.changeState(sql, row, BatchState.CANCELLED, actor.name(), reason);
                 auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.CANCEL_BATCH, reason);
                 yield null;
             }
@@ -233,14 +235,14 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     }
 
     private static boolean isRunningOrPaused(BatchesRecord row) {
-        return BatchRows.state(row) == Batch.State.RUNNING || BatchRows.state(row) == Batch.State.PAUSED;
+        return row.getState() == BatchState.RUNNING || row.getState() == BatchState.PAUSED;
     }
 
     private static boolean onlyOperatorMayResume(BatchesRecord row) {
-        Batch.PauseReason pause = BatchRows.pauseReason(row);
-        return pause == Batch.PauseReason.OPERATOR
-                || pause == Batch.PauseReason.FAILOVER
-                || (pause == Batch.PauseReason.EARLY_FAILURES && row.getUploadedBy() != null);
+        BatchPauseReason pause = row.getPause();
+        return pause == BatchPauseReason.OPERATOR
+                || pause == BatchPauseReason.FAILOVER
+                || (pause == BatchPauseReason.EARLY_FAILURES && row.getUploadedBy() != null);
     }
 
     private static long readDatabaseEpoch(DSLContext sql) {
@@ -251,7 +253,8 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     }
 
     private static Answer wrongState(BatchesRecord row, String wanted) {
-        return refuse(RefusalReason.WRONG_STATE, "the batch is " + row.getState() + ", so it cannot be " + wanted);
+        return refuse(
+                RefusalReason.WRONG_STATE, "the batch is " + row.getState().word() + ", so it cannot be " + wanted);
     }
 
     private static Answer refuse(RefusalReason refusalReason, String message) {

@@ -13,6 +13,7 @@ import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.types.BatchState;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -170,7 +171,7 @@ final class CheckedPayments implements KnownPayments {
         Map<Long, Integer> acceptedLines = sql.select(BATCHES.ID, BATCHES.ACCEPTED_LINES)
                 .from(BATCHES.forceIndex("ix_batches_open"))
                 .where(BATCHES.ENDED_AT.isNull(), BATCHES.CALLER.eq(caller), BATCHES.ID.ne(batchId))
-                .and(BATCHES.STATE.ne(Batch.State.CANCELLED.word()))
+                .and(BATCHES.STATE.ne(BatchState.CANCELLED))
                 .and(BATCHES.ACCEPTED_LINES.lt(BATCHES.CHECKED_LINES))
                 .fetchMap(BATCHES.ID, BATCHES.ACCEPTED_LINES);
         var own = BATCH_LINES.as("own");

@@ -2,9 +2,8 @@ package dev.refundfence.engine.batch;
 
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.fence.WaitingRefunds;
-import dev.refundfence.engine.fence.Waits;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import java.util.List;
@@ -64,13 +63,16 @@ public record LineResult(
                 case "succeeded" -> PAID;
                 case "failed", "returned" -> FAILED;
                 case "cancelled" -> CANCELLED;
-                default ->
-                    status.startsWith(WaitingRefunds.REVIEW_PREFIX)
-                                    || status.equals(WaitingRefunds.TOP_UP)
-                                    || status.equals(Waits.waitsForValue(HoldReason.APPROVAL))
-                                    || status.equals(Waits.waitsForValue(HoldReason.WEBHOOK_GAP))
-                            ? NEEDS_PERSON
-                            : WAITING;
+                default -> needsPerson(WaitsFor.of(status)) ? NEEDS_PERSON : WAITING;
+            };
+        }
+
+        private static boolean needsPerson(WaitsFor wait) {
+            return switch (wait) {
+                case WaitsFor.Review review -> true;
+                case WaitsFor.Held(HoldReason hold) -> hold == HoldReason.APPROVAL || hold == HoldReason.WEBHOOK_GAP;
+                case WaitsFor.Simple simple -> simple == WaitsFor.Simple.TOP_UP;
+                case WaitsFor.Stopped stopped -> false;
             };
         }
     }

@@ -88,7 +88,7 @@ public final class Cases {
                     .set(CASES.PAYMENT_ID, payment.getPaymentId())
                     .set(CASES.JOB_ID, open.refundId())
                     .set(CASES.OUTFLOW_ID, open.outflowId())
-                    .set(CASES.REASON, open.reason().word())
+                    .set(CASES.REASON, open.reason())
                     .set(CASES.AMOUNT_MINOR, open.amountMinor())
                     .set(CASES.DIGEST, digest)
                     .set(CASES.OPENED_AT, DatabaseClock.NOW)

@@ -10,6 +10,7 @@ import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import java.time.Duration;
@@ -65,7 +66,7 @@ public final class LockedOutflow {
                 .set(OUTFLOWS.KIND, kind.word())
                 .set(OUTFLOWS.REFERENCE, reference)
                 .set(OUTFLOWS.SOURCE, origin.source().word())
-                .set(OUTFLOWS.STATE, Outflow.State.REVERSED.word());
+                .set(OUTFLOWS.STATE, OutflowState.REVERSED);
         // The update changes nothing, but takes the exclusive lock. INSERT IGNORE would take a shared one and deadlock.
         Inserts.orUpdate(sql, insert, OUTFLOWS.ATTEMPT, OUTFLOWS.ATTEMPT);
         return Objects.requireNonNull(lock(sql, which));
@@ -108,7 +109,7 @@ public final class LockedOutflow {
         row.setCurrency(job.getCurrency());
         row.setSource(source.word());
         row.setWatched(false);
-        Outflows.setStatus(row, new OutflowStatus(Outflow.State.CONFIRMED, Status.SUCCEEDED, false, null));
+        Outflows.setStatus(row, new OutflowStatus(OutflowState.CONFIRMED, Status.SUCCEEDED, false, null));
         row.setCountedAt(now);
         row.setConfirmedAt(now);
         row.setBookedAt(now);

@@ -12,6 +12,7 @@ import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
@@ -79,9 +80,7 @@ public final class Outflows {
             DSLContext sql, String provider, String account, Condition which, Instant since) {
         return sql.select(OUTFLOWS.fields())
                 .from(OUTFLOWS.forceIndex("ix_outflows_outside"))
-                .where(
-                        ofAccount(provider, account, Outflow.Kind.REFUND),
-                        OUTFLOWS.STATE.eq(Outflow.State.CONFIRMED.word()))
+                .where(ofAccount(provider, account, Outflow.Kind.REFUND), OUTFLOWS.STATE.eq(OutflowState.CONFIRMED))
                 .and(which)
                 .and(OUTFLOWS.CONFIRMED_AT.ge(since))
                 .and(OUTFLOWS.SOURCE.ne(Outflow.Source.HISTORY.word()))
@@ -117,7 +116,7 @@ public final class Outflows {
                         OUTFLOWS.COUNTED_AT,
                         ofPayment(row.getCaller(), row.getPaymentId())
                                 .and(OUTFLOWS.KIND.eq(Outflow.Kind.UNEXPLAINED.word()))
-                                .and(OUTFLOWS.STATE.ne(Outflow.State.REVERSED.word()))
+                                .and(OUTFLOWS.STATE.ne(OutflowState.REVERSED))
                                 .and(OUTFLOWS.AMOUNT_MINOR.isNotNull()));
     }
 
@@ -149,7 +148,7 @@ public final class Outflows {
                 row.getAssigned(),
                 row.getAmountMinor() == null ? null : new Money(row.getAmountMinor(), row.getCurrency()),
                 new OutflowStatus(
-                        LowerCaseEnum.parse(Outflow.State.class, row.getState()),
+                        row.getState(),
                         row.getProven() == null ? null : Status.of(row.getProven()),
                         row.getOverruled(),
                         hint),
@@ -162,7 +161,7 @@ public final class Outflows {
 
     static void setStatus(OutflowsRecord row, OutflowStatus status) {
         OutflowStatus.OpenHint hint = status.openHint();
-        row.setState(status.state().word());
+        row.setState(status.state());
         row.setProven(status.proven() == null ? null : status.proven().word());
         row.setOverruled(status.overruled());
         row.setWatched(row.getWatched() || status.overruled());

@@ -3,6 +3,7 @@ package dev.refundfence.engine.books;
 import dev.refundfence.engine.books.outbox.OutboxWriter;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
+import dev.refundfence.engine.types.OutflowState;
 import java.time.Instant;
 import java.util.Objects;
 import org.jooq.DSLContext;
@@ -21,7 +22,7 @@ final class OutsideMoneyEvents {
         boolean wasOutside = isAnnouncedAsOutsideMoney(before);
         boolean isOutside = isAnnouncedAsOutsideMoney(after);
         if (wasOutside && (!isOutside || moved)) {
-            OutboxWriter.publish(sql, "outside.reversed", before, Outflow.State.REVERSED, now);
+            OutboxWriter.publish(sql, "outside.reversed", before, OutflowState.REVERSED, now);
         }
         Outflow is = Outflows.toOutflow(after);
         if (isOutside

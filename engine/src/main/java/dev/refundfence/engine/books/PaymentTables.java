@@ -170,7 +170,7 @@ public final class PaymentTables {
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(refundsOf(payment))
                 .and(REFUND_JOBS.APPROVAL_REQUIRED.isFalse())
-                .and(REFUND_JOBS.CLOSED_AT.isNull().or(REFUND_JOBS.STATE.eq(RefundState.SUCCEEDED.word())))
+                .and(REFUND_JOBS.CLOSED_AT.isNull().or(REFUND_JOBS.STATE.eq(RefundState.SUCCEEDED)))
                 .fetchSingle(sum -> sum.value1().longValueExact());
     }
 
@@ -299,7 +299,7 @@ public final class PaymentTables {
             boolean noSendExecuted,
             boolean wasSentWithoutKey,
             @Nullable Instant lastUnansweredAt) {
-        RefundState state = RefundState.of(row.get(REFUND_JOBS.STATE));
+        RefundState state = row.get(REFUND_JOBS.STATE);
         long amountMinor = row.get(REFUND_JOBS.AMOUNT_MINOR);
         Long batchId = row.get(REFUND_JOBS.BATCH_ID);
         return new PaymentBooks.Refund(

@@ -1,6 +1,7 @@
 package dev.refundfence.engine.db;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.sql.TransactionRunner;
@@ -12,6 +13,8 @@ import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.jooq.Converter;
+import org.jooq.ConverterProvider;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +33,16 @@ public final class Transactions extends TransactionRunner {
     // Locking rows in a fixed order prevents deadlocks between transactions on one payment. InnoDB's checks of unique
     // keys can still cause one between payments.
     private static final int MAX_DEADLOCK_TRIES = 4;
+
+    /** Where {@code into(Some.class)} fills a String from an enum's column, as for the APIs, the String gets the lower-case word. */
+    private static final ConverterProvider ENUMS_AS_WORDS = new ConverterProvider() {
+        @Override
+        public <T, U> @Nullable Converter<T, U> provide(Class<T> from, Class<U> to) {
+            return LowerCaseEnum.class.isAssignableFrom(from) && to == String.class
+                    ? Converter.fromNullable(from, to, constant -> to.cast(((LowerCaseEnum) constant).word()))
+                    : null;
+        }
+    };
 
     private final DataSource dataSource;
     private volatile int maxDeadlockTries = MAX_DEADLOCK_TRIES;
@@ -151,6 +164,7 @@ public final class Transactions extends TransactionRunner {
     private <T> T run(Consumer<DSLContext> firstLocks, Function<DSLContext, TransactionResult<T>> work) {
         return super.run(sql -> {
             sql.data(Transactions.class, this);
+            sql.configuration().set(ENUMS_AS_WORDS);
 
             afterCommit(sql, PausePoint.COMMITTED::reach);
             PausePoint.TRANSACTION_OPEN.reach();

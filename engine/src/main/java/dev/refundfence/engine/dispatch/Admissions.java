@@ -278,7 +278,7 @@ public final class Admissions implements Claims.RateLimiter {
             return sql.select(DSL.count(), DSL.coalesce(DSL.sum(REFUND_JOBS.PERMITS), DSL.inline(BigDecimal.ZERO)))
                     .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
                     .where(REFUND_JOBS.PROVIDER.eq(name), REFUND_JOBS.PROVIDER_ACCOUNT.eq(provider.account.account()))
-                    .and(REFUND_JOBS.LANE.eq(Lane.ADMITTED.word()))
+                    .and(REFUND_JOBS.LANE.eq(Lane.ADMITTED))
                     .and(REFUND_JOBS.DUE_AT.gt(limit.now()))
                     .fetchSingle(row -> new Unclaimed(row.value1(), row.value2().intValue()));
         }
@@ -354,7 +354,7 @@ public final class Admissions implements Claims.RateLimiter {
                 }
             }
             byPermits.forEach((permits, ids) -> sql.update(REFUND_JOBS)
-                    .set(REFUND_JOBS.LANE, Lane.ADMITTED.word())
+                    .set(REFUND_JOBS.LANE, Lane.ADMITTED)
                     .set(REFUND_JOBS.WAKE_AT, DatabaseClock.nowPlus(admissionTimeout))
                     .set(REFUND_JOBS.PERMITS, permits)
                     .where(REFUND_JOBS.ID.in(ids))
@@ -503,7 +503,7 @@ public final class Admissions implements Claims.RateLimiter {
         return transactions.read(sql -> sql.fetchExists(
                 REFUND_JOBS,
                 REFUND_JOBS.ID.eq(refund.jobId()),
-                REFUND_JOBS.LANE.eq(Lane.ADMITTED.word()),
+                REFUND_JOBS.LANE.eq(Lane.ADMITTED),
                 REFUND_JOBS.ATTEMPT.eq(refund.attempt())));
     }
 
@@ -537,7 +537,7 @@ public final class Admissions implements Claims.RateLimiter {
         if (provider.slotsToSkipQueue.getAndDecrement() <= 0 || !balances.tryToTake(permits)) {
             return null;
         }
-        row.setLane(Lane.ADMITTED.word());
+        row.setLane(Lane.ADMITTED);
         row.setWakeAt(row.getCreatedAt().plus(admissionTimeout));
         row.setPermits(permits.count());
         return permits;

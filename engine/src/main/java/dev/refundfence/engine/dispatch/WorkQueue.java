@@ -3,7 +3,6 @@ package dev.refundfence.engine.dispatch;
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.fence.BatchGate;
 import dev.refundfence.engine.types.Lane;
 import java.time.Instant;
@@ -62,7 +61,7 @@ public record WorkQueue(
                 .coerce(
                         REFUND_JOBS.PROVIDER,
                         REFUND_JOBS.PROVIDER_ACCOUNT,
-                        REFUND_JOBS.LANE.convertFrom(word -> LowerCaseEnum.parse(Lane.class, word)),
+                        REFUND_JOBS.LANE,
                         REFUND_JOBS.CALLER,
                         REFUND_JOBS.QUEUE_BATCH_ID,
                         REFUND_JOBS.DUE_AT,
@@ -79,7 +78,7 @@ public record WorkQueue(
         return DSL.and(
                 REFUND_JOBS.PROVIDER.eq(provider),
                 REFUND_JOBS.PROVIDER_ACCOUNT.eq(account),
-                REFUND_JOBS.LANE.eq(lane.word()),
+                REFUND_JOBS.LANE.eq(lane),
                 REFUND_JOBS.CALLER.eq(caller),
                 REFUND_JOBS.QUEUE_BATCH_ID.eq(batchId),
                 trialUntil == null ? DSL.noCondition() : REFUND_JOBS.DUE_AT.le(trialUntil));

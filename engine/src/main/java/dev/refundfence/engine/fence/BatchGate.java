@@ -4,6 +4,8 @@ import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
 
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.engine.types.BatchPauseReason;
+import dev.refundfence.engine.types.BatchState;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
 
@@ -20,11 +22,12 @@ public enum BatchGate implements LowerCaseEnum {
     CANCELLED;
 
     /** The gate of the selected row of {@code batches}, as its lower-case word. */
-    public static final Field<String> OF_BATCH = DSL.when(BATCHES.STATE.eq("cancelled"), DSL.inline(CANCELLED.word()))
-            .when(BATCHES.PAUSE.ne("daily_limit"), DSL.inline(PAUSED.word()))
+    public static final Field<String> OF_BATCH = DSL.when(
+                    BATCHES.STATE.eq(BatchState.CANCELLED), DSL.inline(CANCELLED.word()))
+            .when(BATCHES.PAUSE.ne(BatchPauseReason.DAILY_LIMIT), DSL.inline(PAUSED.word()))
             .when(
                     BATCHES.STATE
-                            .ne("finished")
+                            .ne(BatchState.FINISHED)
                             .and(BATCHES.EPOCH.lt(
                                     DSL.select(DATABASE_IDENTITY.EPOCH).from(DATABASE_IDENTITY))),
                     DSL.inline(PAUSED.word()))

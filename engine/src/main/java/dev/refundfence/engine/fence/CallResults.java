@@ -76,9 +76,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 .set(REFUND_ATTEMPTS.OUTCOME, outcome.word())
                 .set(
                         REFUND_ATTEMPTS.STOP_REASON,
-                        outcome instanceof ProviderOutcome.NotSent stopped
-                                ? stopped.reason().word()
-                                : null)
+                        outcome instanceof ProviderOutcome.NotSent stopped ? stopped.reason() : null)
                 .set(REFUND_ATTEMPTS.DETAIL, OutcomeColumns.detail(outcome))
                 .set(REFUND_ATTEMPTS.RETRY_AFTER_MS, Backoff.retryAfter(outcome).toMillis())
                 .where(REFUND_ATTEMPTS.CLAIM_ID.eq(result.fence().claimId().toString()))
@@ -138,7 +136,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(refund.row.getId()))
                 .and(REFUND_ATTEMPTS.ATTEMPT.gt(refund.row.getKeyRenewedAfterAttempt()))
                 .and(REFUND_ATTEMPTS.ATTEMPT.lt(replayedAttempt))
-                .and(REFUND_ATTEMPTS.KIND.eq(NextAction.SEND.word()))
+                .and(REFUND_ATTEMPTS.KIND.eq(NextAction.SEND))
                 .and(REFUND_ATTEMPTS.CALLED_AT.isNotNull())
                 .and(REFUND_ATTEMPTS.OUTCOME.isNull().or(REFUND_ATTEMPTS.OUTCOME.eq("unknown")))
                 .execute();

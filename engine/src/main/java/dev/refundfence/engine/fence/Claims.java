@@ -163,7 +163,7 @@ public final class Claims {
     // A refund that is not in the state READY may have been sent by a worker whose claim has expired, so first ask the
     // provider what happened (RECONCILE).
     private static NextAction nextAction(LockedRefund refund) {
-        return refund.state() == RefundState.READY ? NextAction.of(refund.row.getNextAction()) : NextAction.RECONCILE;
+        return refund.state() == RefundState.READY ? refund.row.getNextAction() : NextAction.RECONCILE;
     }
 
     private ClaimAnswer grant(LockedRefund refund, UUID claimId) {
@@ -177,7 +177,7 @@ public final class Claims {
         if (expired != null) {
             Waits.setFromLatestStop(refund);
         }
-        row.setNextAction(action.word());
+        row.setNextAction(action);
         row.setWakeAt(null);
         row.setAttempt(granted.attempt().number());
         row.setClaimId(claimId.toString());

@@ -269,7 +269,7 @@ public final class EvidenceApplier {
         if (row.getNextRunAt() == null || due.isBefore(row.getNextRunAt())) {
             row.setNextRunAt(due);
         }
-        row.setNextAction(NextAction.RECONCILE.word());
+        row.setNextAction(NextAction.RECONCILE);
         // A hold, such as a missing approval, blocks only sends, so lift it for the look-up. The claim after the
         // look-up sets it again.
         if (Waits.holdReason(row) != null) {
@@ -282,7 +282,7 @@ public final class EvidenceApplier {
         // The refund is already in manual review for a wrong amount, so a further mismatch would only send it there
         // again.
         if (outcome instanceof ProviderOutcome.Mismatch
-                && ReviewReason.AMOUNT_MISMATCH.word().equals(refund.row.getReviewReason())) {
+                && refund.row.getReviewReason() == ReviewReason.AMOUNT_MISMATCH) {
             return false;
         }
         return !refund.state().isClosed()

@@ -37,7 +37,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
     private Condition refundIsUnderFence() {
         return DSL.and(
                 REFUND_JOBS.ID.eq(fence.jobId()),
-                REFUND_JOBS.STATE.eq(RefundState.RUNNING.word()),
+                REFUND_JOBS.STATE.eq(RefundState.RUNNING),
                 REFUND_JOBS.ATTEMPT.eq(fence.attempt().number()),
                 REFUND_JOBS.CLAIM_ID.eq(fence.claimId().toString()));
     }
@@ -55,11 +55,11 @@ record FenceStatements(DSLContext sql, Fence fence) {
     boolean claim(RefundJobsRecord changes) {
         int rows = sql.update(REFUND_JOBS)
                 .set(changes)
-                .set(REFUND_JOBS.STATE, RefundState.RUNNING.word())
+                .set(REFUND_JOBS.STATE, RefundState.RUNNING)
                 .set(REFUND_JOBS.ATTEMPT, fence.attempt().number())
                 .set(REFUND_JOBS.CLAIM_ID, fence.claimId().toString())
                 .where(REFUND_JOBS.ID.eq(fence.jobId()))
-                .and(REFUND_JOBS.STATE.eq(RefundState.READY.word()))
+                .and(REFUND_JOBS.STATE.eq(RefundState.READY))
                 .and(REFUND_JOBS.ATTEMPT.eq(fence.attempt().number() - 1))
                 .execute();
         return rows == 1;
@@ -82,7 +82,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
                 .set(REFUND_ATTEMPTS.JOB_ID, fence.jobId())
                 .set(REFUND_ATTEMPTS.ATTEMPT, fence.attempt().number())
                 .set(REFUND_ATTEMPTS.CLAIM_ID, fence.claimId().toString())
-                .set(REFUND_ATTEMPTS.KIND, kind.word())
+                .set(REFUND_ATTEMPTS.KIND, kind)
                 .set(REFUND_ATTEMPTS.WORKER, worker)
                 .set(REFUND_ATTEMPTS.CLAIMED_AT, now)
                 .execute();
@@ -113,7 +113,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
     /** Records why the claim's call is not made. A call that has begun cannot be declared stopped. */
     boolean stopCall(StopReason reason, String note, Duration retryAfter) {
         int rows = sql.update(REFUND_ATTEMPTS)
-                .set(REFUND_ATTEMPTS.STOP_REASON, reason.word())
+                .set(REFUND_ATTEMPTS.STOP_REASON, reason)
                 .set(REFUND_ATTEMPTS.DETAIL, Truncate.text(note, OutcomeColumns.MAX_DETAIL_LENGTH))
                 .set(REFUND_ATTEMPTS.RETRY_AFTER_MS, retryAfter.toMillis())
                 .where(attemptIsOpen())
@@ -144,7 +144,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
     boolean endClaim(RefundState next, RefundJobsRecord changes) {
         int rows = sql.update(REFUND_JOBS)
                 .set(changes)
-                .set(REFUND_JOBS.STATE, next.word())
+                .set(REFUND_JOBS.STATE, next)
                 .setNull(REFUND_JOBS.CLAIM_ID)
                 .setNull(REFUND_JOBS.LEASE_UNTIL)
                 .where(refundIsUnderFence())
@@ -156,7 +156,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
     boolean closeAttempt(TransitionCause cause, Instant now) {
         int rows = sql.update(REFUND_ATTEMPTS)
                 .set(REFUND_ATTEMPTS.ENDED_AT, now)
-                .set(REFUND_ATTEMPTS.ENDED_AS, cause.word())
+                .set(REFUND_ATTEMPTS.ENDED_AS, cause)
                 .where(attemptIsOpen())
                 .execute();
         return rows == 1;

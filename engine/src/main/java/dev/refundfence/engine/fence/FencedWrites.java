@@ -18,7 +18,9 @@ import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.RefundPolicy;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Ambiguous;
@@ -151,7 +153,7 @@ public final class FencedWrites {
                     .select(OUTFLOWS.REFERENCE)
                     .from(OUTFLOWS)
                     .where(Outflows.ofPayment(refund.row.getCaller(), refund.row.getPaymentId()))
-                    .and(OUTFLOWS.STATE.eq(Outflow.State.REVERSED.word()))
+                    .and(OUTFLOWS.STATE.eq(OutflowState.REVERSED))
                     .fetchSet(OUTFLOWS.REFERENCE);
             observations = observations.stream()
                     .filter(observation -> observation.isProof() || !refuted.contains(observation.providerRefundId()))
@@ -205,7 +207,7 @@ public final class FencedWrites {
         return switch (decision) {
             case Decision.Complete(String providerRefundId) -> complete(claimed, providerRefundId, contract);
             case Decision.Reschedule(NextAction next, Duration after, Decision.Explanation why) -> {
-                row.setNextAction(next.word());
+                row.setNextAction(next);
                 row.setNextRunAt(earliestNextCall(refund, after).truncatedTo(ChronoUnit.MICROS));
                 setPendingReasonAndRefundId(row, why);
                 updateWait(refund);
@@ -216,11 +218,11 @@ public final class FencedWrites {
                 yield claimed.endClaim(TransitionCause.FAILED, worker, code);
             }
             case Decision.ManualReview(ReviewReason reason, Decision.Explanation why) -> {
-                row.setReviewReason(reason.word());
+                row.setReviewReason(reason);
                 boolean lacksFunds = reason == ReviewReason.INSUFFICIENT_BALANCE;
                 Waits.set(
                         row,
-                        Waits.waitsForValue(reason),
+                        new WaitsFor.Review(reason),
                         lacksFunds ? refund.history().lastSendClaimedAt() : refund.now());
                 setPendingReasonAndRefundId(row, why);
                 yield claimed.endClaim(TransitionCause.REVIEW, worker, why.text());
@@ -236,7 +238,7 @@ public final class FencedWrites {
         if (!(refund.history().outcomeOfNewestClaim() instanceof ProviderOutcome.Pending pending)) {
             Waits.setFromLatestStop(refund);
         } else if (pending.awaitsFunds()) {
-            Waits.set(refund.row, WaitingRefunds.TOP_UP, refund.history().lastSendClaimedAt());
+            Waits.set(refund.row, WaitsFor.Simple.TOP_UP, refund.history().lastSendClaimedAt());
         } else {
             Waits.setWaitingForProvider(refund.row);
         }
@@ -348,18 +350,18 @@ public final class FencedWrites {
 
     /** The answer for a claim that has ended: either its write was applied before, or another worker has taken the refund over. */
     private static WriteAnswer answerForEndedClaim(DSLContext sql, Fence fence) {
-        String endedAs = sql.select(REFUND_ATTEMPTS.ENDED_AS)
+        TransitionCause endedAs = sql.select(REFUND_ATTEMPTS.ENDED_AS)
                 .from(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(fence.jobId()))
                 .and(REFUND_ATTEMPTS.ATTEMPT.eq(fence.attempt().number()))
                 .and(REFUND_ATTEMPTS.CLAIM_ID.eq(fence.claimId().toString()))
                 .fetchOne(REFUND_ATTEMPTS.ENDED_AS);
-        if (endedAs == null || endedAs.equals(TransitionCause.TAKEN_OVER.word())) {
+        if (endedAs == null || endedAs == TransitionCause.TAKEN_OVER) {
             return WriteAnswer.SUPERSEDED;
         }
         return new WriteAnswer(
                 WriteAnswer.Result.ALREADY_APPLIED,
                 LockedRefund.lock(sql, fence.jobId()).status(),
-                endedAs);
+                endedAs.word());
     }
 }

@@ -19,6 +19,7 @@ import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.List;
@@ -37,7 +38,7 @@ public final class Holds {
 
     private final Transactions transactions;
     private final WaitingRefunds.GroupScans heldRefundScan =
-            new WaitingRefunds.GroupScans(group -> group.waitsFor().startsWith(WaitingRefunds.HELD_PREFIX));
+            new WaitingRefunds.GroupScans(group -> group.waitsFor() instanceof WaitsFor.Held);
 
     public Holds(Transactions transactions) {
         this.transactions = transactions;
@@ -80,7 +81,7 @@ public final class Holds {
         row.setRequestedBy(requestedBy);
         setHold(row, HoldReason.APPROVAL, row.getCreatedAt());
         // Start a workflow although no call is due, so that the refund shows in Temporal's UI.
-        row.setLane(Lane.NO_CALL.word());
+        row.setLane(Lane.NO_CALL);
         row.setWakeAt(row.getCreatedAt());
     }
 
@@ -92,7 +93,7 @@ public final class Holds {
                 REVIEW_RESOLUTIONS,
                 REVIEW_RESOLUTIONS.JOB_ID.eq(refund.getId()),
                 REVIEW_RESOLUTIONS.REQUEST_HASH.eq(digest),
-                REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.REQUESTED.word()))) {
+                REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.REQUESTED))) {
             return;
         }
         ReviewResolutionsRecord row = payment.sql.newRecord(REVIEW_RESOLUTIONS);
@@ -102,7 +103,7 @@ public final class Holds {
         row.setAttempt(refund.getAttempt());
         row.setRequestHash(digest);
         row.setVersion("");
-        row.setStatus(ProposalStatus.REQUESTED.word());
+        row.setStatus(ProposalStatus.REQUESTED);
         row.setResolution(Resolution.SEND.word());
         row.setEffect("send " + Jobs.amount(refund));
         row.setEvidence("payment " + providerPaymentId + " at " + refund.getProvider() + ", account "
@@ -138,14 +139,14 @@ public final class Holds {
     }
 
     private static void setHold(RefundJobsRecord row, HoldReason hold, Instant now) {
-        Waits.set(row, Waits.waitsForValue(hold), hold == HoldReason.APPROVAL ? row.getCreatedAt() : now);
+        Waits.set(row, new WaitsFor.Held(hold), hold == HoldReason.APPROVAL ? row.getCreatedAt() : now);
         row.setPendingReason(hold.text());
         row.setNextRunAt(null);
     }
 
     private static @Nullable HoldReason requiredHold(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
-        if (NextAction.of(row.getNextAction()) != NextAction.SEND) {
+        if (row.getNextAction() != NextAction.SEND) {
             return null;
         }
         if (SendRules.isHeldForWebhookGap(refund.facts())) {
@@ -159,10 +160,21 @@ public final class Holds {
         boolean disputed = Disputes.isDisputed(refund.payment.row);
         // This runs whenever a worker claims a refund, so the payment's other refunds are loaded only if a hold is
         // possible.
-        boolean hasOtherOpenRefund = refund.payment.row.getReservedMinor() > row.getAmountMinor();
-        return lacksApproval || disputed || hasOtherOpenRefund
+
+        return lacksApproval || disputed || mayOtherRefundBeInFlight(refund)
                 ? SendRules.findHold(refund.books(), row.getId(), refund.facts(), lacksApproval, disputed)
                 : null;
+    }
+
+    private static boolean mayOtherRefundBeInFlight(LockedRefund refund) {
+        boolean hasOtherOpenRefund = refund.payment.row.getReservedMinor() > refund.row.getAmountMinor();
+        // The column summed is false for every open refund that was sent.
+        return hasOtherOpenRefund
+                && refund.sql.fetchExists(
+                        REFUND_JOBS.forceIndex("ix_refund_jobs_payment"),
+                        PaymentTables.refundsOf(refund.payment.row),
+                        REFUND_JOBS.SUMMED.eq(false),
+                        REFUND_JOBS.ID.ne(refund.row.getId()));
     }
 
     /**
@@ -176,7 +188,7 @@ public final class Holds {
                 .where(
                         REFUND_JOBS.CALLER.eq(payment.row.getCaller()),
                         REFUND_JOBS.PAYMENT_ID.eq(payment.row.getPaymentId()))
-                .and(REFUND_JOBS.STATE.eq(RefundState.READY.word()))
+                .and(REFUND_JOBS.STATE.eq(RefundState.READY))
                 .and(Disputes.isDisputed(payment.row) ? DSL.noCondition() : REFUND_JOBS.NEXT_RUN_AT.isNull())
                 .orderBy(REFUND_JOBS.ID)
                 .fetch(REFUND_JOBS.ID)
@@ -189,7 +201,7 @@ public final class Holds {
      * kind of hold and provider. Returns the ids of the refunds that changed.
      */
     public List<Long> reevaluateAfterFailover(int limit) {
-        Condition isHeldForWebhookGap = REFUND_JOBS.WAITS_FOR.eq(Waits.waitsForValue(HoldReason.WEBHOOK_GAP));
+        Condition isHeldForWebhookGap = REFUND_JOBS.WAITS_FOR.eq(new WaitsFor.Held(HoldReason.WEBHOOK_GAP));
         Condition mayBeObsolete = DSL.or(
                 isHeldForWebhookGap.andNot(LostCommits.hasUnacceptedWebhookLoss(REFUND_JOBS.PROVIDER)),
                 LostCommits.MAY_HAVE_LOST_SEND.andNot(isHeldForWebhookGap));

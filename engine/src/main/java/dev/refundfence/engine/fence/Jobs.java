@@ -6,15 +6,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
-import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.Attempt;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.io.IOException;
@@ -56,7 +55,7 @@ public final class Jobs {
     public static boolean markReturnHandled(DSLContext sql, long id) {
         return sql.update(REFUND_JOBS)
                         .setNull(REFUND_JOBS.WAITS_FOR)
-                        .where(REFUND_JOBS.ID.eq(id), REFUND_JOBS.WAITS_FOR.eq(WaitingRefunds.RETURNED))
+                        .where(REFUND_JOBS.ID.eq(id), REFUND_JOBS.WAITS_FOR.eq(WaitsFor.Simple.RETURNED))
                         .execute()
                 == 1;
     }
@@ -106,14 +105,16 @@ public final class Jobs {
 
     public static RefundStatus status(RefundJobsRecord row, Instant now) {
         Instant due = dueAt(row);
-        String reason = row.getReviewReason() == null ? row.getPendingReason() : row.getReviewReason();
+        String reason = row.getReviewReason() == null
+                ? row.getPendingReason()
+                : row.getReviewReason().word();
         return new RefundStatus(
                 row.getId(),
                 row.getProvider(),
                 row.getPaymentId(),
                 amount(row),
-                RefundState.of(row.getState()),
-                NextAction.of(row.getNextAction()),
+                row.getState(),
+                row.getNextAction(),
                 new Attempt(row.getAttempt()),
                 due == null ? null : DatabaseClock.timeLeft(now, due),
                 row.getFailureCode() == null ? reason : row.getFailureCode(),

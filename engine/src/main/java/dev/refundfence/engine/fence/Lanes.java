@@ -16,7 +16,7 @@ final class Lanes {
         if (refund.currentFence() != null) {
             return Lane.LOOK_UP;
         }
-        if (NextAction.of(row.getNextAction()) == NextAction.SEND) {
+        if (row.getNextAction() == NextAction.SEND) {
             if (refund.history().mayCurrentKeyHavePaid()) {
                 return Lane.RESEND;
             }

@@ -5,7 +5,6 @@ import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.UNREAD_EVIDENCE;
 
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Origin;
@@ -187,7 +186,7 @@ public final class LockedRefund {
     }
 
     public RefundState state() {
-        return RefundState.of(row.getState());
+        return row.getState();
     }
 
     public RefundStatus status() {
@@ -212,7 +211,7 @@ public final class LockedRefund {
 
     /** Whether the dispatcher has admitted the refund (reserved rate limit for its next call), and no worker has claimed it since. */
     boolean isAdmitted() {
-        return LowerCaseEnum.parse(Lane.class, row.getLane()) == Lane.ADMITTED;
+        return row.getLane() == Lane.ADMITTED;
     }
 
     /**
@@ -225,7 +224,7 @@ public final class LockedRefund {
         // If the refund is claimed, the claim may belong to an older workflow run that the reading run has replaced.
         // Nothing tells the reading run if the older one closes the refund, so wake it when the claim's lease ends.
         row.setWakeAt(row.getLeaseUntil());
-        row.setLane(Lanes.forNextStep(this).word());
+        row.setLane(Lanes.forNextStep(this));
     }
 
     /**
@@ -250,7 +249,7 @@ public final class LockedRefund {
         if (isAdmitted()) {
             return;
         }
-        row.setLane(Lanes.forNextStep(this).word());
+        row.setLane(Lanes.forNextStep(this));
         if (Jobs.dueAt(row) == null) {
             if (!isLockedByItsWorkflow && (row.touched(REFUND_JOBS.STATE) || row.touched(REFUND_JOBS.WAITS_FOR))) {
                 row.setWakeAt(now());

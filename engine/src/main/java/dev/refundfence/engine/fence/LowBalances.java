@@ -8,6 +8,7 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
@@ -31,25 +32,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LowBalances {
 
-    private static final List<String> LOW_BALANCE_WAITS =
-            List.of(WaitingRefunds.TOP_UP, Waits.waitsForValue(ReviewReason.INSUFFICIENT_BALANCE));
+    private static final List<WaitsFor> LOW_BALANCE_WAITS =
+            List.of(WaitsFor.Simple.TOP_UP, new WaitsFor.Review(ReviewReason.INSUFFICIENT_BALANCE));
 
     // A refund stays in review while an operator's decision on it awaits approval, because the decision may close the
     // refund or record that it was paid in another way.
     private static final Condition IS_REFUSED_AND_UNDECIDED = REFUND_JOBS
             .STATE
-            .eq(RefundState.MANUAL_REVIEW.word())
+            .eq(RefundState.MANUAL_REVIEW)
             .andNotExists(DSL.selectOne()
                     .from(REVIEW_RESOLUTIONS)
                     .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID))
                     .and(REVIEW_RESOLUTIONS.ATTEMPT.eq(REFUND_JOBS.ATTEMPT))
-                    .and(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word())));
+                    .and(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING)));
 
     // A refund that the provider has queued is polled right after a top-up. Otherwise operators would see it as waiting
     // until its next regular poll, which may be hours away.
     private static final Condition IS_QUEUED_AND_UNPOLLED_SINCE_TOP_UP = REFUND_JOBS
             .STATE
-            .eq(RefundState.READY.word())
+            .eq(RefundState.READY)
             .and(REFUND_JOBS.NEXT_RUN_AT.gt(DatabaseClock.NOW))
             .and(REFUND_JOBS.UPDATED_AT.lt(PROVIDER_CONTROLS.TOPPED_UP_AT));
 
@@ -114,7 +115,10 @@ public final class LowBalances {
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
                 .leftJoin(PROVIDER_CONTROLS)
                 .on(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
-                .where(REFUND_JOBS.BATCH_ID.eq(batchId), REFUND_JOBS.BATCH_STATUS.in(LOW_BALANCE_WAITS))
+                .where(
+                        REFUND_JOBS.BATCH_ID.eq(batchId),
+                        REFUND_JOBS.BATCH_STATUS.in(
+                                LOW_BALANCE_WAITS.stream().map(WaitsFor::word).toList()))
                 .and(REFUND_JOBS.WAITING_SINCE.gt(since))
                 .and(PROVIDER_CONTROLS
                         .TOPPED_UP_AT

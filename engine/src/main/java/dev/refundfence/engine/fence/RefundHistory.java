@@ -151,7 +151,7 @@ public record RefundHistory(
                         .findFirst()
                         .orElse(null);
         return new RefundFacts(
-                NextAction.of(row.getNextAction()),
+                row.getNextAction(),
                 firstSentAt,
                 calls,
                 pauses.changedAt(),

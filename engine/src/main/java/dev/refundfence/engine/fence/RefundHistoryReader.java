@@ -7,7 +7,6 @@ import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.core.LowerCaseEnum;
-import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.evidence.ObservationLog;
@@ -20,7 +19,6 @@ import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.trust.LostCommits;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,18 +90,18 @@ final class RefundHistoryReader {
     private static RefundHistory.Claim toClaim(RefundAttemptsRecord row) {
         var call = new RefundFacts.Call(
                 new Attempt(row.getAttempt()),
-                NextAction.of(row.getKind()),
+                row.getKind(),
                 row.getClaimedAt(),
                 row.getCalledAt(),
                 row.getOutcome(),
-                row.getStopReason() == null ? null : StopReason.of(row.getStopReason()));
+                row.getStopReason());
         return new RefundHistory.Claim(
                 row.getClaimId(),
                 call,
                 row.getDetail(),
                 Duration.ofMillis(Objects.requireNonNullElse(row.getRetryAfterMs(), 0L)),
                 row.getRefundedMinor() != null,
-                TransitionCause.REVIEW.word().equals(row.getEndedAs()));
+                row.getEndedAs() == TransitionCause.REVIEW);
     }
 
     static RefundHistory.Evidence evidence(DSLContext sql, RefundJobsRecord job) {

@@ -7,6 +7,7 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.fence.rules.SendFacts;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.provider.ProviderContract;
 import java.time.Instant;
 import org.jooq.Condition;
@@ -27,7 +28,7 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
                 Outflows.ofAccount(job.getProvider(), job.getProviderAccount(), Outflow.Kind.REFUND)
                         .and(OUTFLOWS.PROVIDER_PAYMENT_ID.isNull())
                         .and(OUTFLOWS.CALLER.isNull())
-                        .and(OUTFLOWS.STATE.eq(Outflow.State.REPORTED.word()))
+                        .and(OUTFLOWS.STATE.eq(OutflowState.REPORTED))
                         .and(OUTFLOWS.NEXT_LOOK_UP_AT.isNotNull()));
     }
 

@@ -95,7 +95,7 @@ final class SendFactsReader {
                 .and(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull())
                 .and(REFUND_ATTEMPTS.STOP_REASON.isNotNull())
                 .and(correctedAt == null ? DSL.noCondition() : REFUND_ATTEMPTS.CLAIMED_AT.gt(correctedAt))
-                .fetchSet(row -> StopReason.of(row.value1()));
+                .fetchSet(REFUND_ATTEMPTS.STOP_REASON);
     }
 
     /**

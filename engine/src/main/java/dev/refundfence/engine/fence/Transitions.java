@@ -3,6 +3,7 @@ package dev.refundfence.engine.fence;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
 
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.PaymentReads;
@@ -15,6 +16,7 @@ import dev.refundfence.engine.fence.rules.RefundTransitions;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundTransitionsRecord;
 import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.DuplicateKeyException;
 import java.time.Duration;
@@ -129,8 +131,8 @@ public final class Transitions {
     private static void setStateAndDependentColumns(RefundJobsRecord row, RefundState state, Instant now) {
         // A returned refund keeps the time of its success, and a refund that another system has paid keeps the time
         // that the calling service gave for it.
-        boolean keepsTime = state == RefundState.RETURNED || state.word().equals(row.getState());
-        row.setState(state.word());
+        boolean keepsTime = state == RefundState.RETURNED || row.getState() == state;
+        row.setState(state);
 
         if (state == RefundState.MANUAL_REVIEW) {
             row.setNextRunAt(null);
@@ -144,7 +146,7 @@ public final class Transitions {
             row.setClosedAt(keepsTime ? row.getClosedAt() : now);
             boolean isCustomerStillOwed = state == RefundState.RETURNED
                     && !TransitionCause.PAID_ANOTHER_WAY.word().equals(row.getFailureCode());
-            Waits.set(row, isCustomerStillOwed ? WaitingRefunds.RETURNED : null, now);
+            Waits.set(row, isCustomerStillOwed ? WaitsFor.Simple.RETURNED : null, now);
         }
     }
 
@@ -158,9 +160,9 @@ public final class Transitions {
         var historyRow = new RefundTransitionsRecord();
         historyRow.setJobId(row.getId());
         historyRow.setAttempt(row.getAttempt());
-        historyRow.setFromState(from == null ? null : from.word());
+        historyRow.setFromState(from);
         historyRow.setToState(row.getState());
-        historyRow.setCause(transition.cause().word());
+        historyRow.setCause(transition.cause());
         historyRow.setActor(Truncate.text(actor, MAX_ACTOR_LENGTH));
         historyRow.setReason(Truncate.textOrNull(reason, MAX_REASON_LENGTH));
         historyRow.setReviewReason(row.getReviewReason());
@@ -180,7 +182,9 @@ public final class Transitions {
             if (from != null && from != transition.to()) {
                 Duration sinceAccepted = Duration.between(row.getCreatedAt(), row.getUpdatedAt());
                 Transactions.reportAfterCommit(
-                        sql, new MetricEvent.StateChanged(transition.to(), row.getReviewReason(), sinceAccepted));
+                        sql,
+                        new MetricEvent.StateChanged(
+                                transition.to(), LowerCaseEnum.wordOrNull(row.getReviewReason()), sinceAccepted));
             }
         }
     }

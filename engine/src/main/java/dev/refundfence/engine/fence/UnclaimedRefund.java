@@ -56,7 +56,7 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         // The operators have decided to send although a failover may have lost the record of an earlier send.
         // Drop that suspicion only if it was the review's reason and more look-ups can tell nothing; a second
         // failover would require new ones.
-        if (ReviewReason.LOST_COMMITS.word().equals(refund.row.getReviewReason())
+        if (refund.row.getReviewReason() == ReviewReason.LOST_COMMITS
                 && RefundPolicy.areLookUpsForLostSendExhausted(refund.facts(), contract)) {
             refund.markNoSendLost();
         }
@@ -109,7 +109,7 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
     }
 
     private void makeDue(NextAction next, TransitionCause cause, String pendingReason) {
-        refund.row.setNextAction(next.word());
+        refund.row.setNextAction(next);
         refund.row.setNextRunAt(refund.now());
         refund.row.setPendingReason(pendingReason);
         move(cause);

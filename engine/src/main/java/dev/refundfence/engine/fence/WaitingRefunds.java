@@ -3,6 +3,7 @@ package dev.refundfence.engine.fence;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.db.RollingScan;
+import dev.refundfence.engine.types.WaitsFor;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,27 +28,12 @@ public final class WaitingRefunds {
     /** How many refunds of each group are listed and counted. */
     public static final int MAX_PER_GROUP = 1_000;
 
-    /** The {@code waits_for} of an open refund in the normal case: it waits only for its provider. */
-    public static final String PROVIDER = "provider";
-
-    /** The {@code waits_for} of a refund that its provider has queued until the balance is topped up. */
-    public static final String TOP_UP = "top_up";
-
-    /** The {@code waits_for} of a refund whose money came back, until an operator has dealt with it. */
-    public static final String RETURNED = "returned";
-
-    /** The prefix of {@code waits_for} for a refund whose send is on hold, as in {@code held_disputed}. */
-    public static final String HELD_PREFIX = "held_";
-
-    /** The prefix of {@code waits_for} for a refund in review, as in {@code review_outcome_unknown}. */
-    public static final String REVIEW_PREFIX = "review_";
-
     private static final Table<?> JOBS_BY_WAIT_INDEX = REFUND_JOBS.forceIndex("ix_refund_jobs_waiting");
 
     private WaitingRefunds() {}
 
     /** The refunds of one provider that wait for the same thing. */
-    public record Group(String waitsFor, String provider) {
+    public record Group(WaitsFor waitsFor, String provider) {
 
         private Condition indexRange() {
             return REFUND_JOBS.WAITS_FOR.eq(waitsFor).and(REFUND_JOBS.PROVIDER.eq(provider));

@@ -3,26 +3,21 @@ package dev.refundfence.engine.fence;
 import dev.refundfence.engine.fence.rules.Wait;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.HoldReason;
-import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.StopReason;
 import java.time.Instant;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads and sets what a refund waits for and since when: {@code waits_for} and {@code waiting_since} of its row. {@code waits_for} is the
- * name of a {@link StopReason} while our own checks stop the refund's provider calls, and otherwise one of the values in
- * {@link WaitingRefunds}.
- */
+/** Reads and sets what a refund {@linkplain WaitsFor waits for}, and since when. */
 public final class Waits {
 
     private Waits() {}
 
     static void setWaitingForProvider(RefundJobsRecord row) {
-        set(row, WaitingRefunds.PROVIDER, row.getCreatedAt());
+        set(row, WaitsFor.Simple.PROVIDER, row.getCreatedAt());
     }
 
-    static void set(RefundJobsRecord row, @Nullable String cause, Instant since) {
+    static void set(RefundJobsRecord row, @Nullable WaitsFor cause, Instant since) {
         row.setWaitsFor(cause);
         row.setWaitingSince(since);
     }
@@ -32,41 +27,29 @@ public final class Waits {
      * wait for a top-up of our balance at the provider as it is.
      */
     static void setFromLatestStop(LockedRefund refund) {
-        if (!WaitingRefunds.TOP_UP.equals(refund.row.getWaitsFor())) {
+        if (!WaitsFor.Simple.TOP_UP.equals(refund.row.getWaitsFor())) {
             Wait wait = refund.facts().currentWait();
             if (wait == null) {
                 setWaitingForProvider(refund.row);
             } else {
-                set(refund.row, wait.cause().word(), wait.since());
+                set(refund.row, new WaitsFor.Stopped(wait.cause()), wait.since());
             }
         }
     }
 
     /** Why and since when the refund's calls are stopped before they reach the provider; null if they are not. */
     static @Nullable Wait waitOfStoppedCalls(RefundJobsRecord row) {
-        StopReason cause = stopReason(row.getWaitsFor());
+        StopReason cause = stopReason(row);
         return cause == null ? null : new Wait(cause, row.getWaitingSince());
     }
 
-    public static @Nullable StopReason stopReason(@Nullable String cause) {
-        return Stream.of(StopReason.values())
-                .filter(reason -> reason.word().equals(cause))
-                .findAny()
-                .orElse(null);
+    /** Null unless the refund's calls are stopped. */
+    public static @Nullable StopReason stopReason(RefundJobsRecord row) {
+        return row.getWaitsFor() instanceof WaitsFor.Stopped stopped ? stopped.reason() : null;
     }
 
+    /** Null unless the refund is held. */
     public static @Nullable HoldReason holdReason(RefundJobsRecord row) {
-        return Stream.of(HoldReason.values())
-                .filter(hold -> waitsForValue(hold).equals(row.getWaitsFor()))
-                .findAny()
-                .orElse(null);
-    }
-
-    public static String waitsForValue(HoldReason hold) {
-        return WaitingRefunds.HELD_PREFIX + hold.word();
-    }
-
-    static String waitsForValue(ReviewReason reason) {
-        return WaitingRefunds.REVIEW_PREFIX + reason.word();
+        return row.getWaitsFor() instanceof WaitsFor.Held held ? held.reason() : null;
     }
 }

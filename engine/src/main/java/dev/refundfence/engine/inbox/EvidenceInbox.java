@@ -21,6 +21,7 @@ import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.evidence.ObservationLog;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentHint;
@@ -165,7 +166,7 @@ public final class EvidenceInbox {
                 .on(OUTFLOWS.CALLER.eq(PAYMENTS.CALLER), OUTFLOWS.PAYMENT_ID.eq(PAYMENTS.PAYMENT_ID))
                 .where(PaymentTables.isPayment(PAYMENTS, at))
                 .and(OUTFLOWS.KIND.eq(Outflow.Kind.REFUND.word()))
-                .and(OUTFLOWS.STATE.ne(Outflow.State.REVERSED.word()).or(OUTFLOWS.PROVEN.isNotNull()))
+                .and(OUTFLOWS.STATE.ne(OutflowState.REVERSED).or(OUTFLOWS.PROVEN.isNotNull()))
                 .fetch(OUTFLOWS.REFERENCE));
     }
 

@@ -69,7 +69,7 @@ final class ListedRefunds {
                 .and(REFUND_JOBS.PROVIDER_KEY.in(listed.stream()
                         .flatMap(event -> Stream.ofNullable(event.refundRef().providerKey()))
                         .toList()))
-                .and(REFUND_JOBS.STATE.in(RefundState.READY.word(), RefundState.RUNNING.word()))
+                .and(REFUND_JOBS.STATE.in(RefundState.READY, RefundState.RUNNING))
                 .and(REFUND_JOBS.FIRST_SENT_AT.isNotNull())
                 .fetchSet(REFUND_JOBS.PROVIDER_KEY);
         Map<String, String> proven = sql.select(OUTFLOWS.REFERENCE, OUTFLOWS.PROVEN)

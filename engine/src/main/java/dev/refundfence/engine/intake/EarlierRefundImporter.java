@@ -309,8 +309,8 @@ final class EarlierRefundImporter {
                 ValidRefundRequest.Extras.NONE);
         Instant at = Objects.requireNonNullElse(outflow.outflow().createdNoLaterThan(), payment.lockedAt);
         RefundJobsRecord row = RefundIntake.newRow(request, payment, history.contract());
-        row.setState(RefundState.SUCCEEDED.word());
-        row.setLane(Lane.NO_CALL.word());
+        row.setState(RefundState.SUCCEEDED);
+        row.setLane(Lane.NO_CALL);
         row.setProviderRefundId(outflow.row().getReference());
         row.setMovedMinor(refund.amountMinor());
         row.setFirstSentAt(at);

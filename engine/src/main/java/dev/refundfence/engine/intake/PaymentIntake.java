@@ -45,14 +45,12 @@ public final class PaymentIntake {
      * {@code captured_more} are left out: a caller that gave the payment's amount in the wrong unit (euros for cents) has probably done so
      * for the refund too.
      */
-    private static final List<String> RECHECKED_REVIEW_REASONS = Stream.of(
-                    ReviewReason.REFUNDED_OUTSIDE,
-                    ReviewReason.EXCEEDS_REFUNDABLE,
-                    ReviewReason.REFUSED_FOR_NOW,
-                    ReviewReason.NOT_CAPTURED,
-                    ReviewReason.PAYMENT_UNSUPPORTED)
-            .map(ReviewReason::word)
-            .toList();
+    private static final List<ReviewReason> RECHECKED_REVIEW_REASONS = List.of(
+            ReviewReason.REFUNDED_OUTSIDE,
+            ReviewReason.EXCEEDS_REFUNDABLE,
+            ReviewReason.REFUSED_FOR_NOW,
+            ReviewReason.NOT_CAPTURED,
+            ReviewReason.PAYMENT_UNSUPPORTED);
 
     private final Transactions transactions;
     private final Payments payments;

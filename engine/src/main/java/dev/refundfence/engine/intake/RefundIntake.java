@@ -196,7 +196,7 @@ public final class RefundIntake {
     }
 
     public static boolean isUnpaidOperatorRequest(RefundJobsRecord stored) {
-        return stored.getRequestedBy() != null && RefundState.of(stored.getState()) != RefundState.SUCCEEDED;
+        return stored.getRequestedBy() != null && stored.getState() != RefundState.SUCCEEDED;
     }
 
     /**
@@ -506,7 +506,7 @@ public final class RefundIntake {
         row.setBatchId(batch.terms().id());
         row.setUploadedAt(batch.terms().uploadedAt());
         row.setRequestedBy(batch.terms().operator());
-        row.setLane(Lane.BULK.word());
+        row.setLane(Lane.BULK);
         row.setApprovalRequired(needsApproval);
         if (batch.terms().isApproved()) {
             row.setApprovedDigest(
@@ -522,7 +522,7 @@ public final class RefundIntake {
     }
 
     private void queueOrStartWorkflow(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
-        row.setLane((row.getBulk() ? Lane.BULK : Lane.SINGLE).word());
+        row.setLane((row.getBulk() ? Lane.BULK : Lane.SINGLE));
         if (admissions == null) {
             return;
         }
@@ -555,7 +555,7 @@ public final class RefundIntake {
         // Stored, so that a later change of the contract cannot change the key of an existing refund.
         row.setProviderKey(contract.key().keyOf(request.key()).value());
         row.setAttempt(0L);
-        row.setNextAction(NextAction.SEND.word());
+        row.setNextAction(NextAction.SEND);
         row.setNextRunAt(now);
         row.setCreatedAt(now);
         row.setUpdatedAt(now);

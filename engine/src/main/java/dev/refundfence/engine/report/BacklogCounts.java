@@ -5,16 +5,17 @@ import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.fence.LowBalances.LowBalance;
 import dev.refundfence.engine.fence.WaitingRefunds;
-import dev.refundfence.engine.fence.Waits;
 import dev.refundfence.engine.report.BacklogCounts.Backlog.JobCount;
 import dev.refundfence.engine.review.Orphans;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.time.Instant;
@@ -133,7 +134,7 @@ public record BacklogCounts(Transactions transactions) {
                         "TIMESTAMPDIFF(HOUR, {0}, {1})", Integer.class, REFUND_ATTEMPTS.CALLED_AT, DatabaseClock.NOW)
                 .as("hours_ago");
         Field<String> outcome = REFUND_ATTEMPTS.OUTCOME;
-        Condition isSend = REFUND_ATTEMPTS.KIND.eq("send");
+        Condition isSend = REFUND_ATTEMPTS.KIND.eq(NextAction.SEND);
         Condition abandoned = outcome.isNull().and(REFUND_ATTEMPTS.ENDED_AS.isNotNull());
         return transactions.read(sql -> sql.select(
                         REFUND_JOBS.PROVIDER,
@@ -179,7 +180,7 @@ public record BacklogCounts(Transactions transactions) {
     }
 
     private static JobCount countOpenRefunds(DSLContext sql, String provider, RefundState state) {
-        Condition these = REFUND_JOBS.PROVIDER.eq(provider).and(REFUND_JOBS.STATE.eq(state.word()));
+        Condition these = REFUND_JOBS.PROVIDER.eq(provider).and(REFUND_JOBS.STATE.eq(state));
         return new JobCount(
                 provider,
                 state,
@@ -198,7 +199,8 @@ public record BacklogCounts(Transactions transactions) {
         // are read, and the oldest of those is taken.
         var first = WaitingRefunds.longestWaitingIds(
                 sql,
-                group -> group.waitsFor().equals(WaitingRefunds.PROVIDER) || Waits.stopReason(group.waitsFor()) != null,
+                group -> group.waitsFor().equals(WaitsFor.Simple.PROVIDER)
+                        || group.waitsFor() instanceof WaitsFor.Stopped,
                 DSL.noCondition(),
                 AGE_SAMPLE_SIZE);
         oldest.putAll(sql.select(REFUND_JOBS.PROVIDER, OLDEST_AGE_SECONDS)
@@ -218,14 +220,13 @@ public record BacklogCounts(Transactions transactions) {
     /** Applies {@code aggregate} to the held refunds by cause, reading the {@code limit} longest held per cause and provider. */
     private static Map<String, Long> aggregateHeld(DSLContext sql, Field<Long> aggregate, int limit) {
         var held = WaitingRefunds.longestWaitingIds(
-                sql, group -> group.waitsFor().startsWith(WaitingRefunds.HELD_PREFIX), DSL.noCondition(), limit);
-        Map<String, Long> byCause = sql.select(REFUND_JOBS.WAITS_FOR, aggregate)
+                sql, group -> group.waitsFor() instanceof WaitsFor.Held, DSL.noCondition(), limit);
+        Map<WaitsFor, Long> byCause = sql.select(REFUND_JOBS.WAITS_FOR, aggregate)
                 .from(WaitingRefunds.joinRefunds(held))
                 .groupBy(REFUND_JOBS.WAITS_FOR)
                 .fetchMap(REFUND_JOBS.WAITS_FOR, aggregate);
         return Stream.of(HoldReason.values())
-                .collect(Collectors.toMap(
-                        HoldReason::word, hold -> byCause.getOrDefault(Waits.waitsForValue(hold), 0L)));
+                .collect(Collectors.toMap(HoldReason::word, hold -> byCause.getOrDefault(new WaitsFor.Held(hold), 0L)));
     }
 
     private static Alerts alerts(DSLContext sql) {

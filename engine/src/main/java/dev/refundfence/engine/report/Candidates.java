@@ -105,8 +105,7 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
         String index = caller == null ? ofAllCallers : "ix_refund_jobs_caller_state";
         Condition ofCallerOrProvider = caller == null ? equalIfGiven(REFUND_JOBS.PROVIDER, filter.provider()) : caller;
         return filter.states().stream()
-                .map(state ->
-                        new Range(index, REFUND_JOBS.STATE.eq(state.word()).and(ofCallerOrProvider)))
+                .map(state -> new Range(index, REFUND_JOBS.STATE.eq(state).and(ofCallerOrProvider)))
                 .toList();
     }
 

@@ -21,11 +21,11 @@ import dev.refundfence.engine.db.OperatorActions.ActionTarget;
 import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.db.RollingScan;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.review.Orphans;
 import dev.refundfence.engine.schema.tables.RefundJobs;
 import dev.refundfence.engine.schema.tables.ReviewResolutions;
 import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,13 +63,13 @@ public final class PersonalContent {
                     List.of(REFUND.forceIndex("ix_refund_jobs_payment")),
                     paymentMatches(REFUND.CALLER, REFUND.PAYMENT_ID),
                     REFUND.SUMMED.eq(false),
-                    REFUND.WAITS_FOR.eq(WaitingRefunds.RETURNED)),
+                    REFUND.WAITS_FOR.eq(WaitsFor.Simple.RETURNED)),
             // An operator's proposed decision that awaits a second operator. One made before the refund's latest
             // attempt is ignored, because it can never be approved.
             exists(
                     List.of(PROPOSAL.leftJoin(REFUND).on(REFUND.ID.eq(PROPOSAL.JOB_ID))),
                     paymentMatches(PROPOSAL.CALLER, PROPOSAL.PAYMENT_ID),
-                    PROPOSAL.STATUS.eq(ProposalStatus.WAITING.word()),
+                    PROPOSAL.STATUS.eq(ProposalStatus.WAITING),
                     PROPOSAL.ATTEMPT.isNotDistinctFrom(REFUND.ATTEMPT)));
 
     private static final Condition JOIN_REFUND_TO_PAYMENT = paymentMatches(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID);
@@ -98,10 +98,7 @@ public final class PersonalContent {
                                     OUTFLOWS.REFERENCE.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)))),
             new ErasableTable(
                     REVIEW_RESOLUTIONS,
-                    REVIEW_RESOLUTIONS
-                            .PROVIDER
-                            .isNotNull()
-                            .and(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word())),
+                    REVIEW_RESOLUTIONS.PROVIDER.isNotNull().and(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING)),
                     List.of(link(List.of(), paymentMatches(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID)))),
             new ErasableTable(
                     OPERATOR_ACTIONS,

@@ -3,13 +3,11 @@ package dev.refundfence.engine.report;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.schema.tables.records.ProviderControlsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.types.Lane;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.RefundState;
 import java.math.BigDecimal;
@@ -55,7 +53,7 @@ public record QueuePositions(Transactions transactions, Function<String, @Nullab
         return transactions.read(sql -> {
             RefundJobsRecord row =
                     sql.fetchOne(REFUND_JOBS, Jobs.hasKey(refund.key()), REFUND_JOBS.DUE_AT.le(DatabaseClock.NOW));
-            if (row == null || !LowerCaseEnum.parse(Lane.class, row.getLane()).isSendLane()) {
+            if (row == null || !row.getLane().isSendLane()) {
                 return null;
             }
             long position = countAhead(sql, row) + 1;

@@ -8,6 +8,7 @@ import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.engine.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.PaymentBooks;
@@ -130,7 +131,7 @@ public record RefundQueries(Transactions transactions) {
                 transitions,
                 resolutions,
                 Optional.ofNullable(Waits.holdReason(row)).map(HoldReason::word).orElse(null),
-                Waits.stopReason(row.getWaitsFor()) == null ? null : row.getWaitsFor(),
+                LowerCaseEnum.wordOrNull(Waits.stopReason(row)),
                 row.getCancelRequested(),
                 row.getRequestedBy());
     }

@@ -41,7 +41,7 @@ public record RefundSearch(Transactions transactions) {
                             .from(REFUND_TRANSITIONS)
                             .where(
                                     REFUND_TRANSITIONS.JOB_ID.eq(REFUND_JOBS.ID),
-                                    REFUND_TRANSITIONS.CAUSE.eq(TransitionCause.DECLARED.word())))
+                                    REFUND_TRANSITIONS.CAUSE.eq(TransitionCause.DECLARED)))
                     .gt(0));
 
     /**
@@ -136,8 +136,7 @@ public record RefundSearch(Transactions transactions) {
     private record SearchPlan(Candidates candidates, Condition wanted) {
         static SearchPlan of(DSLContext sql, RefundFilter filter) {
             SearchText text = filter.text() == null ? null : SearchText.of(sql, filter.text());
-            List<String> states =
-                    filter.states().stream().map(RefundState::word).toList();
+            Set<RefundState> states = filter.states();
             String bankReference = filter.ids().bankReference();
             Condition wanted = DSL.and(
                     text == null ? DSL.noCondition() : text.matches(),
@@ -206,7 +205,7 @@ public record RefundSearch(Transactions transactions) {
                     .orderBy(currency)
                     .fetch(row -> new Sum(
                             row.value1(),
-                            RefundState.of(row.value2()),
+                            row.value2(),
                             row.value3(),
                             row.value4(),
                             row.value5().toBigIntegerExact()));

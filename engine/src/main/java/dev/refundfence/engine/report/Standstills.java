@@ -5,7 +5,6 @@ import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.batch.BatchReports;
@@ -22,6 +21,7 @@ import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -82,11 +82,10 @@ public record Standstills(
     private static final Set<ReviewReason> OUTAGE_REASONS =
             Set.of(ReviewReason.PROVIDER_UNREACHABLE, ReviewReason.INTERNAL_ERROR);
 
-    private static final List<String> REFUND_SPECIFIC_STOP_REASONS = Arrays.stream(StopReason.values())
+    private static final List<StopReason> REFUND_SPECIFIC_STOP_REASONS = Arrays.stream(StopReason.values())
             .filter(stop -> stop == StopReason.TURN_TAKEN
                     || (!OUTAGE_REASONS.contains(SendRules.consequence(stop).review())
                             && SendRules.consequence(stop).review() != ReviewReason.REFUSED_FOR_NOW))
-            .map(StopReason::word)
             .toList();
 
     /** One account's standstill. {@code example}: one of the refunds that wait. */
@@ -141,7 +140,7 @@ public record Standstills(
      * sampling the queues misses them. They are reported at once, because only operators can end their wait.
      */
     private static List<Standstill> heldForWebhookGaps(DSLContext sql) {
-        String cause = Waits.waitsForValue(HoldReason.WEBHOOK_GAP);
+        WaitsFor cause = new WaitsFor.Held(HoldReason.WEBHOOK_GAP);
         return sql.select(REFUND_JOBS.fields())
                 .from(WaitingRefunds.joinRefunds(WaitingRefunds.longestWaitingIds(
                         sql, group -> group.waitsFor().equals(cause), DSL.noCondition(), 1)))
@@ -191,7 +190,7 @@ public record Standstills(
                         .straightJoin(REFUND_JOBS)
                         .on(REFUND_JOBS.ID.eq(REFUND_ATTEMPTS.JOB_ID)),
                 REFUND_ATTEMPTS.ENDED_AT.gt(since),
-                REFUND_ATTEMPTS.KIND.eq(kind.word()),
+                REFUND_ATTEMPTS.KIND.eq(kind),
                 REFUND_ATTEMPTS.STOP_REASON.in(REFUND_SPECIFIC_STOP_REASONS),
                 REFUND_JOBS.PROVIDER.eq(account.provider()),
                 REFUND_JOBS.PROVIDER_ACCOUNT.eq(account.name()));
@@ -253,7 +252,7 @@ public record Standstills(
     private record QueuedRefund(RefundJobsRecord row, List<RefundAttemptsRecord> claims) {
 
         boolean waitsFor(NextAction kind) {
-            return row.getNextAction().equals(kind.word());
+            return row.getNextAction() == kind;
         }
 
         // If the refund has the provider's id, the provider has received it, so its unanswered sends are no sign of a
@@ -268,13 +267,13 @@ public record Standstills(
 
         List<RefundAttemptsRecord> lastTwoCallsWithOutcome(NextAction kind) {
             return claims.stream()
-                    .filter(claim -> claim.getKind().equals(kind.word()) && claim.getOutcome() != null)
+                    .filter(claim -> claim.getKind() == kind && claim.getOutcome() != null)
                     .limit(2)
                     .toList();
         }
 
         Lane lane() {
-            return LowerCaseEnum.parse(Lane.class, row.getLane());
+            return row.getLane();
         }
 
         // Does not use the column due_at, which the dispatcher moves each time it releases the refund. By that column,
@@ -287,7 +286,7 @@ public record Standstills(
         // Whether an outage has kept the refund retrying since that time. Each retry sets a new due time, so such a
         // refund never looks overdue.
         boolean isInOutageSince(Instant time) {
-            StopReason stop = Waits.stopReason(row.getWaitsFor());
+            StopReason stop = Waits.stopReason(row);
             return stop != null
                     && SendRules.consequence(stop).effect() == SendRules.Effect.RETRY
                     && OUTAGE_REASONS.contains(SendRules.consequence(stop).review())
@@ -295,7 +294,7 @@ public record Standstills(
         }
 
         boolean hadRecentUnansweredCall() {
-            return StopReason.UNREACHABLE.word().equals(row.getWaitsFor())
+            return Waits.stopReason(row) == StopReason.UNREACHABLE
                     || claims.stream().anyMatch(QueuedRefund::isUnanswered);
         }
 
@@ -303,7 +302,7 @@ public record Standstills(
         // counts as an answer, even if the refund's outcome is still unknown.
         private static boolean isUnanswered(RefundAttemptsRecord claim) {
             return "unknown".equals(claim.getOutcome())
-                    && (claim.getKind().equals(NextAction.SEND.word()) || claim.getRefundedMinor() == null);
+                    && (claim.getKind() == NextAction.SEND || claim.getRefundedMinor() == null);
         }
     }
 

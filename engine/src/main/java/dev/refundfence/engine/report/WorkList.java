@@ -13,11 +13,11 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.WaitingRefunds;
-import dev.refundfence.engine.fence.Waits;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -39,11 +39,11 @@ public record WorkList(Transactions transactions) {
     /** The {@link OpenReview#cause} of a refund that the provider has refused or queued because the merchant's balance there is too low. */
     public static final String LOW_BALANCE = ReviewReason.INSUFFICIENT_BALANCE.word();
 
-    private static final Set<String> LISTED_WAIT_REASONS = Set.of(
-            WaitingRefunds.RETURNED,
-            Reviews.HELD_APPROVAL,
-            Waits.waitsForValue(HoldReason.DISPUTED),
-            WaitingRefunds.TOP_UP);
+    private static final Set<WaitsFor> LISTED_WAIT_REASONS = Set.of(
+            WaitsFor.Simple.RETURNED,
+            new WaitsFor.Held(HoldReason.APPROVAL),
+            new WaitsFor.Held(HoldReason.DISPUTED),
+            WaitsFor.Simple.TOP_UP);
 
     private static final Field<Long> ID = DSL.field(DSL.name("id"), Long.class);
     private static final Field<Long> AMOUNT = DSL.field(DSL.name("amount_minor"), Long.class);
@@ -90,13 +90,13 @@ public record WorkList(Transactions transactions) {
      */
     public List<OpenReview> awaitingDecision(
             @Nullable String reason, @Nullable String provider, @Nullable PageCursor after, int limit) {
-        return transactions.read(
-                sql -> sql.selectFrom(Reviews.oldestOpenReviews(sql, Set.of(Reviews.HELD_APPROVAL), provider, after))
-                        .where(equalIfGiven(REASON, reason), equalIfGiven(PROVIDER, provider))
-                        .and(PageCursor.newerThan(after, SINCE, ID))
-                        .orderBy(SINCE, ID)
-                        .limit(limit)
-                        .fetchInto(OpenReview.class));
+        return transactions.read(sql -> sql.selectFrom(
+                        Reviews.oldestOpenReviews(sql, Set.of(new WaitsFor.Held(HoldReason.APPROVAL)), provider, after))
+                .where(equalIfGiven(REASON, reason), equalIfGiven(PROVIDER, provider))
+                .and(PageCursor.newerThan(after, SINCE, ID))
+                .orderBy(SINCE, ID)
+                .limit(limit)
+                .fetchInto(OpenReview.class));
     }
 
     /** Null if the refund does not wait for an operator. */
@@ -121,7 +121,7 @@ public record WorkList(Transactions transactions) {
     public int markReturnsHandled(List<Long> ids, String operator, String reason) {
         return transactions.write(sql -> {
             List<RefundJobsRecord> open = sql.selectFrom(REFUND_JOBS)
-                    .where(REFUND_JOBS.ID.in(ids), REFUND_JOBS.WAITS_FOR.eq(WaitingRefunds.RETURNED))
+                    .where(REFUND_JOBS.ID.in(ids), REFUND_JOBS.WAITS_FOR.eq(WaitsFor.Simple.RETURNED))
                     .and(VisibleCallers.condition(REFUND_JOBS.CALLER))
                     .orderBy(REFUND_JOBS.ID)
                     .fetch();

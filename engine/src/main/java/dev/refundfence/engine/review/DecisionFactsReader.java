@@ -7,7 +7,6 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_LINES;
 
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Cases;
 import dev.refundfence.engine.books.DisputeReports;
@@ -33,12 +32,10 @@ import dev.refundfence.engine.schema.tables.records.CasesRecord;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -111,14 +108,21 @@ final class DecisionFactsReader {
     }
 
     private PaymentUnderReview toPayment(long requestedMinor) {
-        return new PaymentUnderReview(payment.getCaller(), payment.getPaymentId(), payment.getProvider(),
-                new Money(payment.getCapturedMinor(), payment.getCurrency()), payment.getOutsideMinor(),
+        return new PaymentUnderReview(
+                payment.getCaller(),
+                payment.getPaymentId(),
+                payment.getProvider(),
+                new Money(payment.getCapturedMinor(), payment.getCurrency()),
+                payment.getOutsideMinor(),
                 PaymentTables.toPayment(payment).query(requestedMinor, null, null));
     }
 
     private List<DecisionFacts.Case> readCases() {
         List<CasesRecord> cases = Cases.findAll(sql, payment);
-        List<Long> refundIds = cases.stream().map(CasesRecord::getJobId).filter(Objects::nonNull).toList();
+        List<Long> refundIds = cases.stream()
+                .map(CasesRecord::getJobId)
+                .filter(Objects::nonNull)
+                .toList();
         Map<Long, String> operationKeys = refundIds.isEmpty()
                 ? Map.of()
                 : sql.select(REFUND_JOBS.ID, REFUND_JOBS.OPERATION_KEY)
@@ -129,7 +133,7 @@ final class DecisionFactsReader {
                 .map(row -> new DecisionFacts.Case(
                         new ReviewState.StoredCase(
                                 row.getId(),
-                                LowerCaseEnum.parse(CaseReason.class, row.getReason()),
+                                row.getReason(),
                                 row.getJobId() == null ? null : operationKeys.get(row.getJobId()),
                                 row.getOutflowId(),
                                 row.getAmountMinor(),
@@ -162,7 +166,8 @@ final class DecisionFactsReader {
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(refundId), REFUND_ATTEMPTS.REFUNDED_MINOR.isNotNull())
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT.desc())
                 .limit(1)
-                .fetchOne(attempt -> new RefundUnderReview.SeenTotal(attempt.getRefundedMinor(), attempt.getPaymentRead()));
+                .fetchOne(attempt ->
+                        new RefundUnderReview.SeenTotal(attempt.getRefundedMinor(), attempt.getPaymentRead()));
     }
 
     private RefundUnderReview.Approval readApproval(RefundJobsRecord row) {
@@ -171,7 +176,7 @@ final class DecisionFactsReader {
                 Holds.approvalDigest(row, payment.getProviderPaymentId()),
                 Holds.lacksApproval(sql, row, payment),
                 isAwaited,
-                isAwaited ? readNewestProposal(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.REQUESTED.word())) : null);
+                isAwaited ? readNewestProposal(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.REQUESTED)) : null);
     }
 
     private @Nullable StoredProposal readNewestProposal(Condition condition) {
@@ -184,7 +189,8 @@ final class DecisionFactsReader {
 
     private LoadedDetails.@Nullable ProviderRefund readProviderRefund(@Nullable String id) {
         RefundJobsRecord refund = rows.refundRow();
-        OutflowsRecord row = id == null ? null : Outflows.findRefund(sql, refund.getProvider(), refund.getProviderAccount(), id);
+        OutflowsRecord row =
+                id == null ? null : Outflows.findRefund(sql, refund.getProvider(), refund.getProviderAccount(), id);
         return row == null
                 ? null
                 : new LoadedDetails.ProviderRefund(
@@ -204,7 +210,7 @@ final class DecisionFactsReader {
 
     private static SendHistory toSendHistory(RefundHistory history) {
         return new SendHistory(
-                RefundState.of(history.row().getState()),
+                history.row().getState(),
                 history.facts(),
                 history.now(),
                 history.hasRetryableFailure(),

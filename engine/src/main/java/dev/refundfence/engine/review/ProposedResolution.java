@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 /** An operator's decision, waiting or applied: a row of {@code review_resolutions}. It changes only under its payment's lock. */
 record ProposedResolution(ReviewResolutionsRecord row) {
 
-    static ProposedResolution add(SubjectRows rows, DecisionFacts facts, Proposal proposal, String requestHash, MoneyEffect effect) {
+    static ProposedResolution add(
+            SubjectRows rows, DecisionFacts facts, Proposal proposal, String requestHash, MoneyEffect effect) {
         ReviewResolutionsRecord row = rows.sql().newRecord(REVIEW_RESOLUTIONS);
         RefundHistory job = rows.job();
         Details details = proposal.details();
@@ -40,7 +41,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         row.setAttempt(job == null ? null : job.row().getAttempt());
         row.setRequestHash(requestHash);
         row.setVersion(proposal.seenVersion());
-        row.setStatus(ProposalStatus.WAITING.word());
+        row.setStatus(ProposalStatus.WAITING);
         row.setResolution(proposal.resolution().word());
         Money amount = Objects.requireNonNull(facts.amountAtStake(details));
         row.setEffect(effect.text(amount));
@@ -75,11 +76,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
     /** The row's present values, for the rules. */
     StoredProposal snapshot() {
         return new StoredProposal(
-                row.getId(),
-                LowerCaseEnum.parse(ProposalStatus.class, row.getStatus()),
-                row.getVersion(),
-                row.getRequestHash(),
-                row.getEffect());
+                row.getId(), row.getStatus(), row.getVersion(), row.getRequestHash(), row.getEffect());
     }
 
     Resolution resolution() {
@@ -88,8 +85,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
 
     /** Whether nobody has approved, rejected or replaced it. */
     boolean isAwaitingApproval() {
-        return row.getStatus().equals(ProposalStatus.WAITING.word())
-                || row.getStatus().equals(ProposalStatus.REQUESTED.word());
+        return row.getStatus() == ProposalStatus.WAITING || row.getStatus() == ProposalStatus.REQUESTED;
     }
 
     /** The operator who proposed the decision or asked for the refund; null if a caller asked for it. */
@@ -98,7 +94,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         return resolution() == Resolution.SEND ? rows.refundRow().getRequestedBy() : row.getProposedBy();
     }
 
-    void closeWithStatus(String status) {
+    void closeWithStatus(ProposalStatus status) {
         row.setStatus(status);
         row.update();
     }
@@ -128,7 +124,8 @@ record ProposedResolution(ReviewResolutionsRecord row) {
                 row.getDisputeId());
     }
 
-    void writeAuditLog(SubjectRows rows, DecisionFacts facts, OperatorActions.Kind kind, String operator, String reason) {
+    void writeAuditLog(
+            SubjectRows rows, DecisionFacts facts, OperatorActions.Kind kind, String operator, String reason) {
         RefundHistory job = rows.job();
         Money amount = facts.amountAtStake(details());
         ActionTarget about = job == null
@@ -140,7 +137,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
 
     /** {@code approver} is null if no approval was needed. */
     void markApplied(@Nullable String approver, Instant now) {
-        row.setStatus(ProposalStatus.APPLIED.word());
+        row.setStatus(ProposalStatus.APPLIED);
         row.setApprovedBy(approver);
         row.setApprovedAt(approver == null ? null : now);
         row.setAppliedAt(now);

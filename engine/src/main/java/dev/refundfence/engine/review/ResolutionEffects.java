@@ -28,6 +28,7 @@ import dev.refundfence.engine.review.rules.ResolutionRules;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
@@ -41,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param locked the refund that the resolution is about; null for a decision about the payment
  */
-record ResolutionEffects(SubjectRows rows, ResolutionRules rules, @Nullable LockedRefund locked, ProposedResolution proposed) {
+record ResolutionEffects(
+        SubjectRows rows, ResolutionRules rules, @Nullable LockedRefund locked, ProposedResolution proposed) {
 
     /** Lowers the refundable balance by a proposed transfer before its approval, because the operator may pay as soon as it is proposed. */
     void reserveProposedTransfer() {
@@ -49,7 +51,7 @@ record ResolutionEffects(SubjectRows rows, ResolutionRules rules, @Nullable Lock
         if (resolution.recordsTransfer()) {
             LockedOutflow transfer = lockOrAddTransfer();
             if (!transfer.outflow().lowersBalance()) {
-                transfer.setStatus(new OutflowStatus(Outflow.State.REPORTED, null, false, null));
+                transfer.setStatus(new OutflowStatus(OutflowState.REPORTED, null, false, null));
             }
             EvidenceApplier.saveOutflow(sql(), locked, transfer, resolution.word());
         }
@@ -61,10 +63,10 @@ record ResolutionEffects(SubjectRows rows, ResolutionRules rules, @Nullable Lock
         ReviewResolutionsRecord row = proposed.row();
         switch (proposed.resolution()) {
             case CONFIRM_OUTFLOW ->
-                saveOutflowInDecidedState(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.CONFIRMED);
+                saveOutflowInDecidedState(LockedOutflow.lock(sql(), row.getOutflowId()), OutflowState.CONFIRMED);
             case DISMISS_OUTFLOW ->
-                saveOutflowInDecidedState(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.REVERSED);
-            case RECORD_TRANSFER -> saveOutflowInDecidedState(lockOrAddTransfer(), Outflow.State.CONFIRMED);
+                saveOutflowInDecidedState(LockedOutflow.lock(sql(), row.getOutflowId()), OutflowState.REVERSED);
+            case RECORD_TRANSFER -> saveOutflowInDecidedState(lockOrAddTransfer(), OutflowState.CONFIRMED);
             case ACCEPT_DIFFERENCE -> acceptCase(row.getCaseId());
             case CLOSE_DISPUTE -> closeDispute(row.getDisputeId(), row.getMovedMinor());
             default ->
@@ -97,21 +99,21 @@ record ResolutionEffects(SubjectRows rows, ResolutionRules rules, @Nullable Lock
             loss.setPayment(payment.row);
             loss.setAmount(new Money(lostMinor, payment.row.getCurrency()));
             loss.setStatus(loss.outflow().status().withoutPendingProof());
-            saveOutflowInDecidedState(loss, Outflow.State.CONFIRMED);
+            saveOutflowInDecidedState(loss, OutflowState.CONFIRMED);
         }
         Disputes.closeByOperatorDecision(payment, disputeId);
         Outflows.markCallerReportedChargebacksDoubtful(payment);
         Holds.setOrLift(payment);
     }
 
-    private void saveOutflowInDecidedState(LockedOutflow outflow, Outflow.State state) {
+    private void saveOutflowInDecidedState(LockedOutflow outflow, OutflowState state) {
         outflow.setStatus(outflow.outflow().status().afterOperatorDecision(state));
         EvidenceApplier.saveOutflow(
                 sql(), locked, outflow, proposed.resolution().word());
         // A dashboard refund may duplicate this transfer. A provider without idempotency keys sends no webhook for
         // dashboard refunds, so schedule fetching the payment from that provider.
         if (outflow.outflow().kind() == Outflow.Kind.TRANSFER
-                && state == Outflow.State.CONFIRMED
+                && state == OutflowState.CONFIRMED
                 && rules.contract().looksUpByDifference()) {
             PaymentReads.requestAndStopSends(payment());
         }
@@ -135,12 +137,12 @@ record ResolutionEffects(SubjectRows rows, ResolutionRules rules, @Nullable Lock
             case CONFIRM_NOTHING_MOVED -> {
                 Outflow pending = rules.stuckPendingOutflow();
                 if (pending != null) {
-                    saveOutflowInDecidedState(LockedOutflow.lock(sql(), pending.id()), Outflow.State.REVERSED);
+                    saveOutflowInDecidedState(LockedOutflow.lock(sql(), pending.id()), OutflowState.REVERSED);
                 }
                 decided.confirmNothingMoved();
             }
             case PAID_ANOTHER_WAY -> {
-                saveOutflowInDecidedState(lockOrAddTransfer(), Outflow.State.CONFIRMED);
+                saveOutflowInDecidedState(lockOrAddTransfer(), OutflowState.CONFIRMED);
                 decided.closeAsPaidAnotherWay();
             }
             case ALREADY_PAID -> {

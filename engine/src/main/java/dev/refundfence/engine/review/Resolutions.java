@@ -3,7 +3,6 @@ package dev.refundfence.engine.review;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.Caller;
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.PaymentTables;
@@ -106,7 +105,8 @@ public final class Resolutions {
         var reader = new DecisionFactsReader(rows);
         DecisionFacts facts = reader.readWithoutLock();
         ResolutionRules rules = rulesIfProviderKnown(facts);
-        return facts.reviewState(rules == null ? List.of() : rules.choices(reader.readDetails(facts, rules.suggestedDetails())));
+        return facts.reviewState(
+                rules == null ? List.of() : rules.choices(reader.readDetails(facts, rules.suggestedDetails())));
     }
 
     /** Applies the proposal if one operator may decide it. Otherwise stores it for approval, replacing any waiting proposal. */
@@ -123,7 +123,9 @@ public final class Resolutions {
             DecisionFacts facts = locked.facts();
             String hash = Sha256.hex(proposal.toString());
             ReviewResolutionsRecord same = sql.fetchOne(
-                    REVIEW_RESOLUTIONS, locked.rows().resolutionsAboutSubject(), REVIEW_RESOLUTIONS.REQUEST_HASH.eq(hash));
+                    REVIEW_RESOLUTIONS,
+                    locked.rows().resolutionsAboutSubject(),
+                    REVIEW_RESOLUTIONS.REQUEST_HASH.eq(hash));
             if (same != null) {
                 return TransactionResult.rollBack(answerForRepeatedRequest(same));
             }
@@ -144,20 +146,23 @@ public final class Resolutions {
         return answer;
     }
 
-    private ResolutionAnswer storeOrApply(LockedSubject locked, Proposal proposal, LoadedDetails details, String hash, DecisionMode mode) {
+    private ResolutionAnswer storeOrApply(
+            LockedSubject locked, Proposal proposal, LoadedDetails details, String hash, DecisionMode mode) {
         DecisionFacts facts = locked.facts();
         ResolutionRules rules = Objects.requireNonNull(rulesIfProviderKnown(facts));
         Resolution resolution = proposal.resolution();
         boolean needsTwo = rules.needsSecondOperator(resolution, details)
                 || (mode == DecisionMode.BULK && resolution != Resolution.LOOK_UP_AGAIN);
-        locked.rows().sql()
+        locked.rows()
+                .sql()
                 .update(REVIEW_RESOLUTIONS)
-                .set(REVIEW_RESOLUTIONS.STATUS, ProposalStatus.OUTDATED.word())
-                .where(locked.rows().resolutionsAboutSubject(), REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word()))
+                .set(REVIEW_RESOLUTIONS.STATUS, ProposalStatus.OUTDATED)
+                .where(locked.rows().resolutionsAboutSubject(), REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING))
                 .execute();
-        ProposedResolution stored =
-                ProposedResolution.add(locked.rows(), facts, proposal, hash, rules.effect(resolution, proposal.details()));
-        stored.writeAuditLog(locked.rows(), 
+        ProposedResolution stored = ProposedResolution.add(
+                locked.rows(), facts, proposal, hash, rules.effect(resolution, proposal.details()));
+        stored.writeAuditLog(
+                locked.rows(),
                 facts,
                 needsTwo ? Kind.PROPOSE_RESOLUTION : Kind.RESOLVE,
                 proposal.proposedBy(),
@@ -183,7 +188,8 @@ public final class Resolutions {
                 id, (sql, gap) -> WebhookGaps.approve(sql, gap, effect, approver, permissions), (locked, stored) -> {
                     ReviewResolutionsRecord row = stored.row();
                     DecisionFacts facts = locked.facts();
-                    Refused notThisApprover = stored.refusalOfApprover(stored.author(locked.rows()), approver, permissions);
+                    Refused notThisApprover =
+                            stored.refusalOfApprover(stored.author(locked.rows()), approver, permissions);
                     if (notThisApprover != null) {
                         return rollBackWith(notThisApprover);
                     }
@@ -232,7 +238,8 @@ public final class Resolutions {
         LoadedDetails details = locked.reader().readDetails(facts, stored.details());
         DecisionStep refused = refusalOrReadFirst(locked, stored.resolution(), details, mode, true);
         if (refused == null) {
-            new ResolutionEffects(locked.rows(), Objects.requireNonNull(rulesIfProviderKnown(facts)), locked.refund(), stored)
+            new ResolutionEffects(
+                            locked.rows(), Objects.requireNonNull(rulesIfProviderKnown(facts)), locked.refund(), stored)
                     .apply(approver);
         }
         return refused;
@@ -249,12 +256,11 @@ public final class Resolutions {
         return withLockedProposal(
                 id, (sql, gap) -> WebhookGaps.reject(sql, gap, reason, operator), (locked, stored) -> {
                     ReviewResolutionsRecord row = stored.row();
-                    if (row.getStatus().equals(ProposalStatus.APPLIED.word())) {
+                    if (row.getStatus() == ProposalStatus.APPLIED) {
                         return rollBackWith(
                                 new Refused(Obstacle.REVIEW_CHANGED, "look again: proposal " + id + " is applied"));
                     }
-                    if (stored.resolution() == Resolution.SEND
-                            && !row.getStatus().equals(ProposalStatus.REJECTED.word())) {
+                    if (stored.resolution() == Resolution.SEND && row.getStatus() != ProposalStatus.REJECTED) {
                         if (!locked.facts().isStillApprovable(stored.snapshot())) {
                             return closeAsOutdated(locked, stored);
                         }
@@ -265,7 +271,7 @@ public final class Resolutions {
                         }
                     }
                     if (stored.isAwaitingApproval()) {
-                        stored.closeWithStatus(ProposalStatus.REJECTED.word());
+                        stored.closeWithStatus(ProposalStatus.REJECTED);
                         stored.writeAuditLog(locked.rows(), locked.facts(), Kind.REJECT_RESOLUTION, operator, reason);
                     }
                     return TransactionResult.commit(new Rejected(id));
@@ -273,7 +279,7 @@ public final class Resolutions {
     }
 
     private static TransactionResult<DecisionStep> closeAsOutdated(LockedSubject locked, ProposedResolution stored) {
-        stored.closeWithStatus(ProposalStatus.OUTDATED.word());
+        stored.closeWithStatus(ProposalStatus.OUTDATED);
         if (stored.resolution() == Resolution.SEND) {
             // An open refund's request becomes outdated only if its row was edited by hand. Ask for approval of the new
             // values.
@@ -301,7 +307,7 @@ public final class Resolutions {
     }
 
     private static ResolutionAnswer answerForRepeatedRequest(ReviewResolutionsRecord row) {
-        return switch (LowerCaseEnum.parse(ProposalStatus.class, row.getStatus())) {
+        return switch (row.getStatus()) {
             case APPLIED -> new Applied(row.getId(), true);
             case WAITING -> new AwaitingApproval(row.getId());
             default -> FACTS_CHANGED;
@@ -378,9 +384,13 @@ public final class Resolutions {
 
     /** {@code refund} is null for a decision about the payment, and {@code read} until the payment has been read at its provider. */
     private record LockedSubject(
-            @Nullable LockedRefund refund, SubjectRows rows, DecisionFacts facts, PaymentReadRules.@Nullable CompletedRead read) {
+            @Nullable LockedRefund refund,
+            SubjectRows rows,
+            DecisionFacts facts,
+            PaymentReadRules.@Nullable CompletedRead read) {
 
-        static LockedSubject load(@Nullable LockedRefund refund, SubjectRows rows, PaymentReadRules.@Nullable CompletedRead read) {
+        static LockedSubject load(
+                @Nullable LockedRefund refund, SubjectRows rows, PaymentReadRules.@Nullable CompletedRead read) {
             return new LockedSubject(refund, rows, new DecisionFactsReader(rows).readLocked(), read);
         }
 
@@ -408,8 +418,6 @@ public final class Resolutions {
         }
         RefundJobsRecord row = Jobs.find(sql, ((Subject.OfRefund) subject).key());
         PaymentsRecord payment = row == null ? null : PaymentTables.find(sql, row.getCaller(), row.getPaymentId());
-        return row == null || payment == null
-                ? null
-                : new SubjectRows(sql, payment, RefundHistory.read(sql, row));
+        return row == null || payment == null ? null : new SubjectRows(sql, payment, RefundHistory.read(sql, row));
     }
 }

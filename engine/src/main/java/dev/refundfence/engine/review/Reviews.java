@@ -15,13 +15,13 @@ import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.fence.WaitingRefunds;
-import dev.refundfence.engine.fence.Waits;
 import dev.refundfence.engine.review.Orphans.Orphan;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
@@ -54,14 +54,14 @@ public final class Reviews {
             DSL.left(PROVIDER_OBSERVATIONS.PAYLOAD, MAX_PAYLOAD_LENGTH).as("payload"));
 
     /** The {@link OpenReview#reason} of a refund that is not sent until an operator approves it. */
-    public static final String HELD_APPROVAL = Waits.waitsForValue(HoldReason.APPROVAL);
+    public static final String HELD_APPROVAL = new WaitsFor.Held(HoldReason.APPROVAL).word();
 
     /** A subquery for the id of the {@code review_resolutions} row that an operator must approve before the selected refund is sent. */
     private static final Field<Long> SEND_PROPOSAL_ID = DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
             .from(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_job"))
             .where(
                     REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID),
-                    REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.REQUESTED.word())));
+                    REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.REQUESTED)));
 
     private final Transactions transactions;
 
@@ -119,17 +119,16 @@ public final class Reviews {
      * @param after the end of the previous page; null for the first page
      */
     public static Table<?> oldestOpenReviews(
-            DSLContext sql, Set<String> otherWaits, @Nullable String provider, @Nullable PageCursor after) {
+            DSLContext sql, Set<WaitsFor> otherWaits, @Nullable String provider, @Nullable PageCursor after) {
         Select<Record1<Long>> refunds = WaitingRefunds.longestWaitingIds(
                         sql,
-                        group -> group.waitsFor().startsWith(WaitingRefunds.REVIEW_PREFIX)
-                                || otherWaits.contains(group.waitsFor()),
+                        group -> group.waitsFor() instanceof WaitsFor.Review || otherWaits.contains(group.waitsFor()),
                         PageCursor.newerThan(after, REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID)
                                 .and(VisibleCallers.condition(REFUND_JOBS.CALLER)),
                         WaitingRefunds.MAX_PER_GROUP)
                 .union(DSL.select(REFUND_JOBS.ID)
                         .from(WaitingRefunds.joinRefunds(newestWaitingProposals(REVIEW_RESOLUTIONS.JOB_ID)))
-                        .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word())));
+                        .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW)));
         Condition cases = PageCursor.newerThan(after, CASES.OPENED_AT, DSL.coalesce(CASES.JOB_ID, DSL.inline(0L)))
                 .and(equalIfGiven(PAYMENTS.PROVIDER, provider));
         return openReviewsTable(
@@ -139,13 +138,13 @@ public final class Reviews {
     private static Select<Record1<Long>> newestWaitingProposals(Field<Long> column) {
         return DSL.select(column)
                 .from(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_status"))
-                .where(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word()))
+                .where(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING))
                 .orderBy(REVIEW_RESOLUTIONS.ID.desc())
                 .limit(WaitingRefunds.MAX_PER_GROUP);
     }
 
     /** As {@link #oldestOpenReviews}, for one refund. Rows for its proposal or its cases precede the row for the refund's own wait. */
-    public static Table<?> openReviewsOf(RefundJobsRecord refund, Set<String> otherWaits) {
+    public static Table<?> openReviewsOf(RefundJobsRecord refund, Set<WaitsFor> otherWaits) {
         return openReviewsTable(
                 WaitingRefunds.selectIds(REFUND_JOBS.ID.eq(refund.getId())),
                 otherWaits,
@@ -161,11 +160,11 @@ public final class Reviews {
 
     private static Table<?> openReviewsTable(
             Select<Record1<Long>> refunds,
-            Set<String> otherWaits,
+            Set<WaitsFor> otherWaits,
             String casesIndex,
             Condition whichCases,
             Select<Record1<Long>> proposalIds) {
-        Condition inReview = REFUND_JOBS.STATE.isNotDistinctFrom(RefundState.MANUAL_REVIEW.word());
+        Condition inReview = REFUND_JOBS.STATE.isNotDistinctFrom(RefundState.MANUAL_REVIEW);
         Condition visible = VisibleCallers.condition(PAYMENTS.CALLER);
         Table<?> chosen = proposalIds.asTable("chosen");
         Select<Record> all = selectOpenReview(
@@ -179,7 +178,7 @@ public final class Reviews {
                         .on(matchesPaymentKey(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
                         .leftJoin(REFUND_JOBS)
                         .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID)))
-                .where(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word()), inReview.not(), visible)
+                .where(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING), inReview.not(), visible)
                 .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT))
                 .and(Orphans.notExists(
                         CASES,
@@ -187,28 +186,24 @@ public final class Reviews {
                         CASES.ACCEPTED.isFalse(),
                         CASES.JOB_ID.isNotDistinctFrom(REVIEW_RESOLUTIONS.JOB_ID)));
         for (CaseReason reason : CaseReason.values()) {
-            all = all.unionAll(selectOpenReview(CASES.REASON, CASES.AMOUNT_MINOR, CASES.OPENED_AT, waitingProposalId())
+            all = all.unionAll(selectOpenReview(
+                            CASES.REASON.coerce(String.class), CASES.AMOUNT_MINOR, CASES.OPENED_AT, waitingProposalId())
                     .from(CASES.forceIndex(casesIndex)
                             .straightJoin(PAYMENTS)
                             .on(matchesPaymentKey(CASES.CALLER, CASES.PAYMENT_ID))
                             .leftJoin(REFUND_JOBS)
                             .on(REFUND_JOBS.ID.eq(CASES.JOB_ID)))
-                    .where(
-                            CASES.ACCEPTED.isFalse(),
-                            CASES.REASON.eq(reason.word()),
-                            inReview.not(),
-                            whichCases,
-                            visible)
+                    .where(CASES.ACCEPTED.isFalse(), CASES.REASON.eq(reason), inReview.not(), whichCases, visible)
                     .orderBy(CASES.OPENED_AT, CASES.JOB_ID)
                     .limit(WaitingRefunds.MAX_PER_GROUP));
         }
-        Field<String> reason = DSL.when(inReview, REFUND_JOBS.REVIEW_REASON)
+        Field<String> reason = DSL.when(inReview, REFUND_JOBS.REVIEW_REASON.coerce(String.class))
                 .when(
-                        REFUND_JOBS.WAITS_FOR.eq(WaitingRefunds.TOP_UP),
+                        REFUND_JOBS.WAITS_FOR.eq(WaitsFor.Simple.TOP_UP),
                         DSL.inline(ReviewReason.INSUFFICIENT_BALANCE.word()))
-                .otherwise(REFUND_JOBS.WAITS_FOR);
-        Field<Long> proposal =
-                DSL.when(inReview, waitingProposalId()).when(REFUND_JOBS.WAITS_FOR.eq(HELD_APPROVAL), SEND_PROPOSAL_ID);
+                .otherwise(REFUND_JOBS.WAITS_FOR.coerce(String.class));
+        Field<Long> proposal = DSL.when(inReview, waitingProposalId())
+                .when(REFUND_JOBS.WAITS_FOR.eq(new WaitsFor.Held(HoldReason.APPROVAL)), SEND_PROPOSAL_ID);
         return all.unionAll(selectOpenReview(reason, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.WAITING_SINCE, proposal)
                         .from(WaitingRefunds.joinRefunds(refunds)
                                 .straightJoin(PAYMENTS)
@@ -306,7 +301,7 @@ public final class Reviews {
         return DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
                 .from(REVIEW_RESOLUTIONS)
                 .where(matchesPaymentKey(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
-                .and(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word()))
+                .and(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING))
                 .and(REVIEW_RESOLUTIONS.JOB_ID.isNotDistinctFrom(REFUND_JOBS.ID))
                 .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT)));
     }

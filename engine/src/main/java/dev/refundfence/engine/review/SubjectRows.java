@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param job the refund; null for a decision about the payment
  */
-record SubjectRows(DSLContext sql, PaymentsRecord payment, @Nullable RefundHistory job) {
+record SubjectRows(
+        DSLContext sql, PaymentsRecord payment, @Nullable RefundHistory job) {
 
     /** Throws if the decision is about the payment. */
     RefundJobsRecord refundRow() {
@@ -33,6 +34,9 @@ record SubjectRows(DSLContext sql, PaymentsRecord payment, @Nullable RefundHisto
                 .CALLER
                 .eq(payment.getCaller())
                 .and(REVIEW_RESOLUTIONS.PAYMENT_ID.eq(payment.getPaymentId()))
-                .and(job == null ? REVIEW_RESOLUTIONS.JOB_ID.isNull() : REVIEW_RESOLUTIONS.JOB_ID.eq(job.row().getId()));
+                .and(
+                        job == null
+                                ? REVIEW_RESOLUTIONS.JOB_ID.isNull()
+                                : REVIEW_RESOLUTIONS.JOB_ID.eq(job.row().getId()));
     }
 }

@@ -100,7 +100,7 @@ public final class WebhookGaps {
     private static Gap readGap(DSLContext sql, String provider, DatabaseIdentityRecord loss) {
         WaitingProposal waiting = sql.selectFrom(REVIEW_RESOLUTIONS)
                 .where(REVIEW_RESOLUTIONS.CALLER.isNull(), REVIEW_RESOLUTIONS.PROVIDER.eq(provider))
-                .and(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING.word()))
+                .and(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING))
                 .and(REVIEW_RESOLUTIONS.VERSION.eq(loss.getEpoch().toString()))
                 .fetchOne(row -> new WaitingProposal(
                         row.getId(),
@@ -138,7 +138,7 @@ public final class WebhookGaps {
             row.setProvider(provider);
             row.setRequestHash("");
             row.setVersion(Long.toString(version));
-            row.setStatus(ProposalStatus.WAITING.word());
+            row.setStatus(ProposalStatus.WAITING);
             row.setResolution(ACCEPT_GAP);
             row.setEffect("accept gap " + version + " at " + provider);
             row.setEvidence(justification.evidence());
@@ -172,7 +172,7 @@ public final class WebhookGaps {
         if (refused != null) {
             return refused;
         }
-        if (row.getStatus().equals(ProposalStatus.APPLIED.word())) {
+        if (row.getStatus() == ProposalStatus.APPLIED) {
             return new ResolutionAnswer.Applied(row.getId(), true);
         }
         Gap gap = findOpenGap(sql, row.getProvider());
@@ -193,13 +193,11 @@ public final class WebhookGaps {
         ReviewResolutionsRecord row = proposal.row();
         lockGap(sql, row.getProvider());
         row.refresh();
-        if (row.getStatus().equals(ProposalStatus.WAITING.word())) {
-            proposal.closeWithStatus(ProposalStatus.REJECTED.word());
+        if (row.getStatus() == ProposalStatus.WAITING) {
+            proposal.closeWithStatus(ProposalStatus.REJECTED);
             writeAuditLog(sql, row, Kind.REJECT_RESOLUTION, operator, reason);
         }
-        return row.getStatus().equals(ProposalStatus.REJECTED.word())
-                ? new ResolutionAnswer.Rejected(row.getId())
-                : GAP_CHANGED;
+        return row.getStatus() == ProposalStatus.REJECTED ? new ResolutionAnswer.Rejected(row.getId()) : GAP_CHANGED;
     }
 
     private static void writeAuditLog(

@@ -55,7 +55,7 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
                         DSL.coalesce(bookedMinor, REFUND_JOBS.AMOUNT_MINOR),
                         DSL.coalesce(bookedCurrency, REFUND_JOBS.CURRENCY))
                 .mapping((caller, key, paymentId, state, minor, currency) ->
-                        new InBooks(caller, key, paymentId, state, new Money(minor, currency)));
+                        new InBooks(caller, key, paymentId, state.word(), new Money(minor, currency)));
     }
 
     /** Our refunds, keyed by the line's refund id. They are matched by that id, else by our idempotency key, else through an outflow. */
@@ -121,7 +121,9 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
     /** Presents a registered payment's outflow as a refund that we did not send. {@code inFile} is used if the outflow has no amount. */
     static Refund toOutsideRefund(OutflowsRecord row, Money inFile) {
         Outflow outflow = Outflows.toOutflow(row);
-        String state = outflow.isConfirmed() ? "succeeded" : outflow.lowersBalance() ? row.getState() : "failed";
+        String state = outflow.isConfirmed()
+                ? "succeeded"
+                : outflow.lowersBalance() ? row.getState().word() : "failed";
         Money amount = Objects.requireNonNullElse(outflow.amount(), inFile);
         return new Refund(
                 new InBooks(row.getCaller(), null, row.getPaymentId(), state, amount),

@@ -26,6 +26,7 @@ import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.scenarios.DashboardProvider;
+import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.refund.ClaimAnswer;
@@ -141,7 +142,7 @@ public final class BatchFixture implements AutoCloseable {
     public long checked(Actor by, List<BatchLine.Request> requests) {
         long id = upload(by, requests);
         checkUploads();
-        assertThat(batch(id).state()).isEqualTo(Batch.State.CHECKED);
+        assertThat(batch(id).state()).isEqualTo(BatchState.CHECKED);
         return id;
     }
 

@@ -29,6 +29,8 @@ import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInf
 import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.types.BatchPauseReason;
+import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
@@ -71,7 +73,7 @@ class BatchRunTest {
         shop.runAndSend();
 
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 12));
-        assertThat(shop.batch(id).state()).isEqualTo(Batch.State.FINISHED);
+        assertThat(shop.batch(id).state()).isEqualTo(BatchState.FINISHED);
         assertThat(shop.store.rows.events(0)).containsExactly("batch.finished");
         assertThat(shop.reports.chartPoints(id, 5).getLast().paid()).isEqualTo(12);
     }
@@ -84,11 +86,11 @@ class BatchRunTest {
     @Test
     void a_runner_may_die_before_or_after_any_commit() {
         long id = shop.upload(ANN, tickets(11));
-        for (int survived = 0; shop.batch(id).state() != Batch.State.FINISHED; survived++) {
+        for (int survived = 0; shop.batch(id).state() != BatchState.FINISHED; survived++) {
             assertThat(survived).isLessThan(100);
             BatchRunner runner = shop.runner();
             Paused.dyingAfter(survived % 7, () -> runner.checkUploadedBatches() || runner.advanceStartedBatches());
-            if (shop.batch(id).state() == Batch.State.CHECKED) {
+            if (shop.batch(id).state() == BatchState.CHECKED) {
                 shop.start(id, BOB);
             }
             shop.sendRound();
@@ -188,7 +190,7 @@ class BatchRunTest {
 
         assertThat(shop.batch(id))
                 .extracting(Batch::pause, Batch::note)
-                .containsExactly(Batch.PauseReason.EARLY_FAILURES, "account_closed");
+                .containsExactly(BatchPauseReason.EARLY_FAILURES, "account_closed");
         assertThat(shop.sends()).isEqualTo(10);
         shop.batches.resume(id, ANN);
         shop.runAndSend();
@@ -200,7 +202,7 @@ class BatchRunTest {
         long id = shop.approved(tickets(11));
         declineNext(new ProviderOutcome.Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false));
         shop.runAndSend();
-        assertThat(shop.batch(id).pause()).isEqualTo(Batch.PauseReason.LOW_BALANCE);
+        assertThat(shop.batch(id).pause()).isEqualTo(BatchPauseReason.LOW_BALANCE);
         assertThat(shop.reports.progress(id).needsPerson())
                 .containsExactly(new BatchReports.CauseCount("review_insufficient_balance", 1));
 
@@ -238,7 +240,7 @@ class BatchRunTest {
         // One step, because a later one could fall on the next day.
         shop.runner().advanceStartedBatches();
         shop.sendRound();
-        assertThat(shop.batch(id).pause()).isEqualTo(Batch.PauseReason.DAILY_LIMIT);
+        assertThat(shop.batch(id).pause()).isEqualTo(BatchPauseReason.DAILY_LIMIT);
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 2), entry(WAITING, 1));
         Object counted = shop.store.transactions.read(sql -> sql.fetchValue("SELECT accepted_minor FROM daily_totals"));
         assertThat(counted).isEqualTo(3_000L);
@@ -261,7 +263,7 @@ class BatchRunTest {
         failOverAfterPayingFirstLine();
 
         shop.runAndSend();
-        assertThat(shop.batch(id).pause()).isEqualTo(isApprovalLostToo ? null : Batch.PauseReason.FAILOVER);
+        assertThat(shop.batch(id).pause()).isEqualTo(isApprovalLostToo ? null : BatchPauseReason.FAILOVER);
         assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
 
         shop.batches.cancel(id, ANN, "once more");

@@ -167,6 +167,8 @@ class DisputesTest {
         take("pay", "register");
         try (HikariDataSource one = Databases.pool(store.login(), "one", 1)) {
             Transactions session = new Transactions(one);
+            // Both measured claims then have another open refund beside them.
+            selectsOfAClaim(session, "first");
             long plain = selectsOfAClaim(session, "before");
             take("pay", "lost:a:1:2");
 

@@ -17,6 +17,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.sql.CommitUnknownException;
@@ -236,7 +237,7 @@ class ProviderCallTest {
 
         assertThat(provider.requests()).isEmpty();
         assertThat(store.rows.attempt(fence).getCalledAt()).isNull();
-        assertThat(store.rows.job(fence.jobId()).getReviewReason()).isEqualTo("request_altered");
+        assertThat(store.rows.job(fence.jobId()).getReviewReason()).isEqualTo(ReviewReason.REQUEST_ALTERED);
     }
 
     @Test

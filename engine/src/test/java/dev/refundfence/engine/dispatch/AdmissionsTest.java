@@ -23,6 +23,7 @@ import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.types.Lane;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.LookupWay;
@@ -401,7 +402,7 @@ class AdmissionsTest {
         admissions.close();
 
         assertThat(claim(store.rows.key(job)).result()).isEqualTo(ClaimAnswer.Result.QUEUED);
-        assertThat(store.rows.job(job).getLane()).isEqualTo("single");
+        assertThat(store.rows.job(job).getLane()).isEqualTo(Lane.SINGLE);
         store.rows.changeTime(job, REFUND_JOBS.WAKE_AT, "wake_at - INTERVAL 1 SECOND");
         assertThat(instance(store.transactions, new PermitBalances()).admitDueWork())
                 .hasSize(1);

@@ -5,6 +5,7 @@ import static dev.refundfence.core.NextAction.SEND;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.StoreFixture;
@@ -86,7 +87,7 @@ class CallResultTest {
                 .isEqualTo(FencedCalls.StoreOutcome.LATE);
         assertThat(store.rows.observations(other.jobId())).isEmpty();
         assertThat(store.rows.attempt(other).getOutcome()).isNull();
-        assertThat(store.rows.job(restored).getNextAction()).isEqualTo("reconcile");
+        assertThat(store.rows.job(restored).getNextAction()).isEqualTo(NextAction.RECONCILE);
         assertThat(store.writes.write(store.claimed(restored)).refund().state()).isEqualTo(RefundState.SUCCEEDED);
     }
 

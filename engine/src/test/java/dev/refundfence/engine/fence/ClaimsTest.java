@@ -18,6 +18,7 @@ import dev.refundfence.engine.AnswerWord;
 import dev.refundfence.engine.Blocked;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.Together;
+import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.ClaimAnswer;
@@ -65,8 +66,8 @@ class ClaimsTest {
         ClaimAnswer claimed = store.claim(job);
         assertThat(claimed.fence().attempt().number()).isEqualTo(1);
         assertThat(claimed.refund().nextAction()).isEqualTo(NextAction.SEND);
-        assertThat(store.rows.job(job).getState()).isEqualTo("running");
-        assertThat(store.rows.attempt(claimed.fence()).getKind()).isEqualTo("send");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RUNNING);
+        assertThat(store.rows.attempt(claimed.fence()).getKind()).isEqualTo(NextAction.SEND);
         assertThat(store.rows.causes(job)).containsExactly("accepted", "claimed");
     }
 
@@ -110,8 +111,8 @@ class ClaimsTest {
         ClaimAnswer taken = store.claim(lost.jobId());
         assertThat(taken.refund().nextAction()).isEqualTo(NextAction.RECONCILE);
         assertThat(taken.fence().attempt().number()).isEqualTo(2);
-        assertThat(store.rows.job(lost.jobId()).getNextAction()).isEqualTo("reconcile");
-        assertThat(store.rows.attempt(lost).getEndedAs()).isEqualTo("taken_over");
+        assertThat(store.rows.job(lost.jobId()).getNextAction()).isEqualTo(NextAction.RECONCILE);
+        assertThat(store.rows.attempt(lost).getEndedAs()).isEqualTo(TransitionCause.TAKEN_OVER);
         assertThat(store.rows.causes(lost.jobId())).containsExactly("accepted", "claimed", "taken_over");
     }
 

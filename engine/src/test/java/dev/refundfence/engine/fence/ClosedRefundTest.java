@@ -6,11 +6,13 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.Together;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.review.rules.Proposal;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.Collections;
 import java.util.List;
@@ -66,7 +68,7 @@ class ClosedRefundTest {
 
         store.evidenceArrived(job, new Succeeded("pr-" + job), true);
 
-        assertThat(store.rows.outflow("pr-" + job).getState()).isEqualTo("reversed");
+        assertThat(store.rows.outflow("pr-" + job).getState()).isEqualTo(OutflowState.REVERSED);
         assertThat(cases(job)).isEmpty();
     }
 
@@ -79,7 +81,7 @@ class ClosedRefundTest {
         assertThat(cases(job)).isEmpty();
 
         store.evidenceArrived(job, new Succeeded("pr-" + job), true);
-        assertThat(store.rows.job(job).getState()).isEqualTo("failed");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.FAILED);
         assertThat(cases(job)).containsExactly("succeeded_after_failed");
 
         store.decide(store.proposal(
@@ -96,7 +98,7 @@ class ClosedRefundTest {
 
         store.returned(job);
 
-        assertThat(store.rows.job(job).getState()).isEqualTo("failed");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.FAILED);
         assertThat(store.rows.paymentOf(job).getOutsideMinor()).isZero();
         assertThat(cases(job)).isEmpty();
     }
@@ -122,11 +124,11 @@ class ClosedRefundTest {
 
         store.returned(job);
         store.evidenceArrived(job, failure("second-" + job), false);
-        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(cases(job)).containsExactly("booking_differs");
 
         store.evidenceArrived(job, failure("second-" + job), true);
-        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
         assertThat(cases(job)).isEmpty();
     }
 

@@ -4,6 +4,7 @@ import static dev.refundfence.core.NextAction.RECONCILE;
 import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.AnswerWord;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payments.StoredPayment;
@@ -112,7 +113,7 @@ class EvidenceApplierTest {
         long job = store.accepted();
         Instant due = store.rows.job(job).getNextRunAt();
         store.evidenceArrived(job, ProviderEvent.CHANGED, false);
-        assertThat(store.rows.job(job).getNextAction()).isEqualTo("reconcile");
+        assertThat(store.rows.job(job).getNextAction()).isEqualTo(NextAction.RECONCILE);
         assertThat(store.rows.job(job).getNextRunAt()).isEqualTo(due);
     }
 

@@ -101,7 +101,7 @@ class FencedWritesTest {
     void claim_of_the_same_number_and_another_id_changes_no_row(Write write) {
         Fence fence = store.held();
         assertThat(write.by(Rows.foreign(fence))).isEqualTo(WriteAnswer.SUPERSEDED);
-        assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo("running");
+        assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo(RefundState.RUNNING);
     }
 
     // The claim id is not enough either: it must not match with an older attempt.
@@ -111,7 +111,7 @@ class FencedWritesTest {
         Fence fence = store.held();
         store.rows.execute("UPDATE refund_jobs SET attempt = attempt + 1 WHERE id = " + fence.jobId());
         assertThat(write.by(fence)).isEqualTo(WriteAnswer.SUPERSEDED);
-        assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo("running");
+        assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo(RefundState.RUNNING);
     }
 
     @ParameterizedTest
@@ -148,7 +148,7 @@ class FencedWritesTest {
         Fence fence = store.sending();
         store.writes.write(fence);
         assertThat(Write.COMPLETE.by(fence).result()).isEqualTo(ALREADY_APPLIED);
-        assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo("ready");
+        assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo(RefundState.READY);
     }
 
     @Test
@@ -173,7 +173,7 @@ class FencedWritesTest {
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isEqualTo(1_500);
         assertThat(store.rows.bookings(job)).isEqualTo(1);
-        assertThat(store.rows.attempt(fence).getEndedAs()).isEqualTo(TransitionCause.COMPLETED.word());
+        assertThat(store.rows.attempt(fence).getEndedAs()).isEqualTo(TransitionCause.COMPLETED);
         assertThat(store.rows.job(job).getClosedAt()).isNotNull();
         assertThat(store.rows.events(job)).containsExactly("refund.accepted", "refund.succeeded");
     }
@@ -188,7 +188,7 @@ class FencedWritesTest {
             assertThatThrownBy(() -> own.write(fence, new Decision.Complete("pr-" + job)))
                     .hasMessageContaining("ck_no_success");
 
-            assertThat(own.rows.job(job).getState()).isEqualTo("running");
+            assertThat(own.rows.job(job).getState()).isEqualTo(RefundState.RUNNING);
             assertThat(own.rows.bookings(job)).isZero();
             assertThat(own.rows.paymentOf(job).getRefundedMinor()).isZero();
         }

@@ -81,8 +81,8 @@ class GhostTest {
 
     private static LockedRefund sendAgain(DSLContext sql, Fence old) {
         LockedRefund refund = ClaimedRefund.lock(sql, old).refund;
-        refund.row.setState("ready");
-        refund.row.setNextAction("send");
+        refund.row.setState(RefundState.READY);
+        refund.row.setNextAction(NextAction.SEND);
         refund.row.setNextRunAt(refund.now());
         refund.row.setClaimId(null);
         refund.row.setLeaseUntil(null);
@@ -95,7 +95,7 @@ class GhostTest {
     void ghost_with_the_fence_finds_the_refund_booked_by_another_and_changes_no_row() {
         Fence old = store.sending();
         haunt(AUTOCOMMIT, withTheFence(old), () -> completing(store.takenOver(old)));
-        assertThat(store.rows.job(old.jobId()).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.job(old.jobId()).getState()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(store.claim(old.jobId()).result()).isEqualTo(CLOSED);
     }
 
@@ -104,8 +104,8 @@ class GhostTest {
         Fence old = store.sending();
         haunt(AUTOCOMMIT, withoutTheFence(old), () -> completing(store.takenOver(old)));
         RefundJobsRecord damaged = store.rows.job(old.jobId());
-        assertThat(damaged.getState()).isEqualTo("ready");
-        assertThat(damaged.getNextAction()).isEqualTo("send");
+        assertThat(damaged.getState()).isEqualTo(RefundState.READY);
+        assertThat(damaged.getNextAction()).isEqualTo(NextAction.SEND);
         assertThat(damaged.getProviderRefundId()).isEqualTo("pr-" + old.jobId());
         assertThat(store.rows.paymentOf(old.jobId()).getRefundedMinor()).isEqualTo(1_500);
         assertThat(store.begin(store.claimed(old.jobId()), NextAction.SEND)).isInstanceOf(BeginAnswer.Begun.class);
@@ -124,7 +124,7 @@ class GhostTest {
         Fence old = store.sending();
         Fence successor = haunt(AUTOCOMMIT, withoutTheFence(old), () -> takingOver(old));
         assertThat(complete(successor)).isEqualTo(WriteAnswer.SUPERSEDED);
-        assertThat(store.rows.job(old.jobId()).getNextAction()).isEqualTo("send");
+        assertThat(store.rows.job(old.jobId()).getNextAction()).isEqualTo(NextAction.SEND);
     }
 
     @Test
@@ -133,7 +133,7 @@ class GhostTest {
         haunt(TRANSACTION, withoutTheFence(old), () -> completing(store.takenOver(old)));
         // Takes the row lock, which is free once the server has rolled the open transaction back.
         RefundJobsRecord row = store.transactions.read(sql -> LockedRefund.lock(sql, old.jobId()).row);
-        assertThat(row.getState()).isEqualTo("succeeded");
+        assertThat(row.getState()).isEqualTo(RefundState.SUCCEEDED);
     }
 
     private static Callable<WriteAnswer> completing(Fence holder) {

@@ -20,8 +20,10 @@ import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
@@ -86,7 +88,7 @@ class HoldsTest {
     @Test
     void the_callers_mark_sets_and_lifts_the_hold_at_once() {
         store.disputes.setDisputed(StoreFixture.SHOP, payment, true);
-        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("held_disputed");
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(new WaitsFor.Held(HoldReason.DISPUTED));
 
         store.disputes.setDisputed(StoreFixture.SHOP, payment, false);
         assertThat(store.rows.dueLane(job)).isEqualTo(Lane.SINGLE);
@@ -135,7 +137,7 @@ class HoldsTest {
                 first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Decision.Explanation.because("resend")));
 
         report(OPEN);
-        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("provider");
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(WaitsFor.Simple.PROVIDER);
         report(LOST);
 
         Fence resend = store.claimed(job);
@@ -154,7 +156,7 @@ class HoldsTest {
         assertThat(store.begin(fence, NextAction.SEND)).extracting("reason").isEqualTo(StopReason.EXCEEDS_REFUNDABLE);
         store.writes.write(fence);
 
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo("exceeds_refundable");
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.EXCEEDS_REFUNDABLE);
     }
 
     @Test

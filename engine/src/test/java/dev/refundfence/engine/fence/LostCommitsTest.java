@@ -29,6 +29,7 @@ import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -100,7 +101,9 @@ class LostCommitsTest {
         store.answered(fence, RECONCILE, outcome);
         writes.write(fence);
         var row = store.rows.job(job);
-        return row.getReviewReason() == null ? row.getNextAction() : row.getReviewReason();
+        return row.getReviewReason() == null
+                ? row.getNextAction().word()
+                : row.getReviewReason().word();
     }
 
     private String confirmAbsence(long job) {
@@ -146,7 +149,7 @@ class LostCommitsTest {
 
         lookUp(job, new ProviderOutcome.Succeeded("pr-lost"));
 
-        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
     }
 
     @Test
@@ -161,11 +164,11 @@ class LostCommitsTest {
         tryToSend(job);
 
         lookUp(job, new ProviderOutcome.Failed("pr-lost", "expired"));
-        assertThat(store.rows.job(job).getState()).isEqualTo("ready");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.READY);
         passes("2 HOUR", job);
         lookUp(job, new ProviderOutcome.Failed("pr-lost", "expired"));
 
-        assertThat(store.rows.job(job).getState()).isEqualTo("failed");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.FAILED);
     }
 
     @Test
@@ -247,7 +250,7 @@ class LostCommitsTest {
         tryToSend(job);
         confirmAbsence(job);
         assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.CLOSED);
-        assertThat(store.rows.job(job).getState()).isEqualTo("cancelled");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.CANCELLED);
     }
 
     @Test
@@ -261,7 +264,7 @@ class LostCommitsTest {
         assertThat(obstacle(job, Resolution.SEND_AGAIN)).isEqualTo(Obstacle.CANCEL_REQUESTED);
         assertThat(obstacle(job, Resolution.PAID_ANOTHER_WAY)).isEqualTo(Obstacle.CANCEL_REQUESTED);
         decide(job, Resolution.CONFIRM_NOTHING_MOVED);
-        assertThat(store.rows.job(job).getState()).isEqualTo("cancelled");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.CANCELLED);
     }
 
     @Test
@@ -391,7 +394,7 @@ class LostCommitsTest {
         assertThat(tryToSend(job)).satisfies(LOOK_UP_FIRST);
         lookUp(job, new ProviderOutcome.Succeeded(paid));
 
-        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(store.rows.paymentOf(job).getOutsideMinor()).isZero();
         assertThat(store.rows.openCases(payment)).isEmpty();
     }

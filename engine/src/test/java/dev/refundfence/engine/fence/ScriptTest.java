@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.Together;
-import dev.refundfence.engine.books.rules.Outflow.State;
 import dev.refundfence.engine.fence.ScriptRun.Difference;
 import dev.refundfence.engine.model.CallOutcome;
 import dev.refundfence.engine.model.ClaimKind;
@@ -17,6 +16,8 @@ import dev.refundfence.engine.model.Script;
 import dev.refundfence.engine.model.Snapshot;
 import dev.refundfence.engine.model.WriteDecision;
 import dev.refundfence.engine.report.ConsistencyCheck;
+import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.refund.RefundState;
 import java.util.Comparator;
@@ -90,8 +91,10 @@ class ScriptTest {
                         new Operation.Write(sender, WriteDecision.REVIEW),
                         new Operation.Resolve(null, Resolution.CONFIRM_SUCCEEDED, false)));
 
-        List<String> cases = store.transactions.read(
-                sql -> sql.fetchValues(DSL.select(CASES.REASON).from(CASES).where(CASES.JOB_ID.eq(refund.id))));
+        List<String> cases =
+                store.transactions.read(sql -> sql.fetchValues(DSL.select(CASES.REASON.convertFrom(CaseReason::word))
+                        .from(CASES)
+                        .where(CASES.JOB_ID.eq(refund.id))));
         assertThat(cases).containsExactly("not_paid_after_all");
         assertThat(refund.standing(store.transactions).books().isCase()).isFalse();
     }
@@ -107,7 +110,8 @@ class ScriptTest {
                 new Operation.StoreEvent(Event.FAILURE_PROOF)));
 
         assertThat(after.refund().state()).isEqualTo(RefundState.RETURNED);
-        assertThat(after.books()).isEqualTo(new Snapshot.Books(0, 0, State.REVERSED, State.REVERSED, false));
+        assertThat(after.books())
+                .isEqualTo(new Snapshot.Books(0, 0, OutflowState.REVERSED, OutflowState.REVERSED, false));
     }
 
     @Test

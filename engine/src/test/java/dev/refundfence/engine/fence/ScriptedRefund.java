@@ -11,7 +11,6 @@ import static dev.refundfence.engine.schema.Tables.UNREAD_EVIDENCE;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.rules.Outflow.State;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.model.CallOutcome;
@@ -22,8 +21,8 @@ import dev.refundfence.engine.model.Operation;
 import dev.refundfence.engine.model.Snapshot;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Instant;
 import java.util.List;
@@ -45,7 +44,7 @@ final class ScriptedRefund {
 
     // The model counts a pending refund as paid. The code does too, but keeps a case open if operators have booked it.
     private static final Condition AWAITS_SUCCESS = CASES.REASON
-            .eq(CaseReason.NOT_PAID_AFTER_ALL.word())
+            .eq(CaseReason.NOT_PAID_AFTER_ALL)
             .andExists(DSL.selectOne()
                     .from(OUTFLOWS)
                     .where(OUTFLOWS.JOB_ID.eq(CASES.JOB_ID), OUTFLOWS.PROVEN.eq("pending")));
@@ -95,7 +94,7 @@ final class ScriptedRefund {
         return transactions.read(sql -> sql.fetchExists(
                 OUTFLOWS,
                 OUTFLOWS.JOB_ID.eq(id),
-                OUTFLOWS.STATE.eq(State.REVERSED.word()),
+                OUTFLOWS.STATE.eq(OutflowState.REVERSED),
                 OUTFLOWS.HINT.eq("succeeded")));
     }
 
@@ -116,15 +115,15 @@ final class ScriptedRefund {
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(id))
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT)
                 .fetch(attempt -> claim(attempt, outcome(sql, attempt)));
-        Map<String, State> outflows = sql.select(OUTFLOWS.REFERENCE, OUTFLOWS.STATE)
+        Map<String, OutflowState> outflows = sql.select(OUTFLOWS.REFERENCE, OUTFLOWS.STATE)
                 .from(OUTFLOWS)
                 .where(OUTFLOWS.CALLER.eq(row.get(REFUND_JOBS.CALLER)))
                 .and(OUTFLOWS.PAYMENT_ID.eq(row.get(REFUND_JOBS.PAYMENT_ID)))
-                .fetchMap(OUTFLOWS.REFERENCE, outflow -> LowerCaseEnum.parse(State.class, outflow.value2()));
+                .fetchMap(OUTFLOWS.REFERENCE, OUTFLOWS.STATE);
         return new Snapshot(
                 new Snapshot.Refund(
-                        RefundState.of(row.get(REFUND_JOBS.STATE)),
-                        kind(row.get(REFUND_JOBS.NEXT_ACTION)),
+                        row.get(REFUND_JOBS.STATE),
+                        kind(row.get(REFUND_JOBS.NEXT_ACTION).word()),
                         Math.toIntExact(row.get(REFUND_JOBS.ATTEMPT)),
                         number(row.get(REFUND_JOBS.CLAIM_ID)),
                         row.get(REFUND_JOBS.FIRST_SENT_AT) != null,
@@ -133,8 +132,8 @@ final class ScriptedRefund {
                 new Snapshot.Books(
                         amounts(row.get(PAYMENTS.RESERVED_MINOR)),
                         amounts(row.get(PAYMENTS.REFUNDED_MINOR)),
-                        outflows.getOrDefault(providerRefundId(false), State.REVERSED),
-                        outflows.getOrDefault(providerRefundId(true), State.REVERSED),
+                        outflows.getOrDefault(providerRefundId(false), OutflowState.REVERSED),
+                        outflows.getOrDefault(providerRefundId(true), OutflowState.REVERSED),
                         row.get(DIFFERENCES) > 0),
                 unread(sql),
                 given);
@@ -181,10 +180,10 @@ final class ScriptedRefund {
     private Snapshot.Claim claim(RefundAttemptsRecord row, @Nullable String outcome) {
         return new Snapshot.Claim(
                 number(row.getClaimId()),
-                kind(row.getKind()),
+                kind(row.getKind().word()),
                 row.getCalledAt() != null,
                 Objects.requireNonNullElse(row.getRetryAfterMs(), 0L) > 0 ? CallOutcome.THROTTLED : heard(outcome),
-                Objects.requireNonNullElse(row.getEndedAs(), ""));
+                Objects.requireNonNullElse(LowerCaseEnum.wordOrNull(row.getEndedAs()), ""));
     }
 
     private int number(@Nullable String claimId) {

@@ -24,6 +24,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.sql.CommitUnknownException;
 import java.time.Duration;
@@ -70,7 +71,7 @@ class SeedScenarioTest {
         RefundJobsRecord job = store.rows.job(fence.jobId());
         assertThat(provider.movements(job.getProviderKey())).isEqualTo(1);
         assertThat(provider.requests()).containsOnlyOnce("send " + job.getProviderKey());
-        assertThat(job.getState()).isEqualTo("succeeded");
+        assertThat(job.getState()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(store.rows.bookings(fence.jobId())).isEqualTo(1);
         assertThat(store.rows.paymentOf(fence.jobId()).getRefundedMinor()).isEqualTo(1_500);
         assertThat(store.rows.paymentOf(fence.jobId()).getReservedMinor()).isZero();

@@ -33,9 +33,11 @@ import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -156,7 +158,7 @@ class TopUpTest {
 
         assertThat(second).isNotEqualTo(first).hasSameSizeAs(first).isEqualTo(key(job));
         assertThat(store.rows.job(job).getSentRequest()).isEqualTo("request of " + second);
-        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
     }
 
     @Test
@@ -180,7 +182,7 @@ class TopUpTest {
         call(job, SEND, new ProviderOutcome.Succeeded("pr-2"));
 
         assertThat(key(job)).isEqualTo(second).isNotEqualTo(first);
-        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
     }
 
     @Test
@@ -300,7 +302,7 @@ class TopUpTest {
         assertThat(begin(sender, SEND)).isInstanceOf(BeginAnswer.Refused.class);
         writes.write(sender);
 
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo("refunded_outside");
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.REFUNDED_OUTSIDE);
     }
 
     @ParameterizedTest
@@ -327,7 +329,7 @@ class TopUpTest {
         store.decide(store.proposal(job, Resolution.LOOK_UP_AGAIN, Details.NONE));
         call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
 
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo("refusal_unclear");
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.REFUSAL_UNCLEAR);
         assertThat(balances.list()).isEmpty();
     }
 

@@ -65,19 +65,19 @@ class TransitionsTest {
     @MethodSource("rows")
     void every_row_of_the_table_is_taken_and_leaves_exactly_one_record(RefundTransitions.Row row) {
         long job = take(row);
-        assertThat(store.rows.job(job).getState()).isEqualTo(row.to().word());
+        assertThat(store.rows.job(job).getState()).isEqualTo(row.to());
         assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
                 .isEmpty();
         if (row.event() != null) {
             assertThat(store.rows.events(job)).endsWith(row.event());
         }
-        String from = row.from() == null ? null : row.from().word();
+
         assertThat(store.rows.transitions(job))
-                .filteredOn(record -> record.getCause().equals(row.cause().word()))
+                .filteredOn(record -> record.getCause().equals(row.cause()))
                 .singleElement()
                 .satisfies(record -> {
-                    assertThat(record.getFromState()).isEqualTo(from);
-                    assertThat(record.getToState()).isEqualTo(row.to().word());
+                    assertThat(record.getFromState()).isEqualTo(row.from());
+                    assertThat(record.getToState()).isEqualTo(row.to());
                     assertThat(record.getAttempt())
                             .isEqualTo(store.rows.job(job).getAttempt());
                     assertThat(record.getActor()).isNotBlank();

@@ -143,7 +143,7 @@ class EvidenceInboxTest {
                 send -> new ProviderOutcome.Failed("pr-" + closed.jobId(), "returned"));
         stored(HINTING, event);
         assertThat(store.rows.job(closed.jobId()).getDueAt()).isNull();
-        assertThat(store.rows.job(closed.jobId()).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.job(closed.jobId()).getState()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(store.rows.observations(closed.jobId())).containsExactly("event null failed");
         assertThat(store.rows.outflow("pr-" + closed.jobId()).getNextLookUpAt()).isNotNull();
     }

@@ -87,7 +87,7 @@ class CancellationsTest {
         Fence fence = store.held();
         InProgress wait = (InProgress) cancel(fence.jobId());
         assertThat(wait.retryAfter()).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(30));
-        assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo("running");
+        assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo(RefundState.RUNNING);
     }
 
     @Test
@@ -97,7 +97,7 @@ class CancellationsTest {
         store.endedWithoutReply(fence, new NotSent("connection refused"));
         unsent(fence);
         assertThat(cancel(fence.jobId())).isInstanceOf(AlreadyBegun.class);
-        assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo("ready");
+        assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo(RefundState.READY);
         assertThat(store.rows.paymentOf(fence.jobId()).getReservedMinor()).isEqualTo(1_500);
     }
 
@@ -128,7 +128,7 @@ class CancellationsTest {
         long job = store.accepted();
         RefundKey foreign = new RefundKey(new Caller("other"), key(job).operationKey());
         assertThat(store.cancels.cancel(foreign)).isEqualTo(new NotFound());
-        assertThat(store.rows.job(job).getState()).isEqualTo("ready");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.READY);
     }
 
     @RepeatedTest(5)
@@ -138,7 +138,7 @@ class CancellationsTest {
         boolean claimed = ((ClaimAnswer) answers.get(0)).result() == CLAIMED;
         boolean cancelled = answers.get(1) instanceof Cancelled;
         assertThat(claimed).isNotEqualTo(cancelled);
-        assertThat(store.rows.job(job).getState()).isEqualTo(cancelled ? "cancelled" : "running");
+        assertThat(store.rows.job(job).getState().word()).isEqualTo(cancelled ? "cancelled" : "running");
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(cancelled ? 0 : 1_500);
     }
 

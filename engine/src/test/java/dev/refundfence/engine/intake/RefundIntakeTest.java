@@ -169,7 +169,7 @@ class RefundIntakeTest {
         assertThat(store.acceptances.accept(request))
                 .isInstanceOfSatisfying(
                         Refused.class, r -> assertThat(r.code()).isEqualTo(RefusalCode.PAYMENT_DISPUTED));
-        assertThat(store.rows.job(store.rows.jobId(request.key())).getState()).isEqualTo("failed");
+        assertThat(store.rows.job(store.rows.jobId(request.key())).getState()).isEqualTo(RefundState.FAILED);
     }
 
     @Test

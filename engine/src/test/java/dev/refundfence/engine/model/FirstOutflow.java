@@ -1,26 +1,26 @@
 package dev.refundfence.engine.model;
 
-import dev.refundfence.engine.books.rules.Outflow.State;
+import dev.refundfence.engine.types.OutflowState;
 
 /** The outflow of the provider's first refund. Mirrors {@code OutflowStatus}, without doubts and look-ups. */
 enum FirstOutflow {
-    NONE(State.REVERSED),
-    REPORTED(State.REPORTED),
-    CONFIRMED(State.CONFIRMED),
-    FAILED(State.REVERSED),
+    NONE(OutflowState.REVERSED),
+    REPORTED(OutflowState.REPORTED),
+    CONFIRMED(OutflowState.CONFIRMED),
+    FAILED(OutflowState.REVERSED),
     /** It has failed, but the provider executes failed refunds again, and a success was reported since. */
-    REPORTED_AGAIN(State.REPORTED);
+    REPORTED_AGAIN(OutflowState.REPORTED);
 
     static final FirstOutflow[] ALL = values();
 
-    final State state;
+    final OutflowState state;
 
-    FirstOutflow(State state) {
+    FirstOutflow(OutflowState state) {
         this.state = state;
     }
 
     boolean counts() {
-        return state != State.REVERSED;
+        return state != OutflowState.REVERSED;
     }
 
     FirstOutflow afterHintOfSuccess(Contract contract) {

@@ -1,6 +1,6 @@
 package dev.refundfence.engine.model;
 
-import dev.refundfence.engine.books.rules.Outflow.State;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.refund.RefundState;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ public record Snapshot(Refund refund, Books books, int unread, List<Claim> claim
      * @param first the outflow of the provider's first refund
      * @param isCase whether the outflows of the closed refund differ from what its caller heard
      */
-    public record Books(int reserved, int refunded, State first, State second, boolean isCase) {}
+    public record Books(int reserved, int refunded, OutflowState first, OutflowState second, boolean isCase) {}
 
     /**
      * One attempt.
@@ -48,7 +48,7 @@ public record Snapshot(Refund refund, Books books, int unread, List<Claim> claim
                         job.reserved,
                         job.refunded(),
                         job.first.state,
-                        job.second ? State.CONFIRMED : State.REVERSED,
+                        job.second ? OutflowState.CONFIRMED : OutflowState.REVERSED,
                         job.isCase()),
                 world.unread,
                 List.copyOf(claims));

@@ -192,7 +192,7 @@ final class OutflowScene {
     List<String> facts() {
         List<String> facts = store.transactions.read(this::facts);
         if (holder != null) {
-            facts.add("refund " + store.rows.job(holder.jobId()).getState());
+            facts.add("refund " + store.rows.job(holder.jobId()).getState().word());
             facts.add("causes " + store.rows.causes(holder.jobId()));
             facts.add("events " + store.rows.events(holder.jobId()));
             facts.add("unread " + store.rows.unread(holder.jobId()).size());

@@ -2,6 +2,7 @@ package dev.refundfence.engine.race;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.fence.RefundHistory;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
@@ -55,8 +56,8 @@ final class RaceChecks {
      * has its own.
      */
     private void everyMoveHasOneRecord() {
-        List<String> from = new ArrayList<>();
-        List<String> to = new ArrayList<>();
+        List<RefundState> from = new ArrayList<>();
+        List<RefundState> to = new ArrayList<>();
         moves.forEach(move -> {
             from.add(move.getFromState());
             to.add(move.getToState());
@@ -65,7 +66,7 @@ final class RaceChecks {
         assertThat(to.removeLast()).isEqualTo(job.getState());
         assertThat(from).isEqualTo(to);
         assertThat(moves)
-                .filteredOn(move -> TAKING.contains(move.getCause()))
+                .filteredOn(move -> TAKING.contains(move.getCause().word()))
                 .extracting(RefundTransitionsRecord::getAttempt)
                 .isEqualTo(claims.stream().map(RefundAttemptsRecord::getAttempt).toList());
         assertThat(claims)
@@ -78,7 +79,7 @@ final class RaceChecks {
 
     // A takeover is recorded under the claim that took over, and ends the one before.
     private static long recordedUnder(RefundAttemptsRecord claim) {
-        return claim.getAttempt() + (claim.getEndedAs().equals(TransitionCause.TAKEN_OVER.word()) ? 1 : 0);
+        return claim.getAttempt() + (claim.getEndedAs() == TransitionCause.TAKEN_OVER ? 1 : 0);
     }
 
     private void noCallBeganAfterItsClaimWasOver() {
@@ -94,14 +95,14 @@ final class RaceChecks {
     /** An unbooked success and unread evidence will be evaluated: the refund is held or due, or it is a case. */
     private void noEvidenceIsLost() {
         RefundHistory history = scene.store().rows.history(scene.job());
-        boolean unbooked = !job.getState().equals("succeeded")
+        boolean unbooked = !job.getState().equals(RefundState.SUCCEEDED)
                 && history.observations().stream().anyMatch(heard -> heard.outcome() instanceof Succeeded);
-        if (RefundState.of(job.getState()).isClosed()) {
+        if (job.getState().isClosed()) {
             assertThat(history.unread()).isEmpty();
             assertThat(scene.store().standing(scene.job()).cases()).hasSize(unbooked ? 1 : 0);
         } else if (job.getClaimId() == null && (unbooked || !history.unread().isEmpty())) {
             assertThat(job.getNextRunAt()).isBeforeOrEqualTo(history.now());
-            assertThat(job.getNextAction()).isEqualTo("reconcile");
+            assertThat(job.getNextAction()).isEqualTo(NextAction.RECONCILE);
         }
     }
 }

@@ -102,7 +102,7 @@ record RaceScene(
     }
 
     static NextAction kind(RefundAttemptsRecord claim) {
-        return NextAction.of(claim.getKind());
+        return claim.getKind();
     }
 
     private static RefundAttemptsRecord newest(List<RefundAttemptsRecord> some, RaceManner manner) {

@@ -10,7 +10,6 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.race.RaceStep.RaceManner;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.refund.RefundState;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -76,11 +75,12 @@ class RaceTest {
     }
 
     private static String stands(RefundJobsRecord job) {
-        boolean goesOn = switch (RefundState.of(job.getState())) {
+        boolean goesOn = switch (job.getState()) {
             case READY, RUNNING -> true;
             case MANUAL_REVIEW, SUCCEEDED, FAILED, RETURNED, CANCELLED -> false;
         };
-        return job.getState() + " " + job.getAttempt() + (goesOn ? " " + job.getNextAction() : "");
+        return job.getState().word() + " " + job.getAttempt()
+                + (goesOn ? " " + job.getNextAction().word() : "");
     }
 
     @Test

@@ -25,7 +25,9 @@ import dev.refundfence.engine.review.rules.OtherMoney;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.AcceptAnswer;
@@ -284,7 +286,7 @@ class ApprovalsTest {
 
         approvals.approve(shown, "bob");
 
-        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("held_disputed");
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(new WaitsFor.Held(HoldReason.DISPUTED));
     }
 
     @Test

@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.review.rules.Proposal.Details;
@@ -22,6 +21,7 @@ import dev.refundfence.engine.review.rules.ResolutionAnswer.AwaitingApproval;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
@@ -135,7 +135,7 @@ class ChoicesTest {
             case CONFIRM_SUCCEEDED ->
                 Details.forConfirmSucceeded(
                         shown.stream()
-                                .filter(entry -> entry.outflow().state() == Outflow.State.CONFIRMED)
+                                .filter(entry -> entry.outflow().state() == OutflowState.CONFIRMED)
                                 .map(entry -> entry.outflow().reference())
                                 .findFirst()
                                 .orElse("typed-" + UUID.randomUUID()),

@@ -113,7 +113,7 @@ public class PaidAnotherWayTest {
 
         desk.apply(desk.proposal(job, BOTH_OWED));
 
-        assertThat(store.rows.job(job).getState()).isEqualTo("failed");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.FAILED);
         assertThat(store.decide(desk.proposal(job, PAID_ANOTHER_WAY))).isInstanceOf(Applied.class);
     }
 

@@ -43,6 +43,7 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -209,7 +210,7 @@ class ProposalsTest {
         assertThat(blind.approve(waiting.id(), "release 15.00 EUR", "bob", DecisionMode.SINGLE))
                 .isInstanceOf(Applied.class);
 
-        assertThat(store.rows.job(sent.jobId()).getState()).isEqualTo("failed");
+        assertThat(store.rows.job(sent.jobId()).getState()).isEqualTo(RefundState.FAILED);
         assertThat(desk.standing(desk.paymentOf(sent.jobId())).outflows())
                 .extracting(PaymentBooks.OutflowEntry::countedMinor)
                 .containsExactly(0L);

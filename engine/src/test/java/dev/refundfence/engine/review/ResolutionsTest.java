@@ -14,7 +14,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.review.rules.Proposal.Details;
@@ -22,10 +21,13 @@ import dev.refundfence.engine.review.rules.ResolutionAnswer.Applied;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
 import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -50,7 +52,7 @@ class ResolutionsTest {
 
         desk.apply(desk.proposal(job, CONFIRM_SUCCEEDED));
 
-        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(store.rows.job(job).getProviderRefundId()).isEqualTo("pr-" + job);
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isEqualTo(1_500);
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
@@ -61,7 +63,7 @@ class ResolutionsTest {
                 .extracting(
                         entry -> entry.outflow().state(),
                         entry -> entry.outflow().status().hasContradictingHint())
-                .containsExactly(tuple(Outflow.State.CONFIRMED, true));
+                .containsExactly(tuple(OutflowState.CONFIRMED, true));
     }
 
     @Test
@@ -104,7 +106,7 @@ class ResolutionsTest {
                 .map(id -> obstacle(
                         desk.propose(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(id, null)))))
                 .containsOnly(Obstacle.PROVIDER_REFUND_ID_TAKEN);
-        assertThat(store.rows.job(job).getState()).isEqualTo("manual_review");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.MANUAL_REVIEW);
         assertThat(store.rows.count(REVIEW_RESOLUTIONS, job)).isZero();
     }
 
@@ -125,7 +127,7 @@ class ResolutionsTest {
 
         desk.apply(desk.proposal(job, CONFIRM_NOTHING_MOVED));
 
-        assertThat(store.rows.job(job).getState()).isEqualTo("failed");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.FAILED);
         assertThat(store.rows.job(job).getFailureCode()).isEqualTo("confirm_nothing_moved");
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
         assertThat(store.rows.events(job)).endsWith("refund.failed");
@@ -139,7 +141,7 @@ class ResolutionsTest {
 
         desk.apply(desk.proposal(job, resolution));
 
-        assertThat(store.rows.job(job).getNextAction()).isEqualTo(action);
+        assertThat(store.rows.job(job).getNextAction().word()).isEqualTo(action);
         assertThat(store.rows.job(job).getPendingReason())
                 .as("what callers read")
                 .isEqualTo("reviewed: " + resolution.word());
@@ -159,7 +161,7 @@ class ResolutionsTest {
         assertThat(early.obstacle()).isEqualTo(Obstacle.TOO_EARLY);
         assertThat(early.retryAfter()).isBetween(Duration.ofMinutes(1), Duration.ofMinutes(10));
         assertThat(obstacle(store.approve(waiting, "bob"))).isEqualTo(Obstacle.TOO_EARLY);
-        assertThat(store.rows.job(job).getState()).isEqualTo("manual_review");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.MANUAL_REVIEW);
     }
 
     @Test
@@ -186,7 +188,7 @@ class ResolutionsTest {
         long job = store.accepted();
         desk.outside(desk.paymentOf(job), 1_500, true);
         assertThat(send(job)).isInstanceOf(BeginAnswer.Refused.class);
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo("refunded_outside");
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.REFUNDED_OUTSIDE);
         return job;
     }
 

@@ -6,7 +6,9 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ReportedRefund;
 import java.time.Instant;
@@ -57,7 +59,7 @@ class ChangingDisputesTest extends ReadablePayment {
         books.inbox.store(books.source(), disputes.getFirst());
 
         assertThat(List.of(readsAfter(5), readsAfter(2), readsAfter(5))).containsExactly(0, 1, 1);
-        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("held_disputed");
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(new WaitsFor.Held(HoldReason.DISPUTED));
 
         disputes = List.of(dispute(Dispute.Status.WON));
         assertThat(List.of(readsAfter(2), readsAfter(7))).containsExactly(3, 3);

@@ -9,7 +9,9 @@ import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ReportedRefund;
 import java.time.Duration;
@@ -38,11 +40,11 @@ class ClosingDisputesTest extends ReadablePayment {
     void a_win_needs_two_operators_and_lifts_the_hold() {
         var proposed = (ResolutionAnswer.AwaitingApproval)
                 store.resolutions.propose(closing("dp", null), Resolutions.DecisionMode.SINGLE);
-        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("held_disputed");
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(new WaitsFor.Held(HoldReason.DISPUTED));
 
         store.approve(proposed.id(), "bob");
 
-        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("provider");
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(WaitsFor.Simple.PROVIDER);
         assertThat(turn(job)).isEqualTo("succeeded");
     }
 
@@ -115,7 +117,7 @@ class ClosingDisputesTest extends ReadablePayment {
         store.decide(closing("dp", null));
 
         assertThat(store.resolutions.reviewState(payment).openDisputes()).isEmpty();
-        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("held_disputed");
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(new WaitsFor.Held(HoldReason.DISPUTED));
     }
 
     @Test
@@ -125,7 +127,7 @@ class ClosingDisputesTest extends ReadablePayment {
 
         confirm(Outflow.Kind.DISPUTE);
 
-        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("provider");
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(WaitsFor.Simple.PROVIDER);
 
         assertThat(turn(job)).isEqualTo("failed");
     }

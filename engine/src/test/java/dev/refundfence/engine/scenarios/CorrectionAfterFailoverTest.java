@@ -11,6 +11,7 @@ import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.AwaitingApproval;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.ReviewReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -50,7 +51,7 @@ class CorrectionAfterFailoverTest extends PaymentWithAPast {
         work(job);
         work(job);
         assertThat(sentTo).isEmpty();
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo("lost_commits");
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.LOST_COMMITS);
 
         Proposal proposal = store.proposal(job, Resolution.SEND_AGAIN, Proposal.Details.NONE);
         if (books.resolutions.propose(proposal, DecisionMode.SINGLE) instanceof AwaitingApproval(long waiting)) {

@@ -15,6 +15,7 @@ import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -85,7 +86,7 @@ class HalfAnswersTest extends ReadablePayment {
 
         books.lookUp();
 
-        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
     }
 
     @Test
@@ -99,7 +100,7 @@ class HalfAnswersTest extends ReadablePayment {
 
         books.lookUp();
 
-        assertThat(store.rows.job(paid).getState()).isEqualTo("returned");
+        assertThat(store.rows.job(paid).getState()).isEqualTo(RefundState.RETURNED);
     }
 
     @ParameterizedTest
@@ -119,7 +120,7 @@ class HalfAnswersTest extends ReadablePayment {
         books.lookUp();
 
         assertThat(lastQuery != null).isEqualTo(total != 3_500);
-        assertThat(store.rows.job(paid).getState()).isEqualTo(cameBack ? "returned" : "succeeded");
+        assertThat(store.rows.job(paid).getState().word()).isEqualTo(cameBack ? "returned" : "succeeded");
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.refund.RefundState;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -80,7 +81,7 @@ class HiddenChangesTest extends ReadablePayment {
 
         refundInDashboard();
 
-        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
     }
 
     @Test
@@ -113,7 +114,7 @@ class HiddenChangesTest extends ReadablePayment {
 
         books.lookUp();
 
-        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
         assertThat(books.lookUp()).isFalse();
     }
 
@@ -127,7 +128,7 @@ class HiddenChangesTest extends ReadablePayment {
                         + job);
         books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(forBoth.id, 5_000L));
         books.lookUp();
-        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
 
         assertThat(turn(books.accept(3_000))).isEqualTo("manual_review");
     }

@@ -72,7 +72,7 @@ class KeyLifeTest {
         store.rows.goesBy(job, "1 HOUR");
         Fence again = claimed(job, NextAction.SEND);
         worker.sendAndWrite(again);
-        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(sends()).isEqualTo(2);
     }
 
@@ -102,7 +102,7 @@ class KeyLifeTest {
 
     private void isReviewedAfterItsLookUps(long job) {
         assertThat(notFound(job).state()).isEqualTo(RefundState.MANUAL_REVIEW);
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.NO_RESEND_GUARANTEE.word());
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.NO_RESEND_GUARANTEE);
         assertThat(sends()).isEqualTo(1);
         assertThat(provider.movements(store.rows.job(job).getProviderKey())).isEqualTo(1);
     }

@@ -2,6 +2,7 @@ package dev.refundfence.engine.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.calls.OutflowCalls;
 import dev.refundfence.engine.calls.ScriptedGateway;
@@ -153,7 +154,7 @@ class LateEvidenceTest {
         provider.answersNext(send -> reply(answer));
         Fence fence = store.claimed(job);
         worker.lookUpAndWrite(fence);
-        return store.rows.attempt(fence).getEndedAs();
+        return LowerCaseEnum.wordOrNull(store.rows.attempt(fence).getEndedAs());
     }
 
     /** Makes the planned look-up of the refund's outflow, and returns the refund's state. */
@@ -169,7 +170,7 @@ class LateEvidenceTest {
                 provider.alone(),
                 new ProviderControls(store.transactions));
         WithoutTemporal.lookUpDue(calls, store.transactions, StoreFixture.LEDGER, StoreFixture.ACCOUNT);
-        return store.rows.job(job).getState();
+        return store.rows.job(job).getState().word();
     }
 
     private static ProviderResult reply(ProviderOutcome outcome) {

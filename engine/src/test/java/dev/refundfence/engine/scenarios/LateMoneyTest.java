@@ -16,6 +16,7 @@ import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Instant;
 import java.util.List;
@@ -134,7 +135,7 @@ class LateMoneyTest extends ReadablePayment {
         books.lookUp();
         books.lookUp();
 
-        assertThat(store.rows.job(first).getState()).isEqualTo("returned");
+        assertThat(store.rows.job(first).getState()).isEqualTo(RefundState.RETURNED);
     }
 
     @Test

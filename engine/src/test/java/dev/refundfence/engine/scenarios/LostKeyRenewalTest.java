@@ -3,6 +3,7 @@ package dev.refundfence.engine.scenarios;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.engine.StoreFixture;
@@ -403,11 +404,11 @@ class LostKeyRenewalTest {
     }
 
     private String state() {
-        return store.rows.job(job).getState();
+        return store.rows.job(job).getState().word();
     }
 
     private String reviewReason() {
-        return store.rows.job(job).getReviewReason();
+        return LowerCaseEnum.wordOrNull(store.rows.job(job).getReviewReason());
     }
 
     private void isPaidOnce() {

@@ -18,9 +18,11 @@ import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeProvider.Fault;
 import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.stripe.StripeProvider;
 import dev.refundfence.provider.testkit.TestAccount;
 import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.RefundState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -72,7 +74,7 @@ class LostRefusalTest {
 
         work();
 
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo("insufficient_balance");
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.INSUFFICIENT_BALANCE);
         topUp();
         work();
         isPaidOnce();
@@ -122,7 +124,7 @@ class LostRefusalTest {
                 () -> 0);
         var writes = new FencedWrites(store.transactions, "worker", any -> gateway.contract());
         for (int round = 0;
-                round < MOST_CLAIMS && store.rows.job(job).getState().equals("ready");
+                round < MOST_CLAIMS && store.rows.job(job).getState().equals(RefundState.READY);
                 round++) {
             store.rows.goesBy(job, "10 MINUTE");
             ClaimAnswer claim = claims.claim(store.rows.key(job), UUID.randomUUID(), null);
@@ -142,6 +144,6 @@ class LostRefusalTest {
         assertThat(stripe.paidOrPendingAmounts(payment))
                 .as("what Stripe has paid")
                 .containsExactly(1_500L);
-        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
     }
 }

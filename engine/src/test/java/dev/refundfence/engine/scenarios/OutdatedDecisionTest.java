@@ -16,6 +16,7 @@ import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.refund.RefundState;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,7 +91,7 @@ class OutdatedDecisionTest extends ReadablePayment {
 
         overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
 
-        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
         assertThat(store.rows.job(job).getProviderRefundId()).startsWith("local:");
     }
 

@@ -21,6 +21,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.SendRequest;
+import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -101,7 +102,7 @@ class OutflowLookUpTest {
         books.lookUp();
 
         assertThat(asked).containsExactly(way);
-        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
         assertThat(store.rows.dueLane(job)).isEqualTo(Lane.NO_CALL);
         assertThat(books.balance().refundableMinor()).isEqualTo(10_000);
         assertThat(books.lookUp()).isFalse();
@@ -118,7 +119,7 @@ class OutflowLookUpTest {
         books.lookUp();
 
         assertThat(asked).isEmpty();
-        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(books.cases()).containsExactly("hint_unproven");
         assertThat(books.lookUp()).isFalse();
     }
@@ -191,7 +192,7 @@ class OutflowLookUpTest {
         books.lookUp();
         books.turn(job);
 
-        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(provider.refunds).hasSize(1);
         assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
     }
@@ -292,11 +293,11 @@ class OutflowLookUpTest {
         books.tell(provider.event(ours, Form.FULL));
 
         books.lookUp();
-        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
 
         store.rows.sendsWereBegun(job, "2 HOUR");
         books.lookUp();
-        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.refund.RefundState;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
@@ -92,7 +93,7 @@ class OutsideLinesTest {
         DashboardProvider.Refund ours = provider.make(store.rows.job(job).getProviderKey(), 3_000);
         ours.status = Status.FAILED;
         books.turn(job);
-        assertThat(store.rows.job(job).getState()).isEqualTo("failed");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.FAILED);
         assertThat(store.rows.job(job).getProviderRefundId()).isNull();
 
         books.tell(provider.event("late", ours, Status.SUCCEEDED, DashboardProvider.Form.WITHOUT_KEY));

@@ -16,15 +16,18 @@ import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.scenarios.DashboardProvider.Form;
 import dev.refundfence.engine.scenarios.DashboardProvider.Refund;
 import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,7 +156,7 @@ class OutsideRefundsTest {
         long job = books.register().accept(2_000);
         Refund first = byHand(3_000);
         books.turn(job);
-        assertThat(store.rows.job(job).getState()).as("while it is only a hint").isEqualTo("ready");
+        assertThat(store.rows.job(job).getState()).as("while it is only a hint").isEqualTo(RefundState.READY);
         books.lookUp();
         books.turn(job);
         assertThat(store.rows.job(job).getPendingReason())
@@ -163,10 +166,10 @@ class OutsideRefundsTest {
         byHand(1_000);
         books.lookUp();
         books.turn(job);
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo("refunded_outside");
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.REFUNDED_OUTSIDE);
         bothOwed(job);
 
-        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
     }
 
     @Test
@@ -176,7 +179,7 @@ class OutsideRefundsTest {
         byHand(5_000);
         books.lookUp();
         books.turn(job);
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo("exceeds_refundable");
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.EXCEEDS_REFUNDABLE);
         large.status = Status.FAILED;
         books.tell(provider.event(large, Form.FULL));
         books.lookUp();
@@ -261,7 +264,7 @@ class OutsideRefundsTest {
         Refund sent = provider.refunds.getFirst();
         books.tell(provider.event(sent, Form.FULL));
 
-        assertThat(store.rows.outflow(sent.id).getState()).isEqualTo("reported");
+        assertThat(store.rows.outflow(sent.id).getState()).isEqualTo(OutflowState.REPORTED);
         assertThat(store.rows.paymentOf(first).getPlain()).isTrue();
         books.turn(books.accept(2_000));
         books.turn(first);

@@ -17,6 +17,7 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.refund.RefundState;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ class OverlookedMoneyTest extends ReadablePayment {
         books.inbox.store(StoreFixture.LEDGER, provider.name, line);
         books.lookUp();
 
-        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
     }
 
     @Test
@@ -126,7 +127,7 @@ class OverlookedMoneyTest extends ReadablePayment {
         hint(1_000);
         books.lookUp();
 
-        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
         assertThat(books.balance().refundableMinor()).isEqualTo(9_000);
     }
 
@@ -154,7 +155,7 @@ class OverlookedMoneyTest extends ReadablePayment {
 
         books.lookUp();
 
-        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
     }
 
     @Test
@@ -262,7 +263,7 @@ class OverlookedMoneyTest extends ReadablePayment {
         ours.status = Status.FAILED;
         books.lookUp();
 
-        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
     }
 
     @Test

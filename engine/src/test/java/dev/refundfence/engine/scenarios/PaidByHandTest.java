@@ -15,6 +15,7 @@ import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefundState;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,7 +61,7 @@ class PaidByHandTest extends ReadablePayment {
         turn(job);
         refusal = null;
         payByHand(job, 3_000);
-        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
 
         assertThat(turn(books.accept(3_000))).isEqualTo("manual_review");
     }

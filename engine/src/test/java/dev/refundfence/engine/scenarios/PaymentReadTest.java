@@ -163,7 +163,7 @@ class PaymentReadTest {
 
         assertThat(turn(job)).isEqualTo("ready");
         var row = store.rows.job(job);
-        assertThat(row.getNextAction() + ", " + row.getPendingReason()).isEqualTo("send, not sent: busy");
+        assertThat(row.getNextAction().word() + ", " + row.getPendingReason()).isEqualTo("send, not sent: busy");
         assertThat(row.getNextRunAt()).isAfterOrEqualTo(row.getUpdatedAt().plusSeconds(300));
         assertThat(provider.refunds).isEmpty();
     }
@@ -281,7 +281,9 @@ class PaymentReadTest {
     private String turn(long job) {
         books.turn(job);
         var row = store.rows.job(job);
-        String reason = row.getReviewReason() == null ? row.getFailureCode() : row.getReviewReason();
-        return row.getState() + (reason == null ? "" : " " + reason);
+        String reason = row.getReviewReason() == null
+                ? row.getFailureCode()
+                : row.getReviewReason().word();
+        return row.getState().word() + (reason == null ? "" : " " + reason);
     }
 }

@@ -26,6 +26,7 @@ import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -166,12 +167,14 @@ abstract class PaymentWithAPast {
 
     /** Works on the refund until it has ended or is in review, and returns its state. */
     String work(long job) {
-        for (int turn = 0; turn < 3 && store.rows.job(job).getState().equals("ready"); turn++) {
+        for (int turn = 0; turn < 3 && store.rows.job(job).getState().equals(RefundState.READY); turn++) {
             books.lookUpDue();
             books.turn(job);
         }
         RefundJobsRecord row = store.rows.job(job);
-        return row.getState().equals("ready") ? "ready: " + row.getPendingReason() : row.getState();
+        return row.getState().equals(RefundState.READY)
+                ? "ready: " + row.getPendingReason()
+                : row.getState().word();
     }
 
     void webhook(DashboardProvider.Refund refund) {

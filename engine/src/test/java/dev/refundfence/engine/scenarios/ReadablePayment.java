@@ -267,6 +267,6 @@ abstract class ReadablePayment {
 
     String turn(long job) {
         books.turn(job);
-        return store.rows.job(job).getState();
+        return store.rows.job(job).getState().word();
     }
 }

@@ -8,6 +8,7 @@ import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -116,7 +117,7 @@ class ReadsAgainstBooksTest extends ReadablePayment {
         refund.status = Status.FAILED;
         books.tell(provider.event(refund, DashboardProvider.Form.FULL));
         books.lookUp();
-        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
         return refund;
     }
 

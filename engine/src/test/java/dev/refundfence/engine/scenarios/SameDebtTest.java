@@ -18,6 +18,7 @@ import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -180,7 +181,7 @@ class SameDebtTest extends ReadablePayment {
 
         books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(late.id, null));
 
-        assertThat(store.rows.job(job).getState()).isEqualTo("succeeded");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(books.cases()).containsExactly("paid_twice");
     }
 
@@ -250,7 +251,7 @@ class SameDebtTest extends ReadablePayment {
                 new SettlementLine(1, key, "own", THIRTY, SettlementLine.Status.RETURNED));
         books.lookUp();
 
-        assertThat(store.rows.job(job).getState()).isEqualTo("returned");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
     }
 
     @Test
@@ -374,7 +375,7 @@ class SameDebtTest extends ReadablePayment {
 
         books.lookUp();
 
-        assertThat(store.rows.job(job).getState()).isEqualTo(state);
+        assertThat(store.rows.job(job).getState().word()).isEqualTo(state);
         assertThat(books.cases()).hasToString(cases);
     }
 

@@ -180,6 +180,6 @@ class UnreadPaymentTest {
 
     private String turn(long job) {
         books.turn(job);
-        return store.rows.job(job).getState();
+        return store.rows.job(job).getState().word();
     }
 }

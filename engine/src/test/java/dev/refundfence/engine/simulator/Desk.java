@@ -10,7 +10,6 @@ import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
-import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.WorkList;
@@ -27,7 +26,9 @@ import dev.refundfence.engine.settlement.SettlementFile;
 import dev.refundfence.engine.settlement.SettlementFiles;
 import dev.refundfence.engine.simulator.Truth.Request;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
 import java.time.Duration;
@@ -220,8 +221,8 @@ final class Desk {
     List<Case> cases() {
         return new WorkList(transactions)
                 .page(null, WorkList.SortOrder.AGE, 0, 100).stream()
-                        .filter(item -> !item.reason().equals(WaitingRefunds.RETURNED)
-                                && !item.reason().startsWith(WaitingRefunds.HELD_PREFIX))
+                        .filter(item -> !item.reason().equals(WaitsFor.Simple.RETURNED.word())
+                                && !item.reason().startsWith(WaitsFor.Held.PREFIX))
                         .map(item -> new Case(
                                 Product.payment(item.paymentId()),
                                 item.operationKey(),
@@ -283,8 +284,8 @@ final class Desk {
                 entry.countedMinor(),
                 outflow.kind() == Outflow.Kind.REFUND,
                 outflow.kind() == Outflow.Kind.TRANSFER,
-                outflow.state() != Outflow.State.REVERSED,
-                outflow.state() == Outflow.State.CONFIRMED,
+                outflow.state() != OutflowState.REVERSED,
+                outflow.state() == OutflowState.CONFIRMED,
                 outflow.status().proven() == ReportedRefund.Status.PENDING,
                 outflow.status().hasContradictingHint(),
                 entry.operationKey());

@@ -24,7 +24,6 @@ import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.fence.Holds;
-import dev.refundfence.engine.fence.Waits;
 import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.OrphanMatcher;
@@ -41,6 +40,7 @@ import dev.refundfence.engine.simulator.Truth.Heard;
 import dev.refundfence.engine.simulator.Truth.Payout;
 import dev.refundfence.engine.simulator.Truth.Request;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
@@ -469,7 +469,9 @@ class Product {
                             .add(new Open(
                                     row.key(),
                                     row.at(),
-                                    Waits.waitsForValue(HoldReason.APPROVAL).equals(row.reason())));
+                                    new WaitsFor.Held(HoldReason.APPROVAL)
+                                            .word()
+                                            .equals(row.reason())));
                 }
             }
         }

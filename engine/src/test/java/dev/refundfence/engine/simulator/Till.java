@@ -136,6 +136,7 @@ final class Till {
         RefundJobsRecord row = row(name);
         return Waits.holdReason(row) == null
                 ? Objects.requireNonNullElse(row.getReviewReason(), row.getState())
+                        .word()
                 : "held: " + Waits.holdReason(row).word();
     }
 

@@ -206,7 +206,7 @@ class WithoutKeysSimulatorTest {
             for (RefundJobsRecord row : till.open()) {
                 if (row.getReviewReason() != null) {
                     reviewed.add(row.getOperationKey());
-                    decide(till, row.getOperationKey(), row.getReviewReason());
+                    decide(till, row.getOperationKey(), row.getReviewReason().word());
                 }
             }
         }

@@ -15,6 +15,7 @@ import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.simulator.Line.Fault;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.fake.FakeEcPay;
 import dev.refundfence.provider.ReportedRefund;
@@ -364,6 +365,6 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
 
         passHours(8);
 
-        assertThat(till.rows.outflow("their-name").getState()).isEqualTo("reversed");
+        assertThat(till.rows.outflow("their-name").getState()).isEqualTo(OutflowState.REVERSED);
     }
 }

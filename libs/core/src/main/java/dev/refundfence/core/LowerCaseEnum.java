@@ -1,6 +1,7 @@
 package dev.refundfence.core;
 
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** An enum whose constants are stored, logged and shown as their names in lower case: {@code MANUAL_REVIEW} as {@code manual_review}. */
 public interface LowerCaseEnum {
@@ -10,6 +11,11 @@ public interface LowerCaseEnum {
     /** The constant's name in lower case, as used in columns, responses, logs and metric labels. */
     default String word() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The constant's {@link #word}; null if {@code constant} is. */
+    static @Nullable String wordOrNull(@Nullable LowerCaseEnum constant) {
+        return constant == null ? null : constant.word();
     }
 
     /**

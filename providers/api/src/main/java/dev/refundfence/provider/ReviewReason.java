@@ -1,12 +1,13 @@
 package dev.refundfence.provider;
 
+import dev.refundfence.core.LowerCaseEnum;
 import java.util.Locale;
 
 /**
  * Why a refund goes to manual review, where an operator decides it. Names such as {@code pending-for} are time limits in the provider's
  * settings. A send is our request that the provider pay the refund.
  */
-public enum ReviewReason {
+public enum ReviewReason implements LowerCaseEnum {
     /** The provider accepted the refund and did not finish it within {@code pending-for}. */
     PENDING_TOO_LONG,
     /** A send may have been executed, and look-ups did not settle that within {@code unknown-for}. */
@@ -65,11 +66,6 @@ public enum ReviewReason {
     LOST_COMMITS,
     /** The provider request that we stored for the refund no longer matches it: somebody has modified the database. */
     REQUEST_ALTERED;
-
-    /** The stored value. */
-    public String word() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
     public static ReviewReason of(String word) {

@@ -1,5 +1,6 @@
 package dev.refundfence.provider;
 
+import dev.refundfence.core.LowerCaseEnum;
 import java.util.Locale;
 
 /**
@@ -7,7 +8,7 @@ import java.util.Locale;
  * operators handle alike share a constant, and differ only in an explanatory text, on which no rule depends. A send is our request that the
  * provider pay a refund.
  */
-public enum StopReason {
+public enum StopReason implements LowerCaseEnum {
     /**
      * We must look the refund up before sending it: the provider has reported something new about it, or our database may have lost the
      * record of an earlier send.
@@ -88,11 +89,6 @@ public enum StopReason {
     ASKED_TO_WAIT,
     /** The connection failed before the first byte, or the provider turned the request away unread. */
     UNREACHABLE;
-
-    /** The name in lower case, as in the database and the logs. */
-    public String word() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
     public static StopReason of(String word) {

@@ -3,11 +3,12 @@ package dev.refundfence.engine.books.outbox;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.schema.tables.records.OutboxEventsRecord;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.OutflowState;
 import java.time.Instant;
 import java.util.UUID;
 import org.jooq.DSLContext;
@@ -26,7 +27,7 @@ public final class OutboxWriter {
      * Writes an event about money that left a payment outside our refunds. Events with the same {@code job_id} are delivered in order; here
      * {@code job_id} is the negated id of {@code row}, so that it equals no refund's id.
      */
-    public static void publish(DSLContext sql, String type, OutflowsRecord row, Outflow.State state, Instant now) {
+    public static void publish(DSLContext sql, String type, OutflowsRecord row, OutflowState state, Instant now) {
         ObjectNode money = JsonNodeFactory.instance.objectNode();
         money.put("caller", row.getCaller());
         money.put("payment_id", row.getPaymentId());
@@ -79,11 +80,11 @@ public final class OutboxWriter {
                 "moved_currency",
                 moved == null || moved.currency().equals(row.getCurrency()) ? null : moved.currency());
         refund.put("currency", row.getCurrency());
-        refund.put("state", row.getState());
-        refund.put("next_action", isOpen ? row.getNextAction() : null);
+        refund.put("state", row.getState().word());
+        refund.put("next_action", isOpen ? row.getNextAction().word() : null);
         refund.put("attempt", row.getAttempt());
         refund.put("pending_reason", row.getPendingReason());
-        refund.put("review_reason", row.getReviewReason());
+        refund.put("review_reason", LowerCaseEnum.wordOrNull(row.getReviewReason()));
         refund.put("failure_code", row.getFailureCode());
         refund.put("provider_key", row.getProviderKey());
         refund.put("provider_refund_id", row.getProviderRefundId());

@@ -6,6 +6,7 @@ import dev.refundfence.engine.books.rules.PaymentBooks.Case;
 import dev.refundfence.engine.books.rules.PaymentBooks.Refund;
 import dev.refundfence.engine.books.rules.Payouts.Payout;
 import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.OutflowState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,7 +34,7 @@ record CaseRules(PaymentBooks books) {
             }
         }
         for (Outflow outflow : books.outflows()) {
-            boolean isUnapprovedTransfer = outflow.kind() == Kind.TRANSFER && outflow.state() == Outflow.State.REPORTED;
+            boolean isUnapprovedTransfer = outflow.kind() == Kind.TRANSFER && outflow.state() == OutflowState.REPORTED;
             if (isUnapprovedTransfer || outflow.status().isOverdue()) {
                 CaseReason reason = isUnapprovedTransfer ? CaseReason.TRANSFER_UNAPPROVED : CaseReason.HINT_UNPROVEN;
                 cases.add(new Case(reason, outflow.paysRefundId(), outflow.id(), books.countedMinor(outflow), ""));

@@ -3,6 +3,7 @@ package dev.refundfence.engine.books.rules;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.trust.rules.LostPeriod;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.ReportedRefund;
 import java.time.Duration;
@@ -65,16 +66,6 @@ public record Outflow(
         TRANSFER,
         /** Money that the provider says has left, without naming the refund or dispute. */
         UNEXPLAINED
-    }
-
-    /** What is known about the money. */
-    public enum State implements LowerCaseEnum {
-        /** Only a webhook, a file or one operator says that the money is gone. It already lowers what is refundable. */
-        REPORTED,
-        /** The provider or two operators have confirmed that the money is gone or on its way. It lowers what is refundable. */
-        CONFIRMED,
-        /** The money failed or came back, look-ups found none, or operators dismissed it. It no longer lowers what is refundable. */
-        REVERSED
     }
 
     /** How we learnt of the outflow. */
@@ -142,16 +133,16 @@ public record Outflow(
         return TRANSFER_PREFIX + proposalId;
     }
 
-    public State state() {
+    public OutflowState state() {
         return status.state();
     }
 
     public boolean lowersBalance() {
-        return state() != State.REVERSED;
+        return state() != OutflowState.REVERSED;
     }
 
     public boolean isConfirmed() {
-        return state() == State.CONFIRMED;
+        return state() == OutflowState.CONFIRMED;
     }
 
     /** Whether the provider has last shown it as on its way, or a dispute as open. */

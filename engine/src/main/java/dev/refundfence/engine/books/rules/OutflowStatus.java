@@ -1,6 +1,6 @@
 package dev.refundfence.engine.books.rules;
 
-import dev.refundfence.engine.books.rules.Outflow.State;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
  * @param openHint the hint that no proof has answered; null if there is none
  */
 public record OutflowStatus(
-        State state,
+        OutflowState state,
         @Nullable Status proven,
         boolean overruled,
         @Nullable OpenHint openHint) {
 
     /** The status before any report. It is {@code REVERSED}, so that it does not lower the balance. */
-    public static final OutflowStatus NONE = new OutflowStatus(State.REVERSED, null, false, null);
+    public static final OutflowStatus NONE = new OutflowStatus(OutflowState.REVERSED, null, false, null);
 
     /**
      * A hint that no look-up has confirmed or refuted yet.
@@ -80,7 +80,7 @@ public record OutflowStatus(
      * hint stays open all the same, because an older report of the success may still arrive.
      */
     public boolean hasContradictingHint() {
-        return openHint != null && !(state == State.REVERSED && openHint.reportedStatus() == Status.FAILED);
+        return openHint != null && !(state == OutflowState.REVERSED && openHint.reportedStatus() == Status.FAILED);
     }
 
     /** Whether an unchecked report that contradicts our records has waited so long for a look-up's answer that operators must decide. */
@@ -104,20 +104,20 @@ public record OutflowStatus(
         // A hint of "pending" after a proof is always checked. A refund whose bank transfer bounces goes from succeeded
         // to pending again, and we may have missed the success in between.
         boolean agrees = reported == Status.FAILED
-                ? state == State.REVERSED && (overruled || proven == Status.FAILED)
-                : state == State.CONFIRMED
+                ? state == OutflowState.REVERSED && (overruled || proven == Status.FAILED)
+                : state == OutflowState.CONFIRMED
                         && reported != Status.UNKNOWN
                         && !(reported == Status.PENDING && proven != null);
         if (agrees) {
             return this;
         }
         boolean mayOutdateDismissal = proven == null || (proven != Status.FAILED && reported == Status.SUCCEEDED);
-        boolean lowersBalanceAgain = state == State.REVERSED
+        boolean lowersBalanceAgain = state == OutflowState.REVERSED
                 && reported != Status.FAILED
                 && (!overruled || (mayOutdateDismissal && !refutable))
                 && (proven != Status.FAILED || (!failureIsFinal && reported != Status.UNKNOWN));
         return new OutflowStatus(
-                lowersBalanceAgain ? State.REPORTED : state,
+                lowersBalanceAgain ? OutflowState.REPORTED : state,
                 proven,
                 overruled && !lowersBalanceAgain,
                 openHint == null
@@ -130,7 +130,7 @@ public record OutflowStatus(
      * line may be a further chargeback, so a look-up is due.
      */
     public OutflowStatus afterChargebackLine(Instant now) {
-        return state == State.CONFIRMED && proven != null && openHint == null
+        return state == OutflowState.CONFIRMED && proven != null && openHint == null
                 ? afterHint(Status.UNKNOWN, true, false, now)
                 : this;
     }
@@ -143,7 +143,7 @@ public record OutflowStatus(
      */
     public OutflowStatus afterProof(Status shown, boolean isNewest, boolean failureIsFinal, Instant now) {
         boolean failed = shown == Status.FAILED;
-        boolean contradicts = failed ? state != State.REVERSED : proven == Status.FAILED;
+        boolean contradicts = failed ? state != OutflowState.REVERSED : proven == Status.FAILED;
         if (shown == Status.UNKNOWN || (contradicts && !isNewest && !failureIsFinal)) {
             return afterHint(shown, false, failureIsFinal, now);
         }
@@ -159,11 +159,12 @@ public record OutflowStatus(
                         || (openHint.reportedStatus() == Status.PENDING && shown == Status.SUCCEEDED));
         // Operators dismissed the outflow before its first proof came. They may have seen the money come back since, so
         // the outflow lowers the balance, and their dismissal becomes a hint of a failure that look-ups check.
-        if (overruled && state == State.REVERSED && proven == null && !failed) {
-            return new OutflowStatus(State.CONFIRMED, shown, false, new OpenHint(Status.FAILED, true, now, 0, false));
+        if (overruled && state == OutflowState.REVERSED && proven == null && !failed) {
+            return new OutflowStatus(
+                    OutflowState.CONFIRMED, shown, false, new OpenHint(Status.FAILED, true, now, 0, false));
         }
         return new OutflowStatus(
-                operatorsDecisionStands ? state : failed ? State.REVERSED : State.CONFIRMED,
+                operatorsDecisionStands ? state : failed ? OutflowState.REVERSED : OutflowState.CONFIRMED,
                 shown,
                 operatorsDecisionStands,
                 hintMayBeNewer ? openHint : null);
@@ -189,7 +190,7 @@ public record OutflowStatus(
         if (openHint == null
                 || remainingHint == null
                 || remainingHint.reportedStatus() != Status.FAILED
-                || after.state == State.REVERSED) {
+                || after.state == OutflowState.REVERSED) {
             return after.withOpenHint(null);
         }
         OpenHint contradictedHint = remainingHint.afterContradictingLookUp(contract.lookup(), now);
@@ -213,9 +214,9 @@ public record OutflowStatus(
             return withOpenHint(contradictedHint);
         }
         // Operators may have confirmed a real refund under a mistyped id, so only operators may reverse it.
-        return state == State.CONFIRMED
+        return state == OutflowState.CONFIRMED
                 ? withOpenHint(contradictedHint.asOverdueHint())
-                : new OutflowStatus(State.REVERSED, null, overruled, null);
+                : new OutflowStatus(OutflowState.REVERSED, null, overruled, null);
     }
 
     /**
@@ -227,7 +228,7 @@ public record OutflowStatus(
         if (proven == Status.PENDING || proven == Status.SUCCEEDED) {
             return afterProof(Status.SUCCEEDED, true, true, now).withOpenHint(null);
         }
-        if (!overruled || state != State.CONFIRMED) {
+        if (!overruled || state != OutflowState.CONFIRMED) {
             return NONE;
         }
         if (openHint != null) {
@@ -245,23 +246,24 @@ public record OutflowStatus(
         // from a person or a file, or the provider has no look-up. The second says "pending" after a success, and the
         // provider has no look-up.
         boolean canLookUp = !contract.lookup().ways().isEmpty();
-        boolean hasFailedForGood = state == State.REVERSED && proven == Status.FAILED && contract.isFailureFinal();
+        boolean hasFailedForGood =
+                state == OutflowState.REVERSED && proven == Status.FAILED && contract.isFailureFinal();
         if ((hasFailedForGood && (openHint.refutable() || !canLookUp))
-                || (state == State.CONFIRMED && isReportedPendingAfterSuccess() && !canLookUp)) {
+                || (state == OutflowState.CONFIRMED && isReportedPendingAfterSuccess() && !canLookUp)) {
             return withOpenHint(null);
         }
         if (now.isBefore(openHint.since().plus(contract.timeLimits().unknownFor()))) {
             return this;
         }
         // Keep looking up a refund id that only operators or a file gave: a later answer may show that it is mistyped.
-        if (state == State.CONFIRMED
+        if (state == OutflowState.CONFIRMED
                 && proven == null
                 && openHint.refutable()
                 && openHint.reportedStatus() == Status.SUCCEEDED
                 && contract.lookup().findsRefundsMadeElsewhere()) {
             return this;
         }
-        boolean cannotChangeBalance = state == State.CONFIRMED
+        boolean cannotChangeBalance = state == OutflowState.CONFIRMED
                 && (openHint.reportedStatus() == Status.SUCCEEDED || openHint.reportedStatus() == Status.PENDING)
                 && !isReportedPendingAfterSuccess();
         return withOpenHint(cannotChangeBalance ? null : openHint.asOverdueHint());
@@ -273,7 +275,7 @@ public record OutflowStatus(
     }
 
     /** The status after two operators have confirmed or dismissed the outflow. Only a new proof changes it. */
-    public OutflowStatus afterOperatorDecision(State decided) {
+    public OutflowStatus afterOperatorDecision(OutflowState decided) {
         return new OutflowStatus(decided, currentProof(), true, null);
     }
 
@@ -282,19 +284,19 @@ public record OutflowStatus(
      * outflow lower the balance again or is overdue.
      */
     private @Nullable Status currentProof() {
-        return proven == Status.FAILED && (state == State.REPORTED || isOverdue()) ? null : proven;
+        return proven == Status.FAILED && (state == OutflowState.REPORTED || isOverdue()) ? null : proven;
     }
 
     /**
      * The status after operators have said that this outflow paid a refund. If it was unconfirmed, a hint is opened to get it looked up.
      */
     public OutflowStatus afterOperatorsAssignToRefund(Instant now) {
-        if (state == State.CONFIRMED) {
+        if (state == OutflowState.CONFIRMED) {
             return new OutflowStatus(state, proven, true, openHint);
         }
         boolean mayHaveFailed = openHint != null && openHint.reportedStatus() == Status.FAILED;
         return new OutflowStatus(
-                State.CONFIRMED,
+                OutflowState.CONFIRMED,
                 currentProof(),
                 true,
                 mayHaveFailed ? openHint : new OpenHint(Status.SUCCEEDED, true, now, 0, false));

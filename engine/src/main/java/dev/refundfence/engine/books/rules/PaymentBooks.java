@@ -2,9 +2,9 @@ package dev.refundfence.engine.books.rules;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow.Kind;
-import dev.refundfence.engine.books.rules.Outflow.State;
 import dev.refundfence.engine.trust.rules.LostPeriod;
 import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
@@ -532,7 +532,8 @@ public final class PaymentBooks {
 
     /** Whether the provider's refunded total may be about to change: we have an unverified report of a refund, or one of ours is open. */
     public boolean mayRefundedTotalChange() {
-        return outflows.stream().anyMatch(outflow -> outflow.kind() == Kind.REFUND && outflow.state() == State.REPORTED)
+        return outflows.stream()
+                        .anyMatch(outflow -> outflow.kind() == Kind.REFUND && outflow.state() == OutflowState.REPORTED)
                 || balance().reserved() > 0;
     }
 

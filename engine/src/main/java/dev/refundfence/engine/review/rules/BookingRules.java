@@ -26,7 +26,8 @@ public record BookingRules(DecisionFacts facts) {
      * and is small enough for one operator to decide.
      */
     boolean needsSecondOperator(LoadedDetails loaded, FourEyesLimits limits) {
-        Outflow outflow = loaded.providerRefund() == null ? null : loaded.providerRefund().outflow();
+        Outflow outflow =
+                loaded.providerRefund() == null ? null : loaded.providerRefund().outflow();
         Money moved = loaded.details().movedOrRequested(facts.requestedAmount());
         return outflow == null
                 || !paysThisRefund(outflow)
@@ -85,8 +86,7 @@ public record BookingRules(DecisionFacts facts) {
     Refused refusal(LoadedDetails loaded) {
         Details details = loaded.details();
         LoadedDetails.ProviderRefund named = loaded.providerRefund();
-        if (facts.refund().state().isClosed()
-                && (named == null || !paysThisRefund(named.outflow()))) {
+        if (facts.refund().state().isClosed() && (named == null || !paysThisRefund(named.outflow()))) {
             return new Refused(
                     Obstacle.NOT_APPLICABLE, "provider_refund_id must name an outflow that pays this closed refund");
         }
@@ -94,10 +94,8 @@ public record BookingRules(DecisionFacts facts) {
             return null;
         }
         Outflow outflow = named.outflow();
-        boolean ofPayment =
-                named.isAttached() ? facts.outflow(outflow.id()) != null : !named.namesPayment();
-        if (!ofPayment
-                || (outflow.paysRefundId() != null && !paysThisRefund(outflow))) {
+        boolean ofPayment = named.isAttached() ? facts.outflow(outflow.id()) != null : !named.namesPayment();
+        if (!ofPayment || (outflow.paysRefundId() != null && !paysThisRefund(outflow))) {
             return refundIdTakenRefusal();
         }
         if (!outflow.lowersBalance() && outflow.status().proven() != null) {

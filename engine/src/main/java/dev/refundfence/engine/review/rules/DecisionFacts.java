@@ -35,7 +35,8 @@ public record DecisionFacts(
     private static final int VERSION_LENGTH = 32;
 
     /** A case of the payment. {@code refundId} is null unless it is about a refund. */
-    public record Case(ReviewState.StoredCase stored, @Nullable Long refundId) {}
+    public record Case(
+            ReviewState.StoredCase stored, @Nullable Long refundId) {}
 
     /**
      * @param isDisputed whether the payment is marked as disputed, or a dispute is open
@@ -52,7 +53,8 @@ public record DecisionFacts(
      * @param outflowWebhooks the number of webhooks about the payment's outflows
      * @param disputeLines the number of settlement lines about the payment's disputes: a new one may mean that money moved
      */
-    public record ChangeMarks(long readVersion, List<Instant> disputeWebhookDates, int outflowWebhooks, int disputeLines) {}
+    public record ChangeMarks(
+            long readVersion, List<Instant> disputeWebhookDates, int outflowWebhooks, int disputeLines) {}
 
     boolean disputed() {
         return disputes.isDisputed();
@@ -142,8 +144,7 @@ public record DecisionFacts(
         }
         ReviewState.OpenDispute won = details.movedMinor() == null ? openDispute(details.disputeId()) : null;
         if (won != null) {
-            return Objects.requireNonNullElse(
-                    won.amount(), payment.captured());
+            return Objects.requireNonNullElse(won.amount(), payment.captured());
         }
         Case named = findCase(details.caseId());
         if (named != null) {
@@ -203,10 +204,16 @@ public record DecisionFacts(
                         .toList(),
                 possibleDuplicateKeys(),
                 casesOfSubject().stream()
-                        .map(Case::stored).map(stored -> stored.id() + " " + stored.accepted())
+                        .map(Case::stored)
+                        .map(stored -> stored.id() + " " + stored.accepted())
                         .toList());
         if (job != null) {
-            Collections.addAll(facts, job.id(), job.sends().state().word(), job.attempt(), job.reports().size());
+            Collections.addAll(
+                    facts,
+                    job.id(),
+                    job.sends().state().word(),
+                    job.attempt(),
+                    job.reports().size());
         } else {
             Collections.addAll(facts, changeMarks.outflowWebhooks(), changeMarks.disputeLines());
         }
@@ -223,8 +230,7 @@ public record DecisionFacts(
             case WAITING -> proposal.version().equals(version());
             case REQUESTED ->
                 !refund().state().isClosed()
-                        && proposal.requestHash()
-                                .equals(reviewed().approval().digest());
+                        && proposal.requestHash().equals(reviewed().approval().digest());
             default -> false;
         };
     }

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param providerRefund what {@code provider_refund_id} names; null if it is not given, or we have no record of that id
  * @param sendsOfPaidRefund for a decision about the payment, the sends of the refund that {@code outflow} pays; null if it pays none
  */
-public record LoadedDetails(Details details, @Nullable ProviderRefund providerRefund, @Nullable SendHistory sendsOfPaidRefund) {
+public record LoadedDetails(
+        Details details,
+        @Nullable ProviderRefund providerRefund,
+        @Nullable SendHistory sendsOfPaidRefund) {
 
     static final LoadedDetails NONE = new LoadedDetails(Details.NONE, null, null);
 

@@ -57,7 +57,9 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
     private boolean hasRefundedTotalChangedSinceLastCall(RefundedTotal total) {
         RefundUnderReview.SeenTotal seen = facts.reviewed().lastRefundedTotal();
         // NewebPay's total may omit a pending refund, so while one is pending, any change of the reply counts.
-        return seen != null && (total.minor() > seen.minor() || (total.pending() && !total.evidence().equals(seen.evidence())));
+        return seen != null
+                && (total.minor() > seen.minor()
+                        || (total.pending() && !total.evidence().equals(seen.evidence())));
     }
 
     private boolean needsProvidersCurrentRefunds(Resolution resolution) {
@@ -86,7 +88,8 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
      * @param isRefundWithoutPaymentAwaited whether the provider has yet to name the payment of a refund that a read at {@link #askedAt}
      *     may have missed; ignored unless the decision {@link #waitsForOtherRefunds}
      */
-    public @Nullable Refused refusal(Resolution resolution, @Nullable CompletedRead read, boolean isRefundWithoutPaymentAwaited) {
+    public @Nullable Refused refusal(
+            Resolution resolution, @Nullable CompletedRead read, boolean isRefundWithoutPaymentAwaited) {
         Refused refused = read == null ? null : refusalByProviderReply(resolution, read.answer());
         if (refused != null || !waitsForOtherRefunds(resolution)) {
             return refused;

@@ -19,7 +19,7 @@ public record RefundUnderReview(
         long attempt,
         Money amount,
         boolean cancelRequested,
-        @Nullable String reviewReason,
+        @Nullable ReviewReason reviewReason,
         @Nullable ReviewReason reviewReasonOfLastRefusal,
         SendHistory sends,
         List<Report> reports,
@@ -28,7 +28,8 @@ public record RefundUnderReview(
         Approval approval) {
 
     /** A stored reply, webhook or settlement line about the refund. {@code id} grows in the order of storing. */
-    public record Report(long id, ProviderOutcome outcome, @Nullable String providerRefundId) {}
+    public record Report(
+            long id, ProviderOutcome outcome, @Nullable String providerRefundId) {}
 
     /** How much of the payment the provider showed as refunded, in minor units, and the reply that showed it. */
     public record SeenTotal(long minor, @Nullable String evidence) {}
@@ -41,5 +42,9 @@ public record RefundUnderReview(
      * @param isAwaited whether the refund is held until it is approved
      * @param request the newest request for that approval; null unless it is awaited
      */
-    public record Approval(String digest, boolean isMissing, boolean isAwaited, @Nullable StoredProposal request) {}
+    public record Approval(
+            String digest,
+            boolean isMissing,
+            boolean isAwaited,
+            @Nullable StoredProposal request) {}
 }

@@ -41,8 +41,8 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
      * The review reasons with which the customer may not be owed the money at all. For example, a transfer of 80.00 for a payment that was
      * never collected would be a gift. No transfer is accepted then, and ending the refund takes two operators.
      */
-    private static final Set<String> POSSIBLY_NOT_OWED_REASONS = Set.of(
-            ReviewReason.REFUSAL_UNCLEAR.word(), ReviewReason.NOT_CAPTURED.word(), ReviewReason.CAPTURED_LESS.word());
+    private static final Set<ReviewReason> POSSIBLY_NOT_OWED_REASONS =
+            Set.of(ReviewReason.REFUSAL_UNCLEAR, ReviewReason.NOT_CAPTURED, ReviewReason.CAPTURED_LESS);
 
     /** The details that an operator will probably give to {@code confirm_succeeded}; none if that does not apply. */
     public Details suggestedDetails() {
@@ -53,8 +53,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
     public List<ReviewState.Choice> choices(LoadedDetails suggested) {
         return applicableResolutions()
                 .map(resolution -> {
-                    LoadedDetails likely = resolution == Resolution.CONFIRM_SUCCEEDED
-                            ? suggested : LoadedDetails.NONE;
+                    LoadedDetails likely = resolution == Resolution.CONFIRM_SUCCEEDED ? suggested : LoadedDetails.NONE;
                     return new ReviewState.Choice(
                             resolution,
                             needsSecondOperator(resolution, likely),
@@ -69,8 +68,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
             return new Refused(
                     Obstacle.NOT_APPLICABLE,
                     resolution.word() + " does not apply as things stand; what applies: "
-                            + applicableResolutions().map(Resolution::word)
-                                    .toList());
+                            + applicableResolutions().map(Resolution::word).toList());
         }
         Refused named = refusalOfDetails(resolution, loaded);
         return named == null ? refusalByCurrentFacts(resolution, loaded) : named;
@@ -188,7 +186,9 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
     }
 
     private @Nullable Refused refusalToDismissOutflow(@Nullable SendHistory sendsOfPaidRefund) {
-        return sendsOfPaidRefund == null ? null : new InFlightSendRules(sendsOfPaidRefund, contract).refusalToDismissOutflow();
+        return sendsOfPaidRefund == null
+                ? null
+                : new InFlightSendRules(sendsOfPaidRefund, contract).refusalToDismissOutflow();
     }
 
     /**
@@ -285,13 +285,12 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
         // reason, which then no longer shows that refusal.
         return Stream.concat(
                         Stream.ofNullable(facts.reviewed().reviewReason()),
-                        Stream.ofNullable(facts.reviewed().reviewReasonOfLastRefusal())
-                                .map(ReviewReason::word))
+                        Stream.ofNullable(facts.reviewed().reviewReasonOfLastRefusal()))
                 .filter(POSSIBLY_NOT_OWED_REASONS::contains)
                 .findFirst()
                 .map(reason -> new Refused(
                         Obstacle.MAY_BE_PAID,
-                        "the customer may have this money, or may never have paid it (" + reason
+                        "the customer may have this money, or may never have paid it (" + reason.word()
                                 + "): check the payment at the provider; if the refund is owed, two operators end it with"
                                 + " confirm_nothing_moved first"))
                 .orElse(null);
@@ -361,8 +360,8 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
      */
     public @Nullable Outflow stuckPendingOutflow() {
         List<Outflow> own = facts.books().unreversedOutflowsOf(facts.refund());
-        boolean isStuckWithoutLookUp = contract.lookup().ways().isEmpty()
-                && ReviewReason.PENDING_TOO_LONG.word().equals(facts.reviewed().reviewReason());
+        boolean isStuckWithoutLookUp =
+                contract.lookup().ways().isEmpty() && facts.reviewed().reviewReason() == ReviewReason.PENDING_TOO_LONG;
         return isStuckWithoutLookUp && own.size() == 1 && own.getFirst().isPending() ? own.getFirst() : null;
     }
 
@@ -393,7 +392,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
 
     /** Whether the refund is in review because the customer may have been paid elsewhere. Only then does {@code both_owed} send it. */
     public boolean isInReviewAsPossibleDuplicate() {
-        return ReviewReason.REFUNDED_OUTSIDE.word().equals(facts.reviewed().reviewReason());
+        return facts.reviewed().reviewReason() == ReviewReason.REFUNDED_OUTSIDE;
     }
 
     private static boolean wouldChangeOutflow(Resolution resolution, Outflow outflow) {
@@ -409,7 +408,9 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
     }
 
     private static boolean isOpenAcceptableCase(@Nullable Case named) {
-        return named != null && !named.stored().accepted() && named.stored().reason().canBeAccepted();
+        return named != null
+                && !named.stored().accepted()
+                && named.stored().reason().canBeAccepted();
     }
 
     /** Whether the customer may still be owed this refund. One whose request we refused, or that was cancelled, was never owed. */

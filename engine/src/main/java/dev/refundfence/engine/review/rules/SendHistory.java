@@ -12,4 +12,8 @@ import java.time.Instant;
  * @param isAccountNoLongerConfigured whether the newest claim could not ask the provider, because the refund's account is gone
  */
 public record SendHistory(
-        RefundState state, RefundFacts facts, Instant now, boolean hasRetryableFailure, boolean isAccountNoLongerConfigured) {}
+        RefundState state,
+        RefundFacts facts,
+        Instant now,
+        boolean hasRetryableFailure,
+        boolean isAccountNoLongerConfigured) {}

@@ -1,15 +1,16 @@
 package dev.refundfence.engine.books.rules;
 
-import static dev.refundfence.engine.books.rules.Outflow.State.CONFIRMED;
-import static dev.refundfence.engine.books.rules.Outflow.State.REPORTED;
-import static dev.refundfence.engine.books.rules.Outflow.State.REVERSED;
 import static dev.refundfence.engine.books.rules.OutflowStatus.NONE;
+import static dev.refundfence.engine.types.OutflowState.CONFIRMED;
+import static dev.refundfence.engine.types.OutflowState.REPORTED;
+import static dev.refundfence.engine.types.OutflowState.REVERSED;
 import static dev.refundfence.provider.ReportedRefund.Status.FAILED;
 import static dev.refundfence.provider.ReportedRefund.Status.PENDING;
 import static dev.refundfence.provider.ReportedRefund.Status.SUCCEEDED;
 import static dev.refundfence.provider.ReportedRefund.Status.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Alphabet;
 import dev.refundfence.provider.ProviderContract.Capabilities;
@@ -64,7 +65,7 @@ class OutflowStatusTest {
                 .afterOperatorsAssignToRefund(START);
 
         assertThat(booked.afterFound(Status.FAILED, false, CONTRACT, NEXT_DAY).state())
-                .isEqualTo(Outflow.State.REVERSED);
+                .isEqualTo(OutflowState.REVERSED);
     }
 
     @Test
@@ -144,7 +145,7 @@ class OutflowStatusTest {
                 .isEqualTo(REVERSED);
         assertThat(doubted.afterFound(SUCCEEDED, true, CONTRACT, START.plusSeconds(5))
                         .state())
-                .isEqualTo(Outflow.State.CONFIRMED);
+                .isEqualTo(OutflowState.CONFIRMED);
     }
 
     @Test
@@ -180,7 +181,7 @@ class OutflowStatusTest {
 
     @ParameterizedTest
     @CsvSource({"5, 35, REVERSED", "4, 35, REPORTED", "5, 34, REPORTED"})
-    void denials_refute_a_file_as_the_contract_counts_them(int first, int second, Outflow.State state) {
+    void denials_refute_a_file_as_the_contract_counts_them(int first, int second, OutflowState state) {
         OutflowStatus after = IN_A_FILE
                 .afterNotFound(true, CONTRACT, START.plusSeconds(first))
                 .afterNotFound(true, CONTRACT, START.plusSeconds(second));

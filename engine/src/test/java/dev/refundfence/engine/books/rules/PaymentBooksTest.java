@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
@@ -84,7 +85,7 @@ class PaymentBooksTest {
         Instant asked = Instant.parse("2026-03-04T12:00:00Z");
         Instant later = asked.plusSeconds(60);
         Money thirty = new Money(3_000, "EUR");
-        var paid = new OutflowStatus(Outflow.State.CONFIRMED, ReportedRefund.Status.SUCCEEDED, false, null);
+        var paid = new OutflowStatus(OutflowState.CONFIRMED, ReportedRefund.Status.SUCCEEDED, false, null);
         var booking = new PaymentBooks.Booking("ours", thirty, asked);
         var refund = new PaymentBooks.Refund(
                 7,

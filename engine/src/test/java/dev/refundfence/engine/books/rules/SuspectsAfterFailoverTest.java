@@ -6,6 +6,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.fence.rules.ClaimFacts;
 import dev.refundfence.engine.trust.rules.DatabaseTrust;
 import dev.refundfence.engine.trust.rules.LostPeriod;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
@@ -57,7 +58,7 @@ class SuspectsAfterFailoverTest {
     })
     void an_outside_refund_may_be_a_lost_send_only_if_it_was_made_near_the_loss_and_unknown_before(
             int madeAt, int heardAt, boolean isSuspect) {
-        var paid = new OutflowStatus(Outflow.State.CONFIRMED, ReportedRefund.Status.SUCCEEDED, false, null);
+        var paid = new OutflowStatus(OutflowState.CONFIRMED, ReportedRefund.Status.SUCCEEDED, false, null);
         var outside = new Outflow(
                 1,
                 Outflow.Kind.REFUND,

@@ -12,6 +12,7 @@ import dev.refundfence.engine.trust.rules.DatabaseTrust;
 import dev.refundfence.engine.trust.rules.FailoverDoubt;
 import dev.refundfence.engine.types.BeginAnswer.Refused;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.RefundCoverage;
 import dev.refundfence.provider.ProviderOutcome;
@@ -230,9 +231,9 @@ class SendRulesTest {
             default -> Outflow.Kind.REFUND;
         };
         OutflowStatus status = switch (word) {
-            case "hint", "transfer" -> new OutflowStatus(Outflow.State.REPORTED, null, false, null);
-            case "reversed" -> new OutflowStatus(Outflow.State.REVERSED, ReportedRefund.Status.FAILED, false, null);
-            default -> new OutflowStatus(Outflow.State.CONFIRMED, ReportedRefund.Status.SUCCEEDED, false, null);
+            case "hint", "transfer" -> new OutflowStatus(OutflowState.REPORTED, null, false, null);
+            case "reversed" -> new OutflowStatus(OutflowState.REVERSED, ReportedRefund.Status.FAILED, false, null);
+            default -> new OutflowStatus(OutflowState.CONFIRMED, ReportedRefund.Status.SUCCEEDED, false, null);
         };
         Long pays = Map.of("transfer", REFUND, "our", OTHER).get(word);
         String digits = fact.replaceAll("\\D", "");
