@@ -97,7 +97,7 @@ final class DecisionFactsReader {
         return RefundsWithoutPayment.ofAnyAmount(sql, rows.refundRow()).mustWaitForTheirPaymentIds(contract, askedAt);
     }
 
-    DecisionFacts.DisputeState readDisputes() {
+    private DecisionFacts.DisputeState readDisputes() {
         List<ReviewState.OpenDispute> open = payment.getDisputeOpen()
                 ? DisputeReports.openReports(sql, payment).stream()
                         .map(report -> new ReviewState.OpenDispute(

@@ -224,9 +224,8 @@ public final class Resolutions {
                     if (refused != null) {
                         return rollBackWith(refused);
                     }
-                    // The audit log takes a won dispute's amount only while that dispute is open.
-                    DecisionFacts after = facts.withDisputes(locked.reader().readDisputes());
-                    stored.writeAuditLog(locked.rows(), after, Kind.APPROVE_RESOLUTION, approver, row.getReason());
+
+                    stored.writeAuditLog(locked.rows(), facts, Kind.APPROVE_RESOLUTION, approver, row.getReason());
                     return TransactionResult.commit(new Applied(id, false));
                 });
     }

@@ -1,6 +1,7 @@
 package dev.refundfence.engine.scenarios;
 
 import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.engine.schema.Tables.OPERATOR_ACTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.books.rules.Outflow;
@@ -46,6 +47,17 @@ class ClosingDisputesTest extends ReadablePayment {
 
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(WaitsFor.Simple.PROVIDER);
         assertThat(turn(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void audit_log_has_the_amount_of_a_win_for_both_operators() {
+        store.decide(closing("dp", null));
+
+        List<Long> amounts = store.transactions.read(sql -> sql.select(OPERATOR_ACTIONS.AMOUNT_MINOR)
+                .from(OPERATOR_ACTIONS)
+                .where(OPERATOR_ACTIONS.PAYMENT_ID.eq(provider.name))
+                .fetch(OPERATOR_ACTIONS.AMOUNT_MINOR));
+        assertThat(amounts).containsExactly(3_000L, 3_000L);
     }
 
     @Test

@@ -120,11 +120,6 @@ public record DecisionFacts(
                 .orElse(null);
     }
 
-    /** These facts with the disputes replaced, for use after a decision that may have closed one. */
-    public DecisionFacts withDisputes(DisputeState current) {
-        return new DecisionFacts(payment, books, cases, current, changeMarks, job, newestResolution);
-    }
-
     /** Null unless the payment has an open dispute with this id. */
     ReviewState.@Nullable OpenDispute openDispute(@Nullable String id) {
         return disputes.open().stream()
