@@ -493,7 +493,7 @@ public final class LockedOutflow {
         }
         Long pays = row.getJobId();
         if (pays != null && (previous == null || pays.equals(rowAsLocked.getJobId()))) {
-            payment.applyRefundChange(pays, books -> books.with(outflow()));
+            payment.applyRefundChange(() -> payment.books(pays).with(outflow()));
         } else {
             payment.markForRecount();
         }

@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -305,8 +304,13 @@ public final class LockedPayment {
     }
 
     /** As {@link #books()}, but this refund, unless null, is listed individually. */
-    public PaymentBooks books(@Nullable Long refundId) {
+    PaymentBooks books(@Nullable Long refundId) {
         return canLoadRefundsAsSum() ? PaymentTables.booksWithMostRefundsAsSum(sql, row, refundId) : allBooks();
+    }
+
+    /** As {@link #books(Long)}, for a refund whose stored row is at hand. */
+    public PaymentBooks booksAround(PaymentBooks.Refund stored) {
+        return canLoadRefundsAsSum() ? PaymentTables.booksWithMostRefundsAsSum(sql, row, stored) : allBooks();
     }
 
     /** As {@link #books()}, but every refund is listed individually. */
@@ -326,8 +330,8 @@ public final class LockedPayment {
      * Applies a change of one refund or of its outflows to the balance. Call it just before the changed row is written, because the books
      * are read as they were.
      */
-    public void applyRefundChange(long refundId, UnaryOperator<PaymentBooks> change) {
-        PaymentBooks after = canLoadRefundsAsSum() ? change.apply(books(refundId)) : null;
+    public void applyRefundChange(Supplier<PaymentBooks> booksAfterChange) {
+        PaymentBooks after = canLoadRefundsAsSum() ? booksAfterChange.get() : null;
         if (after != null && after.isPlain()) {
 
             PaymentTables.setBalance(row, after);

@@ -198,6 +198,26 @@ public final class PaymentTables {
         List<PaymentBooks.Refund> refunds = read.fetch(PaymentTables::toRefund).stream()
                 .sorted(Comparator.comparingLong(PaymentBooks.Refund::id))
                 .toList();
+        return booksOf(sql, payment, refunds);
+    }
+
+    /** The same for a refund that is loaded already, and so need not be read again if no other must be. */
+    static PaymentBooks booksWithMostRefundsAsSum(DSLContext sql, PaymentsRecord payment, PaymentBooks.Refund loaded) {
+        return hasOtherUnsummedRefund(sql, payment, loaded.id())
+                ? booksWithMostRefundsAsSum(sql, payment, loaded.id())
+                : booksOf(sql, payment, List.of(loaded));
+    }
+
+    /** Whether another refund of the payment is open and was sent, or has ever been refused or ended unpaid. */
+    public static boolean hasOtherUnsummedRefund(DSLContext sql, PaymentsRecord payment, long refundId) {
+        return sql.fetchExists(
+                REFUND_JOBS.forceIndex("ix_refund_jobs_payment"),
+                refundsOf(payment),
+                REFUND_JOBS.SUMMED.eq(false),
+                REFUND_JOBS.ID.ne(refundId));
+    }
+
+    private static PaymentBooks booksOf(DSLContext sql, PaymentsRecord payment, List<PaymentBooks.Refund> refunds) {
         List<Outflow> outflows = sql.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
                 .where(Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()))
                 .and(OUTFLOWS.JOB_ID

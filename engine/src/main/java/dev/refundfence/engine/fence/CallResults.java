@@ -106,7 +106,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         // This call has paid nothing, so if we have attributed one of the provider's refunds to it, that refund may be
         // somebody else's. Recompute the payment's balance.
         if ((outcome instanceof ProviderOutcome.NotSent || outcome instanceof ProviderOutcome.Declined)
-                && (late || !refund.outflows().isEmpty())) {
+                && (late || refund.hasOutflows())) {
             refund.payment.markForRecount();
         }
         return late ? StoreOutcome.LATE : StoreOutcome.IN_TIME;

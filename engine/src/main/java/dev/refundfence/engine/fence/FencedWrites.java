@@ -259,7 +259,7 @@ public final class FencedWrites {
         boolean mayBeReplayed = refund.facts().maySuccessBeReplayed();
         if (!mayBeReplayed
                 && !needsPolling
-                && refund.outflows().isEmpty()
+                && !refund.hasOutflows()
                 && LockedOutflow.tryInsertSucceededRefund(refund.payment, row, origin.source(), refund.now())) {
             return claimed.endClaim(TransitionCause.COMPLETED, worker, providerRefundId);
         }

@@ -168,13 +168,8 @@ public final class Holds {
 
     private static boolean mayOtherRefundBeInFlight(LockedRefund refund) {
         boolean hasOtherOpenRefund = refund.payment.row.getReservedMinor() > refund.row.getAmountMinor();
-        // The column summed is false for every open refund that was sent.
         return hasOtherOpenRefund
-                && refund.sql.fetchExists(
-                        REFUND_JOBS.forceIndex("ix_refund_jobs_payment"),
-                        PaymentTables.refundsOf(refund.payment.row),
-                        REFUND_JOBS.SUMMED.eq(false),
-                        REFUND_JOBS.ID.ne(refund.row.getId()));
+                && PaymentTables.hasOtherUnsummedRefund(refund.sql, refund.payment.row, refund.row.getId());
     }
 
     /**

@@ -170,14 +170,22 @@ public final class LockedRefund {
 
     /** Reads the payment's refunds and outflows. This refund is always listed singly, even if the others are loaded only as a sum. */
     public PaymentBooks books() {
-        return payment.books(row.getId());
+        return payment.booksAround(history.asBooksEntry(row.original()));
     }
 
     /** Reads the outflows that are attributed to this refund, including failed ones. */
     List<Outflow> outflows() {
         return sql.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
-                .where(Outflows.ofPayment(row.getCaller(), row.getPaymentId()), OUTFLOWS.JOB_ID.eq(row.getId()))
+                .where(isOwnOutflow())
                 .fetch(Outflows::toOutflow);
+    }
+
+    boolean hasOutflows() {
+        return sql.fetchExists(OUTFLOWS.forceIndex("ix_outflows_payment"), isOwnOutflow());
+    }
+
+    private Condition isOwnOutflow() {
+        return Outflows.ofPayment(row.getCaller(), row.getPaymentId()).and(OUTFLOWS.JOB_ID.eq(row.getId()));
     }
 
     /** The database's time just after the lock was taken. */

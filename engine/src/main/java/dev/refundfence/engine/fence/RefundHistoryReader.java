@@ -1,19 +1,20 @@
 package dev.refundfence.engine.fence;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.evidence.ObservationLog;
 import dev.refundfence.engine.fence.evidence.OutcomeColumns;
 import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.schema.tables.records.ProviderControlsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.trust.LostCommits;
@@ -50,19 +51,28 @@ final class RefundHistoryReader {
     static RefundHistory read(DSLContext sql, RefundJobsRecord job, PaymentsRecord payment) {
         // The clock comes before LostCommits, which tests whether this instance may still send. If it may, the time
         // that is recorded for a send lies within that permission.
-        Instant now = DatabaseClock.read(sql);
+        Record controls = sql.select(
+                        DatabaseClock.NOW,
+                        PROVIDER_CONTROLS.SENDS_PAUSED,
+                        PROVIDER_CONTROLS.PAUSE_REASON,
+                        PROVIDER_CONTROLS.CHANGED_AT,
+                        PROVIDER_CONTROLS.LOCKED_UNTIL)
+                .from(PAYMENTS)
+                .leftJoin(PROVIDER_CONTROLS)
+                .on(PROVIDER_CONTROLS.PROVIDER.eq(PAYMENTS.PROVIDER))
+                .where(PaymentTables.isPayment(job.getCaller(), job.getPaymentId()))
+                .fetchSingle();
+        Instant now = controls.get(DatabaseClock.NOW);
         LostCommits lostCommits = LostCommits.read(sql, payment);
-        return new RefundHistory(job, now, pauses(sql, job), lostCommits, claims(sql, job), evidence(sql, job));
+        return new RefundHistory(
+                job, now, pauses(sql, job, controls), lostCommits, claims(sql, job), evidence(sql, job));
     }
 
-    private static RefundHistory.Pauses pauses(DSLContext sql, RefundJobsRecord job) {
-        ProviderControlsRecord provider = sql.fetchOptional(
-                        PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(job.getProvider()))
-                .orElseGet(ProviderControlsRecord::new);
-        String pauseReason = Boolean.TRUE.equals(provider.getSendsPaused())
-                ? Objects.requireNonNullElse(provider.getPauseReason(), "sends_paused")
+    private static RefundHistory.Pauses pauses(DSLContext sql, RefundJobsRecord job, Record controls) {
+        String pauseReason = Boolean.TRUE.equals(controls.get(PROVIDER_CONTROLS.SENDS_PAUSED))
+                ? Objects.requireNonNullElse(controls.get(PROVIDER_CONTROLS.PAUSE_REASON), "sends_paused")
                 : null;
-        Instant changedAt = provider.getChangedAt();
+        Instant changedAt = controls.get(PROVIDER_CONTROLS.CHANGED_AT);
         BatchGate gate = BatchGate.OPEN;
         if (job.getBatchId() != null) {
             var batch = sql.select(BatchGate.OF_BATCH, BATCHES.CHANGED_AT)
@@ -74,7 +84,7 @@ final class RefundHistoryReader {
                 changedAt = batch.get(BATCHES.CHANGED_AT);
             }
         }
-        return new RefundHistory.Pauses(pauseReason, gate, changedAt, provider.getLockedUntil());
+        return new RefundHistory.Pauses(pauseReason, gate, changedAt, controls.get(PROVIDER_CONTROLS.LOCKED_UNTIL));
     }
 
     static List<RefundHistory.Claim> claims(DSLContext sql, RefundJobsRecord job) {

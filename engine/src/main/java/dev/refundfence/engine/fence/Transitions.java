@@ -98,7 +98,7 @@ public final class Transitions {
         }
         if (to.isClosed()) {
             refund.payment.applyRefundChange(
-                    refund.row.getId(), books -> books.with(refund.history().asBooksEntry(refund.row)));
+                    () -> refund.books().with(refund.history().asBooksEntry(refund.row)));
         }
         if (!refund.save(statement)) {
             return false;

@@ -49,6 +49,9 @@ public abstract class TransactionRunner {
     private static final Settings JOOQ_SETTINGS = new Settings()
             .withFetchWarnings(false)
             .withExecuteLogging(false)
+            // The schema comes from the JDBC URL, so jOOQ need not look one up for every column.
+            .withRenderSchema(false)
+            .withRenderCatalog(false)
             // into(Some.class) fills a record's component paymentId from the column payment_id, and ignores other
             // columns.
             .withMapRecordComponentParameterNames(true)
