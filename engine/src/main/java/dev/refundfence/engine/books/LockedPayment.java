@@ -318,7 +318,8 @@ public final class LockedPayment {
         return PaymentTables.readBooks(sql, row);
     }
 
-    private boolean canLoadRefundsAsSum() {
+    /** Whether {@link #books()} reads only a few rows, however many refunds the payment has had. */
+    public boolean canLoadRefundsAsSum() {
         return row.getPlain() && !needsRecount;
     }
 

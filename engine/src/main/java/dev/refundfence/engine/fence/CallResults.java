@@ -25,6 +25,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SendRequest;
+import dev.refundfence.sql.TransactionResult;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -38,35 +39,45 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallResults.class);
 
-    StoreOutcome store(DSLContext sql, CallResult result) {
-        return tryStoreSuccessfulSend(sql, result)
-                ? StoreOutcome.IN_TIME
-                : store(LockedRefund.lock(sql, result.key()), result);
+    /** Whether the result is a successful send, and says nothing else about the payment. */
+    static boolean isPlainSuccess(CallResult result) {
+        Reply reply = result.reply();
+        return result.kind() == NextAction.SEND
+                && result.outcome() instanceof ProviderOutcome.Succeeded
+                && reply != null
+                && reply.hint() == null;
     }
 
     /**
-     * Stores a successful send if the sending worker still holds the refund, and else returns false. That worker's write will book the
-     * money, so this needs neither the payment's lock nor its books.
+     * Stores a {@linkplain #isPlainSuccess plain success} if the sending worker still holds the refund. That worker's write will book the
+     * money, so this needs neither the payment's lock nor its books. A late worker gets false and a rollback, so that it does not hold
+     * the refund's lock when it goes on to wait for the payment's.
      */
-    private static boolean tryStoreSuccessfulSend(DSLContext sql, CallResult result) {
-        Reply reply = result.reply();
-        if (result.kind() != NextAction.SEND
-                || !(result.outcome() instanceof ProviderOutcome.Succeeded)
-                || reply == null
-                || reply.hint() != null) {
-            return false;
-        }
+    static TransactionResult<Boolean> storeSuccessIfStillClaimed(DSLContext sql, CallResult result) {
         RefundJobsRecord row = new FenceStatements(sql, result.fence()).lock();
         if (row == null) {
-            return false;
+            return TransactionResult.rollBack(false);
         }
         PausePoint.ROW_LOCKED.reach();
         recordOutcome(sql, result);
         var origin = new Origin(
                 row.getProvider(), row.getProviderAccount(), Outflow.Source.SEND, Origin.Grade.LATEST_PROOF, true);
-        ObservationLog.append(sql, origin, dedupKey(result), reference(row, result), result.outcome(), reply);
+        ObservationLog.append(
+                sql,
+                origin,
+                dedupKey(result),
+                reference(row, result),
+                result.outcome(),
+                Objects.requireNonNull(result.reply()));
         Transactions.reportAfterCommit(sql, new MetricEvent.EvidenceStored("send", true));
-        return true;
+        skipLostCommitCounter(sql);
+        return TransactionResult.commit(true);
+    }
+
+    // A result that comes in time need not be tracked for loss in a failover: nobody learns of the provider's answer
+    // before FencedWrites commits, and the loss of that later commit is detected.
+    private static void skipLostCommitCounter(DSLContext sql) {
+        Transactions.skipLostCommitCounter(sql);
     }
 
     /** Gives a begun call its outcome, and returns false if it has one. By claim id, because a failover can issue an attempt twice. */
@@ -86,7 +97,9 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         return rows == 1;
     }
 
-    private StoreOutcome store(@Nullable LockedRefund refund, CallResult received) {
+    /** Stores any result, and applies it to the payment's books. */
+    StoreOutcome store(DSLContext sql, CallResult received) {
+        LockedRefund refund = LockedRefund.lock(sql, received.key());
         if (refund == null) {
             LOG.error("the database has lost refund {}, whose call ended as {}", received.key(), received.outcome());
             return StoreOutcome.REFUND_LOST;
@@ -109,7 +122,11 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 && (late || refund.hasOutflows())) {
             refund.payment.markForRecount();
         }
-        return late ? StoreOutcome.LATE : StoreOutcome.IN_TIME;
+        if (late) {
+            return StoreOutcome.LATE;
+        }
+        skipLostCommitCounter(sql);
+        return StoreOutcome.IN_TIME;
     }
 
     /**

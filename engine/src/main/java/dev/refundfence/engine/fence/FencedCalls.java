@@ -218,15 +218,11 @@ public final class FencedCalls {
      */
     public StoreOutcome store(CallResult result) {
         try {
-            return transactions.write(sql -> {
-                StoreOutcome stored = new CallResults(contracts).store(sql, result);
-                // This commit need not be tracked for loss in a failover: nobody learns of the provider's answer before
-                // FencedWrites commits, and the loss of that later commit is detected.
-                if (stored == StoreOutcome.IN_TIME) {
-                    Transactions.skipLostCommitCounter(sql);
-                }
-                return stored;
-            });
+            if (CallResults.isPlainSuccess(result)
+                    && transactions.run(sql -> CallResults.storeSuccessIfStillClaimed(sql, result))) {
+                return StoreOutcome.IN_TIME;
+            }
+            return transactions.write(sql -> new CallResults(contracts).store(sql, result));
         } catch (DuplicateKeyException duplicate) {
             return StoreOutcome.DUPLICATE;
         }

@@ -8,6 +8,7 @@ import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.rules.SendRules;
@@ -116,11 +117,16 @@ public final class Holds {
 
     /** Sets or lifts the hold of a ready refund, as it and its payment stand now. Returns whether the row changed. */
     public static boolean setOrLift(LockedRefund refund) {
+        return setOrLift(refund, null);
+    }
+
+    /** {@code allBooks}: null to read the books if they are needed. */
+    private static boolean setOrLift(LockedRefund refund, @Nullable PaymentBooks allBooks) {
         RefundJobsRecord row = refund.row;
         if (refund.state() != RefundState.READY) {
             return false;
         }
-        HoldReason hold = requiredHold(refund);
+        HoldReason hold = requiredHold(refund, allBooks);
         if (hold == HoldReason.APPROVAL) {
             requestSendApproval(refund.payment, row);
         }
@@ -144,7 +150,7 @@ public final class Holds {
         row.setNextRunAt(null);
     }
 
-    private static @Nullable HoldReason requiredHold(LockedRefund refund) {
+    private static @Nullable HoldReason requiredHold(LockedRefund refund, @Nullable PaymentBooks allBooks) {
         RefundJobsRecord row = refund.row;
         if (row.getNextAction() != NextAction.SEND) {
             return null;
@@ -162,7 +168,12 @@ public final class Holds {
         // possible.
 
         return lacksApproval || disputed || mayOtherRefundBeInFlight(refund)
-                ? SendRules.findHold(refund.books(), row.getId(), refund.facts(), lacksApproval, disputed)
+                ? SendRules.findHold(
+                        allBooks == null ? refund.books() : allBooks,
+                        row.getId(),
+                        refund.facts(),
+                        lacksApproval,
+                        disputed)
                 : null;
     }
 
@@ -178,7 +189,7 @@ public final class Holds {
      */
     public static void setOrLift(LockedPayment payment) {
         DSLContext sql = payment.sql;
-        sql.select(REFUND_JOBS.ID)
+        List<Long> ready = sql.select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(
                         REFUND_JOBS.CALLER.eq(payment.row.getCaller()),
@@ -186,8 +197,10 @@ public final class Holds {
                 .and(REFUND_JOBS.STATE.eq(RefundState.READY))
                 .and(Disputes.isDisputed(payment.row) ? DSL.noCondition() : REFUND_JOBS.NEXT_RUN_AT.isNull())
                 .orderBy(REFUND_JOBS.ID)
-                .fetch(REFUND_JOBS.ID)
-                .forEach(id -> setOrLift(LockedRefund.lock(sql, id)));
+                .fetch(REFUND_JOBS.ID);
+        // A hold changes no money, so books that must be read whole are read once for all refunds.
+        PaymentBooks allBooks = ready.isEmpty() || payment.canLoadRefundsAsSum() ? null : payment.allBooks();
+        ready.forEach(id -> setOrLift(LockedRefund.lock(sql, id), allBooks));
     }
 
     /**

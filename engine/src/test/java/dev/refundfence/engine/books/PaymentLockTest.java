@@ -2,11 +2,14 @@ package dev.refundfence.engine.books;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Blocked;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.Fence;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -46,6 +49,29 @@ class PaymentLockTest {
         });
 
         assertThat(claim.join().result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
+    }
+
+    @Test
+    void late_reply_waits_for_the_payment_and_holds_no_lock_on_its_refund_meanwhile() {
+        Fence late = store.sending();
+        store.takenOver(late);
+        var stored = store.transactions.write(sql -> {
+            lockPaymentOf(sql, late.jobId());
+            var waiting = CompletableFuture.supplyAsync(
+                    () -> store.answered(late, NextAction.SEND, StoreFixture.succeeded(late)),
+                    Thread::startVirtualThread);
+            String waitsForPayment =
+                    "SELECT 1 FROM information_schema.processlist WHERE info LIKE 'select `payments`%for update'";
+            while (!waiting.isDone() && sql.fetch(waitsForPayment).isEmpty()) {
+                Thread.onSpinWait();
+            }
+
+            assertThat(sql.fetch("SELECT id FROM refund_jobs WHERE id = ? FOR UPDATE NOWAIT", late.jobId()))
+                    .hasSize(1);
+            return waiting;
+        });
+
+        assertThat(stored.join()).isEqualTo(FencedCalls.StoreOutcome.LATE);
     }
 
     @Test

@@ -9,7 +9,11 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.AnswerWord;
 import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.db.Databases;
+import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.fence.rules.Decision;
@@ -181,5 +185,29 @@ class HoldsTest {
                 .store(
                         Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false),
                         new Dispute("dp-1", List.of("debit-" + payment), status, new Money(1_500, "EUR"), null));
+    }
+
+    @Test
+    void dispute_reads_the_books_once_for_all_refunds_that_it_holds() {
+        assertThat(rowsReadToHold(40)).isLessThan(5 * rowsReadToHold(10));
+    }
+
+    private long rowsReadToHold(int refunds) {
+        String paymentId = store.payment(100_000, "EUR");
+        for (int i = 0; i < refunds; i++) {
+            store.accepted(paymentId);
+        }
+        try (var one = Databases.pool(store.login(), "one", 1)) {
+            var session = new Transactions(one);
+            long before = new Rows(session).rowsRead();
+            session.read(sql -> {
+                LockedPayment payment = LockedPayment.lockExisting(sql, StoreFixture.SHOP.value(), paymentId);
+                payment.row.setMarkedDisputed(true);
+                payment.markForRecount();
+                Holds.setOrLift(payment);
+                return payment;
+            });
+            return new Rows(session).rowsRead() - before;
+        }
     }
 }
