@@ -13,8 +13,10 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund that a worker has locked under its {@link Fence}. A worker's writes are methods of this class, and only a fence yields an
- * instance. Each write returns false if one of its {@link FenceStatements} matched no row; roll back then. Not thread-safe.
+ * A refund that a worker has locked under its {@link Fence}. Only this class begins a call or writes a worker's decision, and only a fence
+ * yields an instance. A provider's reply is evidence and needs no fence: see {@link CallResults}.
+ *
+ * <p>Each write returns false if one of its {@link FenceStatements} matched no row; roll back then. Not thread-safe.
  */
 final class ClaimedRefund {
     final LockedRefund refund;
@@ -66,6 +68,6 @@ final class ClaimedRefund {
                 cause,
                 worker,
                 reason,
-                changes -> fenced.endClaim(refund.state(), changes) && fenced.closeAttempt(cause, refund.now()));
+                changes -> fenced.endClaim(changes.getState(), changes) && fenced.closeAttempt(cause, refund.now()));
     }
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Grants claims. A claim is one worker's exclusive right to make one provider call for a refund and to write the result.
- * {@link #findRefusal} lists every check. After a {@link CommitUnknownException}, repeat the claim with the same claim id. Thread-safe.
+ * {@link #findRefusal} has the checks. After a {@link CommitUnknownException}, repeat the claim with the same claim id. Thread-safe.
  */
 public final class Claims {
     /**
@@ -129,6 +129,7 @@ public final class Claims {
         if (status.dueIn() == null) {
             return refused(status.state().isClosed() ? Result.CLOSED : Result.IN_REVIEW, refund, status);
         }
+        // A running refund is due, and may be taken over, when its lease ends.
         if (status.dueIn().isPositive()) {
             return refused(refund.currentFence() == null ? Result.NOT_DUE : Result.BUSY, refund, status);
         }

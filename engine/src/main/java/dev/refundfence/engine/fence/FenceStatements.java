@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  * <p>For example, worker A claims a refund of 30.00 as attempt 1, sends it and stalls. Worker B takes it over as attempt 2, and completes
  * it. A wakes and wants to write "retry". A's statements ask for attempt 1, so they match no row.
  *
- * <p>Each UPDATE returns whether it matched its row. On false, roll the transaction back. {@code changes} is the refund's locked row, of
- * which only the changed columns are written. Times are the database's. Lock the refund's payment first. Not thread-safe.
+ * <p>Each UPDATE returns whether it matched its row. On false, roll the transaction back. Lock the refund's payment before any of them.
+ * {@code changes} is the refund's row in memory, and supplies the other changed columns; the fence's own are always spelt out here. Times
+ * are the database's. Not thread-safe.
  */
 record FenceStatements(DSLContext sql, Fence fence) {
 
@@ -65,7 +66,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
         return rows == 1;
     }
 
-    /** Takes the refund from this fence, whose lease has ended, and gives it to {@code successor}. */
+    /** Takes the refund from this fence, and gives it to {@code successor}. {@link Claims} has checked that the lease is over. */
     boolean takeOver(Fence successor, RefundJobsRecord changes) {
         int rows = sql.update(REFUND_JOBS)
                 .set(changes)
@@ -88,7 +89,7 @@ record FenceStatements(DSLContext sql, Fence fence) {
                 .execute();
     }
 
-    /** Locks the refund for a worker's step; null for a late worker, who is so refused before anything is decided. */
+    /** Begins a worker's step. A late worker gets null, and so is refused before anything is decided. */
     @Nullable
     RefundJobsRecord lock() {
         return sql.selectFrom(REFUND_JOBS)
@@ -140,7 +141,10 @@ record FenceStatements(DSLContext sql, Fence fence) {
         return rows == 1;
     }
 
-    /** Completes, reschedules or fails the refund, or sends it to review. This is the statement that refuses the late worker's result. */
+    /**
+     * Completes, reschedules or fails the refund, or sends it to review. A late worker cannot write "retry" over "done", even if it got
+     * past {@link #lock}.
+     */
     boolean endClaim(RefundState next, RefundJobsRecord changes) {
         int rows = sql.update(REFUND_JOBS)
                 .set(changes)

@@ -290,7 +290,7 @@ public final class LockedRefund {
     }
 
     private boolean updateSchedule(RefundJobsRecord changes) {
-        if (Stream.of(REFUND_JOBS.STATE, REFUND_JOBS.ATTEMPT, REFUND_JOBS.CLAIM_ID)
+        if (Stream.of(REFUND_JOBS.STATE, REFUND_JOBS.ATTEMPT, REFUND_JOBS.CLAIM_ID, REFUND_JOBS.LEASE_UNTIL)
                 .anyMatch(changes::touched)) {
             throw new IllegalStateException(
                     "only a transition may change the state or the claim of refund " + Jobs.key(row));

@@ -39,6 +39,8 @@ public record DecisionFacts(
             ReviewState.StoredCase stored, @Nullable Long refundId) {}
 
     /**
+     * The payment's disputes.
+     *
      * @param isDisputed whether the payment is marked as disputed, or a dispute is open
      * @param isAnyOpen whether the provider has reported a dispute that is still open
      */
