@@ -52,7 +52,7 @@ class EventsIT {
     void event_that_was_given_up_is_listed_and_sent_once_more_by_an_operator() {
         receiver.behaviour = Receiver.status(503);
         asksFor("dead-1");
-        awaitsHeard("dead-1", "refund.accepted");
+        shop.await("a first delivery", "dead-1", () -> heard(receiver, "dead-1").contains("refund.accepted"));
         shop.backdateEvents("3 DAY");
         shop.await("a dead event", "dead-1", () -> !listed("dead").isEmpty());
         receiver.behaviour = Receiver.status(204);
@@ -87,10 +87,6 @@ class EventsIT {
     private static void asksFor(String key) {
         shop.capture("pay-" + key, 700, "TWD");
         shop.refunds().request(new NewRefund(key, "pay-" + key, new Money(700, "TWD")));
-    }
-
-    private static void awaitsHeard(String key, String... types) {
-        shop.await(List.of(types) + " heard", key, () -> heard(receiver, key).equals(List.of(types)));
     }
 
     /** The types of the events received for this refund, including duplicates. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.db.HeldStep;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
@@ -161,8 +162,11 @@ class LyingLedgerIT {
     @Test
     @Tag("slow")
     void a_resend_whose_debit_was_settled_meanwhile_is_refused_for_good_because_the_ledger_keeps_refusals() {
-        asked("settled", "delay_before ms=60000 times=1");
-        shop.settle("misled-settled");
+        try (HeldStep lookUp = HeldStep.of(CALLER, "settled", "reconcile")) {
+            asked("settled", "delay_before ms=60000 times=1");
+            lookUp.awaitReached();
+            shop.settle("misled-settled");
+        }
 
         fails("settled", "already_settled");
         shop.ledger().releaseDelayedRequest("settled");
