@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 final class CrashRunner {
 
     private static final long REACH_TIMEOUT_SECONDS = 180;
-    private static final int MAX_TRIES = 5;
     private static final String PAYMENT = "cells";
     private static final String SETTLED = "cells-settled";
 
@@ -77,14 +76,13 @@ final class CrashRunner {
 
     /** Runs the cell. The outcome prints as one line that ends with {@code ok} or {@code WRONG}. */
     Outcome run(Cell cell) {
-        return run(cell, MAX_TRIES);
-    }
-
-    private Outcome run(Cell cell, int triesLeft) {
         String key = nextKey();
         Trap trap = new Trap(cell.place(), arrival -> isOf(key, arrival));
         pausePoints.respondWith(trap);
-        CompletableFuture<Void> request = refundRequest(cell.place().route(), key);
+        // After a lost reply, the ledger's webhook could complete the refund before its look-up has reached the place.
+        Route route = cell.place().route();
+        CompletableFuture<Void> request =
+                route == Route.REPLY_LOST ? refundRequest(route, key, "webhook_held") : refundRequest(route, key);
         PausePointServer.Arrival caught = trap.caught()
                 .copy()
                 .completeOnTimeout(null, REACH_TIMEOUT_SECONDS, TimeUnit.SECONDS)
@@ -92,12 +90,10 @@ final class CrashRunner {
         if (caught == null) {
             String state = probe.status(key).map(RefundProbe.Status::state).orElse("not stored");
             String story = "%s did not reach %s; it is %s, and its request is %s".formatted(key, cell, state, request);
-            // After a lost reply, the ledger's webhook can complete the refund, so that no look-up is made.
-            if (cell.place().route() == Route.REPLY_LOST && state.equals("succeeded") && triesLeft > 1) {
-                System.out.println(story + "; repeating the cell");
-                return run(cell, triesLeft - 1);
-            }
             throw new IllegalStateException(story);
+        }
+        if (route == Route.REPLY_LOST) {
+            shop.ledger().clearFaults();
         }
         long since = System.nanoTime();
         faults.inject(cell.kind(), victim(caught), new FaultInjector.Held(key, cell.place(), trap::release));
