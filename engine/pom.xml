@@ -81,7 +81,7 @@
                       <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(NextAction.class)</converter>
                     </forcedType>
                     <forcedType>
-                      <includeExpression>refund_(jobs|transitions)\.review_reason</includeExpression>
+                      <includeExpression>(refund_jobs|refund_transitions|provider_observations)\.review_reason</includeExpression>
                       <userType>dev.refundfence.provider.ReviewReason</userType>
                       <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(ReviewReason.class)</converter>
                     </forcedType>
@@ -129,6 +129,51 @@
                       <includeExpression>refund_jobs\.waits_for</includeExpression>
                       <userType>dev.refundfence.engine.types.WaitsFor</userType>
                       <converter>org.jooq.Converter.ofNullable(String.class, WaitsFor.class, WaitsFor::of, WaitsFor::word)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>outflows\.kind</includeExpression>
+                      <userType>dev.refundfence.engine.types.OutflowKind</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(OutflowKind.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>outflows\.source|provider_observations\.kind</includeExpression>
+                      <userType>dev.refundfence.engine.types.ReportSource</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(ReportSource.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>outflows\.(proven|hint)</includeExpression>
+                      <userType>dev.refundfence.provider.ReportedRefund.Status</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(dev.refundfence.provider.ReportedRefund.Status.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>(refund_attempts|provider_observations)\.outcome</includeExpression>
+                      <userType>dev.refundfence.engine.types.OutcomeKind</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(OutcomeKind.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>dispute_reports\.status</includeExpression>
+                      <userType>dev.refundfence.provider.Dispute.Status</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(dev.refundfence.provider.Dispute.Status.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>settlement_lines\.status</includeExpression>
+                      <userType>dev.refundfence.provider.SettlementLine.Status</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(dev.refundfence.provider.SettlementLine.Status.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>batch_verdicts\.verdict</includeExpression>
+                      <userType>dev.refundfence.engine.types.LineVerdict</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(LineVerdict.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>review_resolutions\.effect_kind</includeExpression>
+                      <userType>dev.refundfence.engine.types.MoneyEffect</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(MoneyEffect.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>review_resolutions\.resolution</includeExpression>
+                      <userType>dev.refundfence.engine.types.ProposalKind</userType>
+                      <converter>org.jooq.Converter.ofNullable(String.class, ProposalKind.class, ProposalKind::of, ProposalKind::word)</converter>
                     </forcedType>
                     <!-- MariaDB has no JSON type to cast to; as text both servers take it. -->
                     <forcedType>

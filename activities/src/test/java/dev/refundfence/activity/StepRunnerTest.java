@@ -8,6 +8,7 @@ import dev.refundfence.engine.LossyDataSource;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.calls.ScriptedGateway;
 import dev.refundfence.engine.fence.evidence.OutcomeColumns;
+import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.refund.CallReport;
@@ -93,8 +94,8 @@ class StepRunnerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"succeeded, COMPLETE", "pending, RESCHEDULE", "declined, FAIL", "mismatch, MANUAL_REVIEW"})
-    void call_names_the_write_that_follows_and_so_does_its_copy(String heard, CallReport.Verdict verdict) {
+    @CsvSource({"SUCCEEDED, COMPLETE", "PENDING, RESCHEDULE", "DECLINED, FAIL", "MISMATCH, MANUAL_REVIEW"})
+    void call_names_the_write_that_follows_and_so_does_its_copy(OutcomeKind heard, CallReport.Verdict verdict) {
         Fence fence = store.held();
         PROVIDER.answersNext(send -> new ProviderResult(
                 OutcomeColumns.toOutcome(heard, "pr-" + fence.jobId(), "words", null, false),

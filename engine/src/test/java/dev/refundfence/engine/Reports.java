@@ -1,8 +1,8 @@
 package dev.refundfence.engine;
 
 import dev.refundfence.engine.books.Origin;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
@@ -15,7 +15,7 @@ public final class Reports {
     /** The origin of an account's webhooks, at a provider whose failures are final. */
     public static Origin webhooks(String provider, String account, boolean areProof) {
         return new Origin(
-                provider, account, Outflow.Source.EVENT, areProof ? Origin.Grade.PROOF : Origin.Grade.HINT, true);
+                provider, account, ReportSource.EVENT, areProof ? Origin.Grade.PROOF : Origin.Grade.HINT, true);
     }
 
     public static void hint(StoreFixture store, ReportedRefund told) {

@@ -134,7 +134,9 @@ public final class Rows {
                 .sorted(Comparator.comparing(Observation::id))
                 .map(heard -> "%s %s %s"
                         .formatted(
-                                heard.kind(), heard.attempt(), heard.outcome().word()))
+                                heard.kind().word(),
+                                heard.attempt(),
+                                heard.outcome().word()))
                 .toList();
     }
 

@@ -12,7 +12,7 @@ import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.engine.batch.LineResult;
-import dev.refundfence.engine.batch.LineVerdict;
+import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;

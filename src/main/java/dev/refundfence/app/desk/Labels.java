@@ -11,6 +11,7 @@ import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.types.BatchPauseReason;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ParsedRefund;
@@ -96,7 +97,7 @@ final class Labels {
         Money amount = outflow.amount();
         return (amount == null ? message("common.amount_unknown") : user.money(amount.minor(), amount.currency()))
                 + " · " + message("kind." + outflow.kind().word())
-                + (outflow.kind() == Outflow.Kind.UNEXPLAINED ? "" : " " + outflow.reference())
+                + (outflow.kind() == OutflowKind.UNEXPLAINED ? "" : " " + outflow.reference())
                 + " · " + state(outflow);
     }
 

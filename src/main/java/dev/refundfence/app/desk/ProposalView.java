@@ -5,6 +5,7 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.report.RefundDetails.ResolutionRow;
 import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ReportedRefund.Status;
 import java.util.Objects;
@@ -35,7 +36,7 @@ record ProposalView(
                 .map(PaymentBooks.OutflowEntry::outflow)
                 .filter(outflow -> Objects.equals(proposal.outflow(), outflow.id()))
                 .findAny();
-        boolean isCallerReportContradicted = named.filter(outflow -> outflow.source() == Outflow.Source.CALLER
+        boolean isCallerReportContradicted = named.filter(outflow -> outflow.source() == ReportSource.CALLER
                         && outflow.status().hasContradictingHint())
                 .isPresent();
         return new ProposalView(

@@ -1,10 +1,10 @@
 package dev.refundfence.app.desk;
 
 import dev.refundfence.core.LowerCaseEnum;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -95,10 +95,10 @@ enum RefundStatus implements LowerCaseEnum {
         if (view.hasCompletedProviderPayout()) {
             return REPORTED_PAID;
         }
-        if (view.hasUnreversedOutflow(Outflow.Kind.REFUND)) {
+        if (view.hasUnreversedOutflow(OutflowKind.REFUND)) {
             return IN_REVIEW_UNKNOWN;
         }
-        if (view.hasUnreversedOutflow(Outflow.Kind.TRANSFER)) {
+        if (view.hasUnreversedOutflow(OutflowKind.TRANSFER)) {
             return TRANSFER_UNCONFIRMED;
         }
         return recorded == CANCELLED ? CANCELLED : unlessMaybePaidOtherwise(view, recorded);
@@ -108,7 +108,7 @@ enum RefundStatus implements LowerCaseEnum {
         if (view.hasCompletedProviderPayout()) {
             return REPORTED_PAID;
         }
-        if (view.hasUnreversedOutflow(Outflow.Kind.TRANSFER) || view.isInReviewFor(ReviewReason.TRANSFER_UNAPPROVED)) {
+        if (view.hasUnreversedOutflow(OutflowKind.TRANSFER) || view.isInReviewFor(ReviewReason.TRANSFER_UNAPPROVED)) {
             return TRANSFER_UNCONFIRMED;
         }
         // Our balance at the provider is too low, so it has refused or queued the refund. Either way it is unpaid.
@@ -161,7 +161,7 @@ enum RefundStatus implements LowerCaseEnum {
         if (view.standing().disputed()) {
             return DISPUTED;
         }
-        if (view.confirmedSuspects().stream().anyMatch(other -> other.outflow().kind() == Outflow.Kind.DISPUTE)) {
+        if (view.confirmedSuspects().stream().anyMatch(other -> other.outflow().kind() == OutflowKind.DISPUTE)) {
             return CHARGED_BACK;
         }
         return view.paidOtherwiseWarning() == null ? unpaid : MAYBE_PAID_OTHERWISE;

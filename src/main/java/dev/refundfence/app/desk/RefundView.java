@@ -18,6 +18,7 @@ import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.engine.types.WaitsFor;
@@ -153,7 +154,7 @@ record RefundView(
     private boolean isTransferAwaitingApproval(OutflowEntry own) {
         ResolutionRow proposal = proposal();
         return proposal != null
-                && own.outflow().kind() == Outflow.Kind.TRANSFER
+                && own.outflow().kind() == OutflowKind.TRANSFER
                 && own.outflow().reference().equals(Outflow.transferReference(proposal.id()));
     }
 
@@ -218,11 +219,11 @@ record RefundView(
     }
 
     /** Whether this refund has an outflow of this kind, even an unverified one, that has not failed or been dismissed. */
-    boolean hasUnreversedOutflow(Outflow.Kind kind) {
+    boolean hasUnreversedOutflow(OutflowKind kind) {
         return unreversedOutflows(kind).findAny().isPresent();
     }
 
-    private Stream<Outflow> unreversedOutflows(Outflow.Kind kind) {
+    private Stream<Outflow> unreversedOutflows(OutflowKind kind) {
         return standing.outflows().stream()
                 .map(OutflowEntry::outflow)
                 .filter(own -> own.kind() == kind && own.lowersBalance());
@@ -230,7 +231,7 @@ record RefundView(
 
     /** This refund's payouts that the provider or two operators have confirmed as paid or pending, and that no later report contradicts. */
     private Stream<Outflow> uncontradictedConfirmedPayouts() {
-        return unreversedOutflows(Outflow.Kind.REFUND)
+        return unreversedOutflows(OutflowKind.REFUND)
                 .filter(own -> own.isConfirmed() && !own.status().hasContradictingHint());
     }
 
@@ -284,7 +285,7 @@ record RefundView(
     /** False only if it is certain that the provider has carried out no send, and has reported no refund. */
     boolean mayBePaid() {
         return mayHaveLostSend
-                || hasUnreversedOutflow(Outflow.Kind.REFUND)
+                || hasUnreversedOutflow(OutflowKind.REFUND)
                 || (!isInReview() && refund().nextAction().equals(NextAction.RECONCILE.word()))
                 || isInReviewFor(ReviewReason.LOST_COMMITS, ReviewReason.OUTCOME_UNKNOWN)
                 || sends().anyMatch(send -> !"not_sent".equals(send.outcome()) && !"declined".equals(send.outcome()))

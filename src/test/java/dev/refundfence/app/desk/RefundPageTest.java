@@ -5,11 +5,11 @@ import static dev.refundfence.app.desk.SampleRefund.held;
 import static dev.refundfence.app.desk.SampleRefund.inReview;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.ReviewReason;
@@ -124,7 +124,7 @@ class RefundPageTest {
         all.put("transferred", failed("paid_another_way"));
         all.put("already paid", failed("paid_another_way").after(TransitionCause.ALREADY_PAID, null));
         all.put("unknown failure code", failed("a_raw_code"));
-        all.put("charged back", failed("dispute_lost").withOtherMoney(Outflow.Kind.DISPUTE, 1500));
+        all.put("charged back", failed("dispute_lost").withOtherMoney(OutflowKind.DISPUTE, 1500));
         all.put("returned and disputed", new SampleRefund(RefundState.RETURNED).with(it -> it.isDisputed = true));
         return all;
     }
@@ -139,9 +139,9 @@ class RefundPageTest {
             case DIFFERENCE_UNCLEAR -> refund.called("send", "unknown", 0L).called("reconcile", "ambiguous", 1500L);
             case INSUFFICIENT_BALANCE, REFUSED_FOR_NOW, REFUSAL_UNCLEAR ->
                 refund.sent("declined").observed("send", "declined", "E42", 1500);
-            case REFUNDED_OUTSIDE, EXCEEDS_REFUNDABLE -> refund.withOtherMoney(Outflow.Kind.REFUND, 1500);
+            case REFUNDED_OUTSIDE, EXCEEDS_REFUNDABLE -> refund.withOtherMoney(OutflowKind.REFUND, 1500);
             case PAYMENT_DISPUTED -> refund.with(it -> it.isDisputed = true);
-            case TRANSFER_UNAPPROVED -> refund.withUnconfirmed(Outflow.Kind.TRANSFER);
+            case TRANSFER_UNAPPROVED -> refund.withUnconfirmed(OutflowKind.TRANSFER);
             default -> refund;
         };
     }
@@ -149,8 +149,8 @@ class RefundPageTest {
     private static SampleRefund typical(CaseReason reason) {
         return switch (reason) {
             case SUCCEEDED_AFTER_FAILED -> failed("a_raw_code").answered("succeeded", 1500);
-            case TRANSFER_UNAPPROVED -> failed("a_raw_code").withUnconfirmed(Outflow.Kind.TRANSFER);
-            case HINT_UNPROVEN -> failed("a_raw_code").withUnconfirmed(Outflow.Kind.REFUND);
+            case TRANSFER_UNAPPROVED -> failed("a_raw_code").withUnconfirmed(OutflowKind.TRANSFER);
+            case HINT_UNPROVEN -> failed("a_raw_code").withUnconfirmed(OutflowKind.REFUND);
             case NOT_PAID_AFTER_ALL -> new SampleRefund(RefundState.SUCCEEDED);
             case PAID_TWICE, BOOKING_DIFFERS, EXCEEDS_CAPTURED, PAYMENT_UNREAD -> paid();
         };

@@ -5,11 +5,11 @@ import static dev.refundfence.app.desk.SampleRefund.held;
 import static dev.refundfence.app.desk.SampleRefund.inReview;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.report.QueuePositions.QueuePosition;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -68,8 +68,8 @@ class RefundStatusTest {
 
     @Test
     void after_a_lost_dispute_no_payment_is_invited() {
-        SampleRefund lost = failed("dispute_lost").withOtherMoney(Outflow.Kind.DISPUTE, 1500);
-        SampleRefund partly = failed("card_closed").withOtherMoney(Outflow.Kind.DISPUTE, 1499);
+        SampleRefund lost = failed("dispute_lost").withOtherMoney(OutflowKind.DISPUTE, 1500);
+        SampleRefund partly = failed("card_closed").withOtherMoney(OutflowKind.DISPUTE, 1499);
 
         assertThat(failed("card_closed").summary().nextStep()).contains("create a new refund");
         assertThat(lost.view().paidOtherwiseWarning()).isEqualTo("paid_otherwise.probably");

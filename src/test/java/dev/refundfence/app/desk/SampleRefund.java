@@ -15,7 +15,9 @@ import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReportedRefund;
@@ -113,16 +115,16 @@ final class SampleRefund {
     /** The provider has accepted the send with this outcome and amount. */
     SampleRefund answered(String outcome, long minor) {
         var proven = outcome.equals("pending") ? ReportedRefund.Status.PENDING : ReportedRefund.Status.SUCCEEDED;
-        outflows.add(outflow(Outflow.Kind.REFUND, OutflowState.CONFIRMED, proven, minor, "key"));
+        outflows.add(outflow(OutflowKind.REFUND, OutflowState.CONFIRMED, proven, minor, "key"));
         return sent(outcome).observed("send", outcome, "a_raw_code", minor);
     }
 
-    SampleRefund withUnconfirmed(Outflow.Kind kind) {
+    SampleRefund withUnconfirmed(OutflowKind kind) {
         outflows.add(outflow(kind, OutflowState.REPORTED, null, 1500, "key"));
         return this;
     }
 
-    SampleRefund withOtherMoney(Outflow.Kind kind, long minor) {
+    SampleRefund withOtherMoney(OutflowKind kind, long minor) {
         suspects.add(outflow(kind, OutflowState.CONFIRMED, null, minor, null));
         return this;
     }
@@ -134,11 +136,11 @@ final class SampleRefund {
     }
 
     private static OutflowEntry outflow(
-            Outflow.Kind kind, OutflowState state, ReportedRefund.Status proven, long minor, String pays) {
+            OutflowKind kind, OutflowState state, ReportedRefund.Status proven, long minor, String pays) {
         var status = new OutflowStatus(state, proven, false, null);
         var amount = new Money(minor, "EUR");
         return new OutflowEntry(
-                new Outflow(1, kind, "re1", null, false, amount, status, Outflow.Source.EVENT, false, null, NOW, NOW),
+                new Outflow(1, kind, "re1", null, false, amount, status, ReportSource.EVENT, false, null, NOW, NOW),
                 minor,
                 pays);
     }

@@ -16,6 +16,7 @@ import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -171,7 +172,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
             case AcceptAnswer.Accepted accepted -> {
                 return;
             }
-            case AcceptAnswer.AlreadyAccepted known -> change.setVerdict(LineVerdict.KNOWN.word());
+            case AcceptAnswer.AlreadyAccepted known -> change.setVerdict(LineVerdict.KNOWN);
             case AcceptAnswer.Conflict conflict ->
                 CheckedLine.markRefused(change, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
             case AcceptAnswer.Refused refused

@@ -23,6 +23,7 @@ import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -148,7 +149,7 @@ final class BatchCheck {
                     LineResult.KEY_REPEATED,
                     "operation_key: another line has this key with other values; give each refund its own key, or delete the wrong line");
         } else if (!firstLineOfEachVariant.contains(line.getLine())) {
-            verdict.setVerdict(LineVerdict.DUPLICATE.word());
+            verdict.setVerdict(LineVerdict.DUPLICATE);
             verdict.setMessage("operation_key: an earlier line has the same key and values, so this one is skipped");
         } else if (request.payment() == null) {
             checkRefund(request, payments.findProjected(request.paymentId()), verdict);
@@ -216,7 +217,7 @@ final class BatchCheck {
         if (stored == null) {
             checkNewRefund(request, payment, verdict);
         } else if (stored.getRequestHash().equals(request.hash())) {
-            verdict.setVerdict(LineVerdict.KNOWN.word());
+            verdict.setVerdict(LineVerdict.KNOWN);
         } else {
             CheckedLine.markRefused(verdict, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
         }
@@ -263,8 +264,7 @@ final class BatchCheck {
                 group,
                 new BatchReports.Total(verdict.getProvider(), lines, new Money(sum, verdict.getCurrency()), null, 0));
         verdict.setVerdict(
-                (payments.isSameAmountPaidOrPlanned(payment, minor) ? LineVerdict.LOOKS_REPEATED : LineVerdict.READY)
-                        .word());
+                payments.isSameAmountPaidOrPlanned(payment, minor) ? LineVerdict.LOOKS_REPEATED : LineVerdict.READY);
         payment.earlierLinesMinor += minor;
         payments.put(payment);
         needsApproval = needsApproval || intake.needsApproval(payment.row, payment.earlierLinesMinor);

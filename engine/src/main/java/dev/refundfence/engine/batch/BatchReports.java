@@ -16,6 +16,7 @@ import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
@@ -342,7 +343,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_verdict"))
                 .where(BATCH_VERDICTS.BATCH_ID.eq(id))
                 .groupBy(BATCH_VERDICTS.VERDICT)
-                .forEach(group -> lines.put(LowerCaseEnum.parse(LineVerdict.class, group.value1()), group.value2()));
+                .forEach(group -> lines.put(group.value1(), group.value2()));
         return lines;
     }
 

@@ -8,6 +8,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
+import dev.refundfence.engine.types.LineVerdict;
 import java.util.List;
 import org.jooq.DSLContext;
 import org.jooq.Records;
@@ -25,14 +26,14 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
                 .straightJoin(BATCH_LINES)
                 .on(BATCH_LINES.BATCH_ID.eq(BATCH_VERDICTS.BATCH_ID), BATCH_LINES.LINE.eq(BATCH_VERDICTS.LINE))
                 .where(BATCH_VERDICTS.BATCH_ID.eq(batchId), BATCH_VERDICTS.LINE.gt(afterLine))
-                .and(verdict == null ? DSL.noCondition() : BATCH_VERDICTS.VERDICT.eq(verdict.word()))
+                .and(verdict == null ? DSL.noCondition() : BATCH_VERDICTS.VERDICT.eq(verdict))
                 .orderBy(BATCH_VERDICTS.LINE)
                 .limit(limit)
                 .fetch(Records.mapping(CheckedLine::new));
     }
 
     LineVerdict verdict() {
-        return LineVerdict.of(checked);
+        return checked.getVerdict();
     }
 
     /** Null if the line has no valid operation key. */
@@ -54,7 +55,7 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
 
     /** Marks the verdict as refused, in memory only. */
     static void markRefused(BatchVerdictsRecord checked, String code, String message) {
-        checked.setVerdict(LineVerdict.REFUSED.word());
+        checked.setVerdict(LineVerdict.REFUSED);
         checked.setCode(code);
         checked.setMessage(BatchRows.truncate(message));
     }

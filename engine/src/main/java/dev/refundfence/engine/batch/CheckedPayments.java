@@ -14,6 +14,7 @@ import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.LineVerdict;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,10 +37,8 @@ import org.jspecify.annotations.Nullable;
  * Nothing is written. Used for one chunk of lines, and not thread-safe.
  */
 final class CheckedPayments implements KnownPayments {
-    private static final List<String> PAYABLE_VERDICTS = Stream.of(LineVerdict.values())
-            .filter(LineVerdict::isPayable)
-            .map(LineVerdict::word)
-            .toList();
+    private static final List<LineVerdict> PAYABLE_VERDICTS =
+            Stream.of(LineVerdict.values()).filter(LineVerdict::isPayable).toList();
 
     private final Transactions transactions;
     private final long batchId;

@@ -3,6 +3,7 @@ package dev.refundfence.engine.batch;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;

@@ -13,7 +13,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.BinaryOperator;
 import org.jooq.Condition;
@@ -76,7 +75,7 @@ public final class DisputeReports {
                             .set(DISPUTE_REPORTS.PROVIDER_ACCOUNT, at.account())
                             .set(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID, at.providerPaymentId())
                             .set(DISPUTE_REPORTS.DISPUTE_ID, dispute.id())
-                            .set(DISPUTE_REPORTS.STATUS, dispute.status().word())
+                            .set(DISPUTE_REPORTS.STATUS, dispute.status())
                             .set(DISPUTE_REPORTS.RECEIVED_AT, DatabaseClock.NOW));
         }
         int renewed = sql.update(DISPUTE_REPORTS)
@@ -103,7 +102,7 @@ public final class DisputeReports {
     public static List<Dispute> findWithoutPayment(DSLContext sql, String provider, String account, Dispute named) {
         return fetchWithSharedLock(sql, ofDispute(new Payment.ProviderRef(provider, account, NO_PAYMENT), named.id()))
                 .map(kept -> new Dispute(
-                        named.id(), named.providerPaymentIds(), status(kept), amount(kept), kept.getReportedAt()));
+                        named.id(), named.providerPaymentIds(), kept.getStatus(), amount(kept), kept.getReportedAt()));
     }
 
     /** The ids by which the provider has named the payment of this dispute. */
@@ -123,7 +122,7 @@ public final class DisputeReports {
     }
 
     static Condition ofDisputeWithStatus(Payment.ProviderRef payment, String disputeId, Status status) {
-        return ofDispute(payment, disputeId).and(DISPUTE_REPORTS.STATUS.eq(status.word()));
+        return ofDispute(payment, disputeId).and(DISPUTE_REPORTS.STATUS.eq(status));
     }
 
     static Condition ofDispute(Payment.ProviderRef payment, String disputeId) {
@@ -172,7 +171,7 @@ public final class DisputeReports {
         DisputeReportsRecord open = find(reports, Status.OPEN);
         boolean isNewest = open != null
                 && reports.stream().allMatch(other -> hasStatus(other, Status.OPEN) || isNewer(open, other));
-        return isNewest ? Status.OPEN : status(decidingReport(reports));
+        return isNewest ? Status.OPEN : decidingReport(reports).getStatus();
     }
 
     // The report that says who has the money: "lost" or "won", or "open" if there is neither. A bank may reverse a loss
@@ -216,11 +215,7 @@ public final class DisputeReports {
     }
 
     static boolean hasStatus(DisputeReportsRecord report, Status status) {
-        return status(report) == status;
-    }
-
-    static Status status(DisputeReportsRecord report) {
-        return Status.valueOf(report.getStatus().toUpperCase(Locale.ROOT));
+        return report.getStatus() == status;
     }
 
     /** Now, or just after the newest report if that is later: events are dated by the provider's clock, which may be ahead of ours. */

@@ -5,7 +5,6 @@ import static dev.refundfence.engine.books.DisputeReports.decidingReport;
 import static dev.refundfence.engine.books.DisputeReports.find;
 import static dev.refundfence.engine.books.DisputeReports.hasStatus;
 import static dev.refundfence.engine.books.DisputeReports.reportedOrReceivedAt;
-import static dev.refundfence.engine.books.DisputeReports.status;
 import static dev.refundfence.engine.schema.Tables.DISPUTE_REPORTS;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 
@@ -16,6 +15,8 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.schema.tables.records.DisputeReportsRecord;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Dispute.Status;
 import dev.refundfence.provider.ReportedRefund;
@@ -118,8 +119,8 @@ public final class Disputes {
         PaymentsRecord row = payment.row;
         // A caller's dispute ids are unique only within a payment. The colon keeps them apart from providers' ids.
         String reference = "caller:" + disputeId + "@" + row.getCaller() + "/" + row.getPaymentId();
-        Origin origin = payment.origin(Outflow.Source.CALLER, Origin.Grade.LATEST_PROOF, false);
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.DISPUTE, reference);
+        Origin origin = payment.origin(ReportSource.CALLER, Origin.Grade.LATEST_PROOF, false);
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, OutflowKind.DISPUTE, reference);
         Money booked = outflow.outflow().amount();
         if (booked == null) {
             var loss = new ReportedRefund(
@@ -196,11 +197,11 @@ public final class Disputes {
         Condition otherReport = DisputeReports.ofDispute(at, shown.id())
                 .and(DISPUTE_REPORTS
                         .STATUS
-                        .ne(shown.status().word())
+                        .ne(shown.status())
                         .or(amount == null ? DSL.falseCondition() : DISPUTE_REPORTS.AMOUNT_MINOR.ne(amount.minor())))
                 .and(meanwhile.apply(DISPUTE_REPORTS.RECEIVED_AT));
         Condition confirmedAgainstAWin = Outflows.hasReference(
-                        at.provider(), at.account(), Outflow.Kind.DISPUTE, shown.id())
+                        at.provider(), at.account(), OutflowKind.DISPUTE, shown.id())
                 .and(OUTFLOWS.OVERRULED.isTrue())
                 .and(meanwhile.apply(OUTFLOWS.CONFIRMED_AT));
         if (payment == null
@@ -216,13 +217,12 @@ public final class Disputes {
     private static void moveOutflowOffWrongPayment(DSLContext sql, Payment.ProviderRef at, Dispute dispute) {
         OutflowsRecord row = sql.fetchOne(
                 OUTFLOWS,
-                Outflows.hasReference(at.provider(), at.account(), Outflow.Kind.DISPUTE, dispute.id()),
+                Outflows.hasReference(at.provider(), at.account(), OutflowKind.DISPUTE, dispute.id()),
                 OUTFLOWS.PROVEN.isNull());
         List<String> named = row == null ? List.of() : Outflows.paymentIds(row);
         if (!named.isEmpty() && nameDifferentPayments(dispute.providerPaymentIds(), named)) {
-            var origin =
-                    new Origin(at.provider(), at.account(), Outflow.Source.EVENT, Origin.Grade.LATEST_PROOF, false);
-            LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, dispute.id());
+            var origin = new Origin(at.provider(), at.account(), ReportSource.EVENT, Origin.Grade.LATEST_PROOF, false);
+            LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, OutflowKind.DISPUTE, dispute.id());
             outflow.applyReport(
                     new ReportedRefund(
                             dispute.id(),
@@ -278,8 +278,8 @@ public final class Disputes {
                 || sql.fetchExists(
                         OUTFLOWS,
                         Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()),
-                        OUTFLOWS.KIND.eq(Outflow.Kind.DISPUTE.word()),
-                        OUTFLOWS.SOURCE.ne(Outflow.Source.CALLER.word()));
+                        OUTFLOWS.KIND.eq(OutflowKind.DISPUTE),
+                        OUTFLOWS.SOURCE.ne(ReportSource.CALLER));
     }
 
     /** Applies the reports that arrived before this transaction registered the payment. Returns whether there were any. */
@@ -326,13 +326,13 @@ public final class Disputes {
         DisputeReportsRecord deciding = decidingReport(reports);
         String reference = deciding.getDisputeId();
         Condition disputeOutflow = Outflows.hasReference(
-                payment.getProvider(), payment.getProviderAccount(), Outflow.Kind.DISPUTE, reference);
+                payment.getProvider(), payment.getProviderAccount(), OutflowKind.DISPUTE, reference);
         if (!hasStatus(deciding, Status.LOST) && !sql.fetchExists(OUTFLOWS, disputeOutflow)) {
             return false;
         }
-        Origin origin = locked.origin(Outflow.Source.EVENT, Origin.Grade.LATEST_PROOF, false);
+        Origin origin = locked.origin(ReportSource.EVENT, Origin.Grade.LATEST_PROOF, false);
         Money amount = DisputeReports.amount(deciding);
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, reference);
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, OutflowKind.DISPUTE, reference);
         Outflow was = outflow.outflow();
         Instant decidedAt =
                 was.lowersBalance() ? was.confirmedAt() : outflow.row().getReversedAt();
@@ -351,7 +351,7 @@ public final class Disputes {
                         reference,
                         List.of(payment.getProviderPaymentId()),
                         amount,
-                        status(deciding).toOutflowStatus()),
+                        deciding.getStatus().toOutflowStatus()),
                 origin,
                 null);
         boolean changed = outflow.save();

@@ -10,7 +10,9 @@ import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import java.time.Duration;
@@ -53,7 +55,7 @@ public final class LockedOutflow {
     }
 
     /** Locks the outflow, or inserts it as one that does not lower the balance yet. First lock the payment that it should belong to. */
-    public static LockedOutflow lockOrAdd(DSLContext sql, Origin origin, Outflow.Kind kind, String reference) {
+    public static LockedOutflow lockOrAdd(DSLContext sql, Origin origin, OutflowKind kind, String reference) {
         Condition which =
                 Outflows.ofAccount(origin.provider(), origin.account(), kind).and(OUTFLOWS.REFERENCE.eq(reference));
         LockedOutflow known = lock(sql, which);
@@ -63,9 +65,9 @@ public final class LockedOutflow {
         Query insert = sql.insertInto(OUTFLOWS)
                 .set(OUTFLOWS.PROVIDER, origin.provider())
                 .set(OUTFLOWS.PROVIDER_ACCOUNT, origin.account())
-                .set(OUTFLOWS.KIND, kind.word())
+                .set(OUTFLOWS.KIND, kind)
                 .set(OUTFLOWS.REFERENCE, reference)
-                .set(OUTFLOWS.SOURCE, origin.source().word())
+                .set(OUTFLOWS.SOURCE, origin.source())
                 .set(OUTFLOWS.STATE, OutflowState.REVERSED);
         // The update changes nothing, but takes the exclusive lock. INSERT IGNORE would take a shared one and deadlock.
         Inserts.orUpdate(sql, insert, OUTFLOWS.ATTEMPT, OUTFLOWS.ATTEMPT);
@@ -95,11 +97,11 @@ public final class LockedOutflow {
      * reservation covers the money, so the balance changes only when the refund is completed, which must follow in this transaction.
      */
     public static boolean tryInsertSucceededRefund(
-            LockedPayment payment, RefundJobsRecord job, Outflow.Source source, Instant now) {
+            LockedPayment payment, RefundJobsRecord job, ReportSource source, Instant now) {
         OutflowsRecord row = new OutflowsRecord();
         row.setProvider(job.getProvider());
         row.setProviderAccount(job.getProviderAccount());
-        row.setKind(Outflow.Kind.REFUND.word());
+        row.setKind(OutflowKind.REFUND);
         row.setReference(job.getProviderRefundId());
         row.setCaller(job.getCaller());
         row.setPaymentId(job.getPaymentId());
@@ -107,7 +109,7 @@ public final class LockedOutflow {
         row.setAssigned(false);
         row.setAmountMinor(job.getAmountMinor());
         row.setCurrency(job.getCurrency());
-        row.setSource(source.word());
+        row.setSource(source);
         row.setWatched(false);
         Outflows.setStatus(row, new OutflowStatus(OutflowState.CONFIRMED, Status.SUCCEEDED, false, null));
         row.setCountedAt(now);
@@ -178,8 +180,8 @@ public final class LockedOutflow {
         }
         // If operators have dismissed a refund and a webhook then says that it succeeded, it must lower the balance
         // again. afterProof ignores a success that the provider has confirmed before, so call afterHint first.
-        if (origin.source() == Outflow.Source.EVENT
-                && outflow().kind() == Outflow.Kind.REFUND
+        if (origin.source() == ReportSource.EVENT
+                && outflow().kind() == OutflowKind.REFUND
                 && status.overruled()
                 && status.proven() == Status.SUCCEEDED
                 && report.status() == Status.SUCCEEDED) {
@@ -189,8 +191,8 @@ public final class LockedOutflow {
                 report.status(), origin.grade() == Origin.Grade.LATEST_PROOF, origin.failureIsFinal(), now));
         // The reply to our call may be older than the stored status. If one says "pending" and the other "succeeded",
         // only a new look-up tells which is current.
-        boolean mayBeOutdated = origin.source() == Outflow.Source.SEND
-                || (origin.source() == Outflow.Source.LOOKUP && origin.grade() != Origin.Grade.LATEST_PROOF);
+        boolean mayBeOutdated = origin.source() == ReportSource.SEND
+                || (origin.source() == ReportSource.LOOKUP && origin.grade() != Origin.Grade.LATEST_PROOF);
         boolean disagree = report.status() == Status.SUCCEEDED
                 ? status.proven() == Status.PENDING
                 : report.status() == Status.PENDING && status.proven() == Status.SUCCEEDED && status.openHint() == null;
@@ -250,7 +252,7 @@ public final class LockedOutflow {
             setAmount(amount);
         }
         if (corrects) {
-            row.setSource(origin.source().word());
+            row.setSource(origin.source());
         }
     }
 
@@ -330,13 +332,13 @@ public final class LockedOutflow {
 
     /** Marks it as an earlier refund that the caller declared: it lowers the balance, but stops no new refund as a possible duplicate. */
     public void markAsDeclaredEarlierRefund() {
-        row.setSource(Outflow.Source.HISTORY.word());
+        row.setSource(ReportSource.HISTORY);
     }
 
     /** Records that this outflow, which we did not send, pays {@code job}. Undoes {@link #markAsDeclaredEarlierRefund}. */
     public void assignTo(RefundJobsRecord job) {
         if (outflow().isHistory()) {
-            row.setSource(Outflow.Source.CALLER.word());
+            row.setSource(ReportSource.CALLER);
         }
         linkToRefund(job);
         row.setAssigned(true);
@@ -425,11 +427,11 @@ public final class LockedOutflow {
         Outflow was = Outflows.toOutflow(rowAsLocked);
         // We may hear of an outflow long before it lowers the balance, so remember the earliest time at which it is
         // known to exist.
-        if (was.kind() == Outflow.Kind.REFUND) {
+        if (was.kind() == OutflowKind.REFUND) {
             keepEarliestCreationTime(rowAsLocked.getHintedAt());
             keepEarliestCreationTime(
                     was.countedAt() == null ? Outflows.unexplainedAmountSince(sql, row) : was.countedAt());
-        } else if (was.kind() == Outflow.Kind.TRANSFER) {
+        } else if (was.kind() == OutflowKind.TRANSFER) {
             keepEarliestCreationTime(was.countedAt());
         }
         Outflow is = outflow();
@@ -461,7 +463,7 @@ public final class LockedOutflow {
         // changes. For example, it comes back, the caller asks for the money again, and the provider then pays the old
         // refund after all.
         if (was.isHistory() && was.lowersBalance() && (!is.lowersBalance() || isNew)) {
-            row.setSource(Outflow.Source.CALLER.word());
+            row.setSource(ReportSource.CALLER);
         }
         boolean hadNoLookUpScheduled =
                 rowAsLocked.getNextLookUpAt() == null && !was.status().isOverdue();

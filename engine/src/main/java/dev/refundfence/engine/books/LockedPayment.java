@@ -12,6 +12,7 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.sql.DuplicateKeyException;
 import java.time.Instant;
 import java.util.Collection;
@@ -51,7 +52,7 @@ public final class LockedPayment {
     public final DSLContext sql;
 
     /** The payment's row. Changes to it are written before the commit. */
-    public final PaymentsRecord row;
+    final PaymentsRecord row;
 
     /** The database's time just before the lock was taken. */
     public final Instant lockedAt;
@@ -284,6 +285,35 @@ public final class LockedPayment {
         }
     }
 
+    /** A copy of the row, with this transaction's changes so far. Changing the copy changes nothing, and later changes do not show in it. */
+    public PaymentsRecord row() {
+        PaymentsRecord copy = row.into(PAYMENTS);
+        copy.detach();
+        return copy;
+    }
+
+    /** Whether the row has changed since it was locked or last {@linkplain #flush flushed}. */
+    public boolean hasUnwrittenChanges() {
+        return row.touched();
+    }
+
+    /** Sets only the caller's flag. {@link Disputes#setDisputedByCaller} also discards running reads of the payment. */
+    public void setMarkedDisputed(boolean disputed) {
+        row.setMarkedDisputed(disputed);
+    }
+
+    /** Notes that a refund request for this payment is refused now. Returns false, and changes nothing, if one was refused before. */
+    public boolean recordFirstRefusalTime() {
+        if (row.getFirstRefusedAt() != null) {
+            return false;
+        }
+        row.setFirstRefusedAt(lockedAt);
+        if (!row.getPlain()) {
+            markForRecount();
+        }
+        return true;
+    }
+
     /** The payment and its balance, as this transaction has left them so far. */
     public StoredPayment snapshot() {
         flush();
@@ -294,7 +324,7 @@ public final class LockedPayment {
         return PaymentTables.providerRef(row);
     }
 
-    public Origin origin(Outflow.Source source, Origin.Grade grade, boolean failureIsFinal) {
+    public Origin origin(ReportSource source, Origin.Grade grade, boolean failureIsFinal) {
         return new Origin(row.getProvider(), row.getProviderAccount(), source, grade, failureIsFinal);
     }
 

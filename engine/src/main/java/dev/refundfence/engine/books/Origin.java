@@ -1,6 +1,6 @@
 package dev.refundfence.engine.books;
 
-import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ProviderContract;
 
 /**
@@ -9,7 +9,7 @@ import dev.refundfence.provider.ProviderContract;
  * @param failureIsFinal whether a refund that has failed can never be paid under the same id ({@link ProviderContract#isFailureFinal}).
  *     Pass true where the provider's contract is not at hand; the provider is then asked anyway
  */
-public record Origin(String provider, String account, Outflow.Source source, Grade grade, boolean failureIsFinal) {
+public record Origin(String provider, String account, ReportSource source, Grade grade, boolean failureIsFinal) {
 
     public enum Grade {
         /**
@@ -25,12 +25,12 @@ public record Origin(String provider, String account, Outflow.Source source, Gra
     /** The origin of the account's webhooks. A query to the provider must confirm them, unless its contract calls them trustworthy. */
     public static Origin ofWebhooks(String provider, String account, ProviderContract contract) {
         Grade grade = contract.capabilities().webhookIsProof() ? Grade.PROOF : Grade.HINT;
-        return new Origin(provider, account, Outflow.Source.EVENT, grade, contract.isFailureFinal());
+        return new Origin(provider, account, ReportSource.EVENT, grade, contract.isFailureFinal());
     }
 
     /** The origin of the provider's answer to our query about a refund or a payment. */
     public static Origin ofLookUp(String provider, String account, ProviderContract contract, Grade grade) {
-        return new Origin(provider, account, Outflow.Source.LOOKUP, grade, contract.isFailureFinal());
+        return new Origin(provider, account, ReportSource.LOOKUP, grade, contract.isFailureFinal());
     }
 
     /** Whether reports of this origin can decide a refund's outcome without being confirmed first. */
@@ -42,7 +42,7 @@ public record Origin(String provider, String account, Outflow.Source source, Gra
         return new Origin(provider, account, source, newGrade, failureIsFinal);
     }
 
-    public Origin with(Outflow.Source newSource) {
+    public Origin with(ReportSource newSource) {
         return new Origin(provider, account, newSource, grade, failureIsFinal);
     }
 }

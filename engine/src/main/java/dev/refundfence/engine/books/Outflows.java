@@ -4,7 +4,6 @@ import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
@@ -12,7 +11,9 @@ import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
@@ -43,15 +44,15 @@ public final class Outflows {
 
     private Outflows() {}
 
-    public static Condition hasReference(String provider, String account, Outflow.Kind kind, String reference) {
+    public static Condition hasReference(String provider, String account, OutflowKind kind, String reference) {
         return ofAccount(provider, account, kind).and(OUTFLOWS.REFERENCE.eq(reference));
     }
 
-    public static Condition ofAccount(String provider, String account, Outflow.Kind kind) {
+    public static Condition ofAccount(String provider, String account, OutflowKind kind) {
         return OUTFLOWS.PROVIDER
                 .eq(provider)
                 .and(OUTFLOWS.PROVIDER_ACCOUNT.eq(account))
-                .and(OUTFLOWS.KIND.eq(kind.word()));
+                .and(OUTFLOWS.KIND.eq(kind));
     }
 
     public static Condition ofPayment(String caller, String paymentId) {
@@ -60,7 +61,7 @@ public final class Outflows {
 
     /** The provider's refund of that id, read without a lock; null if we never heard of it. */
     public static @Nullable OutflowsRecord findRefund(DSLContext sql, String provider, String account, String id) {
-        return sql.fetchOne(OUTFLOWS, hasReference(provider, account, Outflow.Kind.REFUND, id));
+        return sql.fetchOne(OUTFLOWS, hasReference(provider, account, OutflowKind.REFUND, id));
     }
 
     /**
@@ -80,10 +81,10 @@ public final class Outflows {
             DSLContext sql, String provider, String account, Condition which, Instant since) {
         return sql.select(OUTFLOWS.fields())
                 .from(OUTFLOWS.forceIndex("ix_outflows_outside"))
-                .where(ofAccount(provider, account, Outflow.Kind.REFUND), OUTFLOWS.STATE.eq(OutflowState.CONFIRMED))
+                .where(ofAccount(provider, account, OutflowKind.REFUND), OUTFLOWS.STATE.eq(OutflowState.CONFIRMED))
                 .and(which)
                 .and(OUTFLOWS.CONFIRMED_AT.ge(since))
-                .and(OUTFLOWS.SOURCE.ne(Outflow.Source.HISTORY.word()))
+                .and(OUTFLOWS.SOURCE.ne(ReportSource.HISTORY))
                 .and(OUTFLOWS.CALLER.isNotNull())
                 .orderBy(OUTFLOWS.CONFIRMED_AT.desc())
                 .limit(1)
@@ -115,14 +116,14 @@ public final class Outflows {
                 : sql.fetchValue(
                         OUTFLOWS.COUNTED_AT,
                         ofPayment(row.getCaller(), row.getPaymentId())
-                                .and(OUTFLOWS.KIND.eq(Outflow.Kind.UNEXPLAINED.word()))
+                                .and(OUTFLOWS.KIND.eq(OutflowKind.UNEXPLAINED))
                                 .and(OUTFLOWS.STATE.ne(OutflowState.REVERSED))
                                 .and(OUTFLOWS.AMOUNT_MINOR.isNotNull()));
     }
 
     /** A provider may have two ids for a payment. If a settlement line gives only one, the payment may be registered under the other. */
-    static boolean mayLackSecondPaymentId(Outflow.Source source, List<String> providerPaymentIds) {
-        return source == Outflow.Source.SETTLEMENT && providerPaymentIds.size() == 1;
+    static boolean mayLackSecondPaymentId(ReportSource source, List<String> providerPaymentIds) {
+        return source == ReportSource.SETTLEMENT && providerPaymentIds.size() == 1;
     }
 
     public static List<String> paymentIds(OutflowsRecord row) {
@@ -135,24 +136,16 @@ public final class Outflows {
         OutflowStatus.OpenHint hint = row.getHint() == null
                 ? null
                 : new OutflowStatus.OpenHint(
-                        Status.of(row.getHint()),
-                        row.getHintRefutable(),
-                        row.getHintedAt(),
-                        row.getDenials(),
-                        row.getOverdue());
+                        row.getHint(), row.getHintRefutable(), row.getHintedAt(), row.getDenials(), row.getOverdue());
         return new Outflow(
                 row.getId(),
-                LowerCaseEnum.parse(Outflow.Kind.class, row.getKind()),
+                row.getKind(),
                 row.getReference(),
                 row.getJobId(),
                 row.getAssigned(),
                 row.getAmountMinor() == null ? null : new Money(row.getAmountMinor(), row.getCurrency()),
-                new OutflowStatus(
-                        row.getState(),
-                        row.getProven() == null ? null : Status.of(row.getProven()),
-                        row.getOverruled(),
-                        hint),
-                LowerCaseEnum.parse(Outflow.Source.class, row.getSource()),
+                new OutflowStatus(row.getState(), row.getProven(), row.getOverruled(), hint),
+                row.getSource(),
                 row.getWatched(),
                 row.getCreatedNoLaterThan(),
                 row.getCountedAt(),
@@ -162,10 +155,10 @@ public final class Outflows {
     static void setStatus(OutflowsRecord row, OutflowStatus status) {
         OutflowStatus.OpenHint hint = status.openHint();
         row.setState(status.state());
-        row.setProven(status.proven() == null ? null : status.proven().word());
+        row.setProven(status.proven());
         row.setOverruled(status.overruled());
         row.setWatched(row.getWatched() || status.overruled());
-        row.setHint(hint == null ? null : hint.reportedStatus().word());
+        row.setHint(hint == null ? null : hint.reportedStatus());
         row.setHintRefutable(hint != null && hint.refutable());
         row.setHintedAt(hint == null ? null : hint.since());
         row.setDenials(hint == null ? 0 : hint.denials());
@@ -221,7 +214,7 @@ public final class Outflows {
         }
         String reference = Outflow.unexplainedReference(payment.getProviderPaymentId(), hint.disputeId());
         recordUnexplainedOutflow(
-                locked, hint.disputeId() == null ? origin : origin.with(Outflow.Source.BANK), reference, unexplained);
+                locked, hint.disputeId() == null ? origin : origin.with(ReportSource.BANK), reference, unexplained);
         return true;
     }
 
@@ -257,7 +250,7 @@ public final class Outflows {
         if (payment.books().hasUndecidedUnexplainedAmount(total)) {
             applyPaymentHint(payment, origin, new PaymentHint(List.of(), total));
             LockedOutflow excess = LockedOutflow.lockOrAdd(
-                    payment.sql, origin, Outflow.Kind.UNEXPLAINED, payment.row.getProviderPaymentId());
+                    payment.sql, origin, OutflowKind.UNEXPLAINED, payment.row.getProviderPaymentId());
             excess.setStatus(excess.outflow().status().withOverdueHint());
             excess.save();
         }
@@ -268,7 +261,7 @@ public final class Outflows {
      * payment is not registered, the outflow waits for its registration.
      */
     public static void recordUncollected(DSLContext sql, Origin from, WebhookMessage.Uncollected event) {
-        Origin origin = from.with(Outflow.Source.UNCOLLECTED);
+        Origin origin = from.with(ReportSource.UNCOLLECTED);
         String id = event.providerPaymentId();
         String reference = Outflow.unexplainedReference(id, event.eventType());
         LockedPayment payment =
@@ -276,7 +269,7 @@ public final class Outflows {
         if (payment != null && !isUncapturedRemainder(event.amount(), payment.row)) {
             recordUnexplainedOutflow(payment, origin, reference, null);
         } else if (payment == null && event.wasAuthorised()) {
-            LockedOutflow orphan = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, reference);
+            LockedOutflow orphan = LockedOutflow.lockOrAdd(sql, origin, OutflowKind.UNEXPLAINED, reference);
             orphan.applyReport(
                     new ReportedRefund(reference, List.of(id), event.amount(), Status.UNKNOWN), origin, null);
             orphan.save();
@@ -287,7 +280,7 @@ public final class Outflows {
     public static void reverseUncollected(
             DSLContext sql, String provider, String account, WebhookMessage.Collected event) {
         String reference = Outflow.unexplainedReference(event.providerPaymentId(), event.eventType());
-        Long id = sql.fetchValue(OUTFLOWS.ID, hasReference(provider, account, Outflow.Kind.UNEXPLAINED, reference));
+        Long id = sql.fetchValue(OUTFLOWS.ID, hasReference(provider, account, OutflowKind.UNEXPLAINED, reference));
         if (id != null) {
             LockedOutflow outflow = LockedOutflow.lock(sql, id);
             outflow.setStatus(OutflowStatus.NONE);
@@ -307,7 +300,7 @@ public final class Outflows {
 
     private static void recordUnexplainedOutflow(
             LockedPayment payment, Origin origin, String reference, @Nullable Money unexplained) {
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.UNEXPLAINED, reference);
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, OutflowKind.UNEXPLAINED, reference);
         Outflow was = outflow.outflow();
         outflow.setPayment(payment.row);
         if (!was.lowersBalance()
@@ -341,7 +334,7 @@ public final class Outflows {
             LockedOutflow outflow = LockedOutflow.lock(sql, id);
             LockedPayment locked = Objects.requireNonNull(LockedPayment.lock(sql, at));
             PaymentsRecord payment = locked.row;
-            boolean isUncollected = outflow.outflow().source() == Outflow.Source.UNCOLLECTED;
+            boolean isUncollected = outflow.outflow().source() == ReportSource.UNCOLLECTED;
             if (isUncollected && isUncapturedRemainder(outflow.outflow().amount(), payment)) {
                 continue;
             }
@@ -353,8 +346,7 @@ public final class Outflows {
 
             // A settlement file has reversed a chargeback that we never saw. It may have reversed only a part, so read
             // the payment.
-            if (outflow.outflow().kind() == Outflow.Kind.DISPUTE
-                    && outflow.row().getCountedAt() == null) {
+            if (outflow.outflow().kind() == OutflowKind.DISPUTE && outflow.row().getCountedAt() == null) {
                 PaymentReads.requestAndStopSends(locked);
             }
         }

@@ -3,6 +3,7 @@ package dev.refundfence.engine.books;
 import dev.refundfence.engine.books.outbox.OutboxWriter;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
 import java.time.Instant;
 import java.util.Objects;
@@ -38,6 +39,6 @@ final class OutsideMoneyEvents {
         Outflow outflow = Outflows.toOutflow(row);
         return row.getCaller() != null
                 && outflow.isConfirmed()
-                && (outflow.paysRefundId() == null || outflow.kind() != Outflow.Kind.REFUND);
+                && (outflow.paysRefundId() == null || outflow.kind() != OutflowKind.REFUND);
     }
 }

@@ -4,12 +4,13 @@ import static dev.refundfence.engine.schema.Tables.READ_REQUESTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.books.rules.Backoff;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -201,7 +202,7 @@ public final class PaymentReads {
     /** Lowers the balance by the part of the provider's refunded total that neither our records nor its list of refunds explain. */
     private static void recordUnlistedAmount(LockedPayment payment, @Nullable PaymentHint seen) {
         if (seen != null && payment.books().hasUndecidedUnexplainedAmount(seen.refunded())) {
-            Outflows.applyPaymentHint(payment, payment.origin(Outflow.Source.LOOKUP, Origin.Grade.HINT, true), seen);
+            Outflows.applyPaymentHint(payment, payment.origin(ReportSource.LOOKUP, Origin.Grade.HINT, true), seen);
         }
     }
 
@@ -244,7 +245,7 @@ public final class PaymentReads {
                 .filter(job -> books.refund(job.value1()).mayBePaidLate())
                 .map(job -> job.value2());
         Stream<Instant> transfers = books.outflows().stream()
-                .filter(outflow -> outflow.kind() == Outflow.Kind.TRANSFER)
+                .filter(outflow -> outflow.kind() == OutflowKind.TRANSFER)
                 .flatMap(transfer -> Stream.ofNullable(transfer.confirmedAt()));
         return Stream.concat(sends, transfers).max(Comparator.naturalOrder()).orElse(null);
     }

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class PaymentTables {
 
     public static final Condition IS_APPROVED_SEND =
-            REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.SEND.word()).and(REVIEW_RESOLUTIONS.APPROVED_BY.isNotNull());
+            REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.SEND).and(REVIEW_RESOLUTIONS.APPROVED_BY.isNotNull());
 
     private static final Field<Long> NEWEST_REFUND_SHOWN_TO_APPROVER = DSL.coalesce(
                     DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.NEWEST_ID_SHOWN_TO_APPROVER))

@@ -4,10 +4,10 @@ import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.types.OutflowKind;
 import java.util.List;
 import java.util.Optional;
 
@@ -77,7 +77,7 @@ public final class Payments implements KnownPayments {
             PaymentBooks books = PaymentTables.readBooks(sql, payment);
             return books.outflows().reversed().stream()
                     .filter(outflow -> !books.isRepresentedByRefund(outflow))
-                    .filter(outflow -> outflow.lowersBalance() || outflow.kind() != Outflow.Kind.UNEXPLAINED)
+                    .filter(outflow -> outflow.lowersBalance() || outflow.kind() != OutflowKind.UNEXPLAINED)
                     .limit(limit)
                     .map(books::entry)
                     .toList();

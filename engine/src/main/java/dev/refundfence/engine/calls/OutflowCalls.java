@@ -11,6 +11,7 @@ import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.OutflowLookUps;
 import dev.refundfence.engine.inbox.OutflowLookUps.Claim;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupWay;
@@ -79,7 +80,7 @@ public final class OutflowCalls {
         ProviderContract contract = gateway.contract();
         Outflow outflow = claim.outflow();
         Payment payment = claim.payment();
-        if (outflow.kind() != Outflow.Kind.REFUND || (contract.looksUpByDifference() && payment != null)) {
+        if (outflow.kind() != OutflowKind.REFUND || (contract.looksUpByDifference() && payment != null)) {
             return payment != null && canCheckByReadingPayment(contract, outflow)
                     ? lookUpByReadingPayment(claim, payment)
                     : storeUnsuccessfulAndGetPause(claim, LOOKUP_UNSUPPORTED);

@@ -13,6 +13,7 @@ import dev.refundfence.engine.db.Witnesses;
 import dev.refundfence.engine.db.Witnesses.Heartbeat;
 import dev.refundfence.engine.failover.FailoverMonitor.State;
 import dev.refundfence.engine.schema.tables.records.DatabaseIdentityRecord;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.provider.ProviderContract;
 import java.time.Duration;
 import java.time.Instant;
@@ -112,7 +113,7 @@ final class DatabaseIdentityRow {
         return sql.fetchCount(
                 OUTFLOWS,
                 OUTFLOWS.REFERENCE.like(Outflow.TRANSFER_PREFIX + "%"),
-                OUTFLOWS.KIND.eq(Outflow.Kind.TRANSFER.word()));
+                OUTFLOWS.KIND.eq(OutflowKind.TRANSFER));
     }
 
     private String describeSchema() {

@@ -7,7 +7,6 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.rules.Backoff;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Transactions;
@@ -18,6 +17,8 @@ import dev.refundfence.engine.fence.evidence.OutcomeColumns;
 import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.trust.rules.DatabaseTrust;
+import dev.refundfence.engine.types.OutcomeKind;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderContract;
@@ -61,7 +62,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         PausePoint.ROW_LOCKED.reach();
         recordOutcome(sql, result);
         var origin = new Origin(
-                row.getProvider(), row.getProviderAccount(), Outflow.Source.SEND, Origin.Grade.LATEST_PROOF, true);
+                row.getProvider(), row.getProviderAccount(), ReportSource.SEND, Origin.Grade.LATEST_PROOF, true);
         ObservationLog.append(
                 sql,
                 origin,
@@ -70,21 +71,17 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 result.outcome(),
                 Objects.requireNonNull(result.reply()));
         Transactions.reportAfterCommit(sql, new MetricEvent.EvidenceStored("send", true));
-        skipLostCommitCounter(sql);
-        return TransactionResult.commit(true);
-    }
-
-    // A result that comes in time need not be tracked for loss in a failover: nobody learns of the provider's answer
-    // before FencedWrites commits, and the loss of that later commit is detected.
-    private static void skipLostCommitCounter(DSLContext sql) {
+        // A result that comes in time need not be tracked for loss in a failover: nobody learns of the provider's
+        // answer before FencedWrites commits, and the loss of that later commit is detected.
         Transactions.skipLostCommitCounter(sql);
+        return TransactionResult.commit(true);
     }
 
     /** Gives a begun call its outcome, and returns false if it has one. By claim id, because a failover can issue an attempt twice. */
     private static boolean recordOutcome(DSLContext sql, CallResult result) {
         ProviderOutcome outcome = result.outcome();
         int rows = sql.update(REFUND_ATTEMPTS)
-                .set(REFUND_ATTEMPTS.OUTCOME, outcome.word())
+                .set(REFUND_ATTEMPTS.OUTCOME, OutcomeKind.of(outcome))
                 .set(
                         REFUND_ATTEMPTS.STOP_REASON,
                         outcome instanceof ProviderOutcome.NotSent stopped ? stopped.reason() : null)
@@ -125,7 +122,8 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         if (late) {
             return StoreOutcome.LATE;
         }
-        skipLostCommitCounter(sql);
+        // Nobody learns of this result before FencedWrites commits, and the loss of that commit is detected.
+        Transactions.skipLostCommitCounter(sql);
         return StoreOutcome.IN_TIME;
     }
 
@@ -145,7 +143,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         }
         refund.sql
                 .update(REFUND_ATTEMPTS)
-                .set(REFUND_ATTEMPTS.OUTCOME, "declined")
+                .set(REFUND_ATTEMPTS.OUTCOME, OutcomeKind.DECLINED)
                 .set(
                         REFUND_ATTEMPTS.DETAIL,
                         "got no answer; attempt " + replayedAttempt
@@ -155,7 +153,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 .and(REFUND_ATTEMPTS.ATTEMPT.lt(replayedAttempt))
                 .and(REFUND_ATTEMPTS.KIND.eq(NextAction.SEND))
                 .and(REFUND_ATTEMPTS.CALLED_AT.isNotNull())
-                .and(REFUND_ATTEMPTS.OUTCOME.isNull().or(REFUND_ATTEMPTS.OUTCOME.eq("unknown")))
+                .and(REFUND_ATTEMPTS.OUTCOME.isNull().or(REFUND_ATTEMPTS.OUTCOME.eq(OutcomeKind.UNKNOWN)))
                 .execute();
     }
 
@@ -187,8 +185,8 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 : result;
     }
 
-    private static Outflow.Source source(CallResult result) {
-        return result.kind() == NextAction.SEND ? Outflow.Source.SEND : Outflow.Source.LOOKUP;
+    private static ReportSource source(CallResult result) {
+        return result.kind() == NextAction.SEND ? ReportSource.SEND : ReportSource.LOOKUP;
     }
 
     /** A claim makes one call, so its id tells a repeated reply. */

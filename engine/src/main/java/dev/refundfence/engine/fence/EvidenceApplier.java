@@ -13,6 +13,8 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
@@ -87,7 +89,7 @@ public final class EvidenceApplier {
         if (refund == null) {
             LockedPayment.lock(sql, origin.provider(), origin.account(), reported.providerPaymentIds());
         }
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, reported.providerRefundId());
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, OutflowKind.REFUND, reported.providerRefundId());
         boolean refusedAndPaid = refund != null && isReportedAsRefusedAndPaid(refund, outflow, reported, outcome);
         outflow.applyReport(reported, origin, refund == null ? null : refund.row);
         saveOutflow(sql, refund, outflow, outcome instanceof Failed failed ? failed.code() : "failed");
@@ -96,7 +98,7 @@ public final class EvidenceApplier {
                 && reported.status() == ReportedRefund.Status.FAILED) {
             reportOriginalOutflowAsFailed(refund, reported.providerRefundId(), origin);
         }
-        if (origin.grade() == Origin.Grade.PROOF && origin.source() == Outflow.Source.EVENT) {
+        if (origin.grade() == Origin.Grade.PROOF && origin.source() == ReportSource.EVENT) {
             if (refusedAndPaid) {
                 PaymentReads.requestAndStopSends(Objects.requireNonNull(refund).payment);
             } else if (isPaidAfterItsFailure(outflow.row(), reported)) {
@@ -159,7 +161,7 @@ public final class EvidenceApplier {
         if (reported != null) {
             applyReport(refund.sql, refund, reported, origin, outcome);
         } else if (outcome instanceof ProviderOutcome.Ambiguous(List<String> candidates)) {
-            List<String> payment = List.of(refund.payment.row.getProviderPaymentId());
+            List<String> payment = List.of(refund.payment.row().getProviderPaymentId());
             for (String candidate : candidates) {
                 var possibleRefund = new ReportedRefund(candidate, payment, null, ReportedRefund.Status.PENDING);
                 applyReport(refund.sql, null, possibleRefund, origin.with(Origin.Grade.HINT), outcome);
@@ -198,7 +200,7 @@ public final class EvidenceApplier {
                     code);
         }
         // Refunds that wait for this dispute to end are re-evaluated, so that they fail if it is lost.
-        LockedPayment disputed = changed && outflow.outflow().kind() == Outflow.Kind.DISPUTE ? outflow.payment() : null;
+        LockedPayment disputed = changed && outflow.outflow().kind() == OutflowKind.DISPUTE ? outflow.payment() : null;
         if (disputed != null) {
             Holds.setOrLift(disputed);
         }

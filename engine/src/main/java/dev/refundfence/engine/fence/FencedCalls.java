@@ -107,7 +107,7 @@ public final class FencedCalls {
             if (refusal != null && refusal.reason() == StopReason.PAYMENT_UNREAD && read.equals(PaymentRead.NOT_READ)) {
                 return TransactionResult.rollBack(new BeginAnswer.ReadFirst(
                         SendFactsReader.paymentQuery(refund, facts.payment().refundWithoutPayment()),
-                        refund.payment.row.getReadVersion()));
+                        refund.payment.row().getReadVersion()));
             }
 
             if (refusal != null) {

@@ -9,7 +9,6 @@ import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.LockedOutflow;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
@@ -18,7 +17,9 @@ import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.RefundPolicy;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ProviderContract;
@@ -251,7 +252,7 @@ public final class FencedWrites {
         row.setMovedMinor(row.getAmountMinor());
         Origin origin = origin(refund, Origin.Grade.LATEST_PROOF, contract.isFailureFinal());
         if (contract.looksUpByDifference() && !refund.history().hasProviderAcceptedSend()) {
-            origin = refund.payment.origin(Outflow.Source.INFERRED, origin.grade(), true);
+            origin = refund.payment.origin(ReportSource.INFERRED, origin.grade(), true);
         }
         // A provider without idempotency keys sends no webhooks either. So the outflow is polled after its success:
         // only a later query shows a refund that the provider did not list yet, or has cancelled.
@@ -263,7 +264,7 @@ public final class FencedWrites {
                 && LockedOutflow.tryInsertSucceededRefund(refund.payment, row, origin.source(), refund.now())) {
             return claimed.endClaim(TransitionCause.COMPLETED, worker, providerRefundId);
         }
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(refund.sql, origin, Outflow.Kind.REFUND, providerRefundId);
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(refund.sql, origin, OutflowKind.REFUND, providerRefundId);
         var paid = new ReportedRefund(providerRefundId, List.of(), Jobs.amount(row), ReportedRefund.Status.SUCCEEDED);
         // The provider has also reported this refund as pending, and that report may be newer than the success, so a
         // look-up follows.
@@ -328,7 +329,7 @@ public final class FencedWrites {
 
     private static Origin origin(LockedRefund refund, Origin.Grade grade, boolean failureIsFinal) {
         boolean send = refund.history().claims().getLast().call().kind() == NextAction.SEND;
-        return refund.payment.origin(send ? Outflow.Source.SEND : Outflow.Source.LOOKUP, grade, failureIsFinal);
+        return refund.payment.origin(send ? ReportSource.SEND : ReportSource.LOOKUP, grade, failureIsFinal);
     }
 
     /**

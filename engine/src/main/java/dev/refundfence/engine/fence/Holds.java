@@ -47,7 +47,7 @@ public final class Holds {
 
     /** Whether the refund needs an approval and has none for its present {@link #approvalDigest}: neither its own, nor its batch's. */
     public static boolean lacksApproval(LockedRefund refund) {
-        return lacksApproval(refund.sql, refund.row, refund.payment.row);
+        return lacksApproval(refund.sql, refund.row, refund.payment.row());
     }
 
     /** As {@link #lacksApproval(LockedRefund)}, for a refund that need not be locked. */
@@ -88,7 +88,7 @@ public final class Holds {
 
     /** Stores a request to approve the send of this refund, for an operator to accept or reject, unless the same one is already waiting. */
     public static void requestSendApproval(LockedPayment payment, RefundJobsRecord refund) {
-        String providerPaymentId = payment.row.getProviderPaymentId();
+        String providerPaymentId = payment.row().getProviderPaymentId();
         String digest = approvalDigest(refund, providerPaymentId);
         if (payment.sql.fetchExists(
                 REVIEW_RESOLUTIONS,
@@ -105,7 +105,7 @@ public final class Holds {
         row.setRequestHash(digest);
         row.setVersion("");
         row.setStatus(ProposalStatus.REQUESTED);
-        row.setResolution(Resolution.SEND.word());
+        row.setResolution(Resolution.SEND);
         row.setEffect("send " + Jobs.amount(refund));
         row.setEvidence("payment " + providerPaymentId + " at " + refund.getProvider() + ", account "
                 + refund.getProviderAccount());
@@ -163,7 +163,7 @@ public final class Holds {
             return null;
         }
         boolean lacksApproval = lacksApproval(refund);
-        boolean disputed = Disputes.isDisputed(refund.payment.row);
+        boolean disputed = Disputes.isDisputed(refund.payment.row());
         // This runs whenever a worker claims a refund, so the payment's other refunds are loaded only if a hold is
         // possible.
 
@@ -178,9 +178,9 @@ public final class Holds {
     }
 
     private static boolean mayOtherRefundBeInFlight(LockedRefund refund) {
-        boolean hasOtherOpenRefund = refund.payment.row.getReservedMinor() > refund.row.getAmountMinor();
+        boolean hasOtherOpenRefund = refund.payment.row().getReservedMinor() > refund.row.getAmountMinor();
         return hasOtherOpenRefund
-                && PaymentTables.hasOtherUnsummedRefund(refund.sql, refund.payment.row, refund.row.getId());
+                && PaymentTables.hasOtherUnsummedRefund(refund.sql, refund.payment.row(), refund.row.getId());
     }
 
     /**
@@ -192,10 +192,10 @@ public final class Holds {
         List<Long> ready = sql.select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(
-                        REFUND_JOBS.CALLER.eq(payment.row.getCaller()),
-                        REFUND_JOBS.PAYMENT_ID.eq(payment.row.getPaymentId()))
+                        REFUND_JOBS.CALLER.eq(payment.row().getCaller()),
+                        REFUND_JOBS.PAYMENT_ID.eq(payment.row().getPaymentId()))
                 .and(REFUND_JOBS.STATE.eq(RefundState.READY))
-                .and(Disputes.isDisputed(payment.row) ? DSL.noCondition() : REFUND_JOBS.NEXT_RUN_AT.isNull())
+                .and(Disputes.isDisputed(payment.row()) ? DSL.noCondition() : REFUND_JOBS.NEXT_RUN_AT.isNull())
                 .orderBy(REFUND_JOBS.ID)
                 .fetch(REFUND_JOBS.ID);
         // A hold changes no money, so books that must be read whole are read once for all refunds.

@@ -56,7 +56,7 @@ public final class LockedRefund {
         this.sql = payment.sql;
         this.payment = payment;
         this.row = row;
-        this.history = RefundHistoryReader.read(sql, row, payment.row);
+        this.history = RefundHistoryReader.read(sql, row, payment.row());
     }
 
     /** Null if the caller has no refund with this key. */
@@ -209,7 +209,7 @@ public final class LockedRefund {
     }
 
     public SendRequest sendRequest() {
-        return Jobs.sendRequest(row, payment.row.getProviderPaymentId());
+        return Jobs.sendRequest(row, payment.row().getProviderPaymentId());
     }
 
     /** The workflow will see this transaction's changes itself, so the dispatcher need not wake it for them. */
@@ -242,11 +242,14 @@ public final class LockedRefund {
         if (Objects.equals(row.getWakeAt(), row.original(REFUND_JOBS.WAKE_AT))) {
             return false;
         }
-        sql.update(REFUND_JOBS)
+        int rows = sql.update(REFUND_JOBS)
                 .set(REFUND_JOBS.LANE, row.getLane())
                 .set(REFUND_JOBS.WAKE_AT, row.getWakeAt())
-                .where(REFUND_JOBS.ID.eq(row.getId()))
+                .where(isAsLoaded())
                 .execute();
+        if (rows != 1) {
+            throw changedUnderLock();
+        }
         return true;
     }
 

@@ -14,6 +14,8 @@ import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.trust.LostCommits;
+import dev.refundfence.engine.types.OutcomeKind;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -218,7 +220,6 @@ public record RefundHistory(
                         || seen.outcome() instanceof ProviderOutcome.Failed)
                 .max(Comparator.comparingLong(Observation::id))
                 .map(last -> OutcomeColumns.reviewReason(last.outcome()))
-                .map(ReviewReason::of)
                 .orElse(null);
     }
 
@@ -250,7 +251,7 @@ public record RefundHistory(
     /** Whether the provider has replied to a send that it has made or accepted the refund. */
     boolean hasProviderAcceptedSend() {
         return observations().stream()
-                .filter(reply -> reply.kind().equals("send"))
+                .filter(reply -> reply.kind() == ReportSource.SEND)
                 .map(Observation::outcome)
                 .anyMatch(outcome ->
                         outcome instanceof ProviderOutcome.Succeeded || outcome instanceof ProviderOutcome.Pending);
@@ -282,7 +283,7 @@ public record RefundHistory(
                 .filter(observation ->
                         Objects.equals(observation.attempt(), call.attempt().number()))
                 .map(Observation::outcome)
-                .filter(outcome -> outcome.word().equals(call.outcome()))
+                .filter(outcome -> OutcomeKind.of(outcome) == call.outcome())
                 .findFirst()
                 .orElse(new ProviderOutcome.Unknown(why));
     }

@@ -11,6 +11,7 @@ import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.ProviderContract;
@@ -29,9 +30,9 @@ final class RefundedTotalLookUps {
 
     private RefundedTotalLookUps() {}
 
-    private static Stream<ProviderOutcome.Pending> pendingReplies(RefundHistory history, String kind) {
+    private static Stream<ProviderOutcome.Pending> pendingReplies(RefundHistory history, ReportSource kind) {
         return history.observations().stream()
-                .filter(observation -> observation.kind().equals(kind) && observation.attempt() != null)
+                .filter(observation -> observation.kind() == kind && observation.attempt() != null)
                 .map(Observation::outcome)
                 .filter(ProviderOutcome.Pending.class::isInstance)
                 .map(ProviderOutcome.Pending.class::cast);
@@ -98,8 +99,8 @@ final class RefundedTotalLookUps {
         return new DifferenceRules.Send(
                 Objects.requireNonNull(call.getRefundedMinor(), "a send begins only with its baseline"),
                 refund.row.getAmountMinor(),
-                pendingReplies(refund.history(), "send").findFirst().orElse(null),
-                pendingReplies(refund.history(), "lookup").findAny().isPresent(),
+                pendingReplies(refund.history(), ReportSource.SEND).findFirst().orElse(null),
+                pendingReplies(refund.history(), ReportSource.LOOKUP).findAny().isPresent(),
                 refund.history().claims().getLast().call().claimedAt().isAfter(visibleBy),
                 localId);
     }

@@ -3,10 +3,10 @@ package dev.refundfence.engine.fence;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 
 import dev.refundfence.engine.books.Outflows;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.fence.rules.SendFacts;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.provider.ProviderContract;
 import java.time.Instant;
@@ -25,7 +25,7 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
     public static RefundsWithoutPayment ofAnyAmount(DSLContext sql, RefundJobsRecord job) {
         return new RefundsWithoutPayment(
                 sql,
-                Outflows.ofAccount(job.getProvider(), job.getProviderAccount(), Outflow.Kind.REFUND)
+                Outflows.ofAccount(job.getProvider(), job.getProviderAccount(), OutflowKind.REFUND)
                         .and(OUTFLOWS.PROVIDER_PAYMENT_ID.isNull())
                         .and(OUTFLOWS.CALLER.isNull())
                         .and(OUTFLOWS.STATE.eq(OutflowState.REPORTED))

@@ -10,7 +10,7 @@ import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.fence.rules.SendFacts;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -69,11 +69,12 @@ final class SendFactsReader {
                                 && history.reviewReasonOfLastRefusal() == ReviewReason.REFUSAL_UNCLEAR),
                 new SendFacts.Payment(
                         books,
-                        Disputes.isDisputed(refund.payment.row),
+                        Disputes.isDisputed(refund.payment.row()),
                         isSend && contract != null
                                 ? RefundsWithoutPayment.checkBeforeSend(refund, books, contract, claim.claimedAt())
                                 : SendFacts.RefundWithoutPayment.NONE,
-                        read instanceof PaymentRead.Described && readVersion != refund.payment.row.getReadVersion()
+                        read instanceof PaymentRead.Described
+                                        && readVersion != refund.payment.row().getReadVersion()
                                 ? PaymentRead.NOT_READ
                                 : read));
     }
@@ -83,7 +84,7 @@ final class SendFactsReader {
      * of the payment's provider id are left out, because the operators then judged a different payment.
      */
     private static Set<StopReason> overruledStopReasons(LockedRefund refund) {
-        Instant correctedAt = refund.payment.row.getIdCorrectedAt();
+        Instant correctedAt = refund.payment.row().getIdCorrectedAt();
         return refund.sql
                 .selectDistinct(REFUND_ATTEMPTS.STOP_REASON)
                 .from(REVIEW_RESOLUTIONS)
@@ -91,7 +92,7 @@ final class SendFactsReader {
                 .on(REFUND_ATTEMPTS.JOB_ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
                 .and(REFUND_ATTEMPTS.ATTEMPT.eq(REVIEW_RESOLUTIONS.ATTEMPT))
                 .where(REVIEW_RESOLUTIONS.JOB_ID.eq(refund.row.getId()))
-                .and(REVIEW_RESOLUTIONS.RESOLUTION.eq(TransitionCause.SEND_AGAIN.word()))
+                .and(REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.SEND_AGAIN))
                 .and(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull())
                 .and(REFUND_ATTEMPTS.STOP_REASON.isNotNull())
                 .and(correctedAt == null ? DSL.noCondition() : REFUND_ATTEMPTS.CLAIMED_AT.gt(correctedAt))
@@ -107,7 +108,7 @@ final class SendFactsReader {
         Long known = withoutPayment == SendFacts.RefundWithoutPayment.NONE
                 ? refund.books().confirmedRefundedMinor()
                 : null;
-        return PaymentTables.toPayment(refund.payment.row)
+        return PaymentTables.toPayment(refund.payment.row())
                 .query(refund.row.getAmountMinor(), refund.sendRequest().providerKey(), known);
     }
 }

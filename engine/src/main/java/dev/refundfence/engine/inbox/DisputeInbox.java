@@ -11,11 +11,12 @@ import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentReads;
 import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.EvidenceApplier;
 import dev.refundfence.engine.fence.Holds;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ReportedRefund;
 import java.time.Duration;
@@ -60,9 +61,10 @@ public final class DisputeInbox {
             Caller caller, String paymentId, String disputeId, @Nullable Long lostMinor, boolean disputed) {
         return changePayment(caller, paymentId, payment -> {
             var lost = new Money(
-                    Objects.requireNonNullElse(lostMinor, payment.row.getCapturedMinor()), payment.row.getCurrency());
+                    Objects.requireNonNullElse(lostMinor, payment.row().getCapturedMinor()),
+                    payment.row().getCurrency());
             if (Disputes.storeCallerReportedChargeback(payment, disputeId, lost) || disputed) {
-                payment.row.setMarkedDisputed(disputed);
+                payment.setMarkedDisputed(disputed);
             }
         });
     }
@@ -140,11 +142,11 @@ public final class DisputeInbox {
      */
     public void storeChargeback(String provider, String account, ReportedRefund chargeback) {
         // failureIsFinal is false, because a chargeback that was reversed can be made again.
-        var origin = new Origin(provider, account, Outflow.Source.SETTLEMENT, Origin.Grade.HINT, false);
+        var origin = new Origin(provider, account, ReportSource.SETTLEMENT, Origin.Grade.HINT, false);
         transactions.write(sql -> {
             LockedPayment.lock(sql, provider, account, chargeback.providerPaymentIds());
             LockedOutflow outflow =
-                    LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, chargeback.providerRefundId());
+                    LockedOutflow.lockOrAdd(sql, origin, OutflowKind.DISPUTE, chargeback.providerRefundId());
             boolean isReversal = chargeback.status() == ReportedRefund.Status.FAILED;
             // Operators have dismissed an earlier chargeback of this dispute. A dismissed line is filtered out before
             // it gets here, so this line is a further chargeback, which lowers the balance again.

@@ -12,7 +12,6 @@ import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentReads;
 import dev.refundfence.engine.books.PaymentTables;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.EvidenceApplier;
@@ -21,7 +20,9 @@ import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.evidence.ObservationLog;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentHint;
@@ -88,7 +89,7 @@ public final class EvidenceInbox {
 
     /** Stores a settlement file's line, to be checked by a look-up. A repeated line is stored once, but applied again. */
     public void store(String provider, String account, SettlementLine line) {
-        var origin = new Origin(provider, account, Outflow.Source.SETTLEMENT, Origin.Grade.HINT, true);
+        var origin = new Origin(provider, account, ReportSource.SETTLEMENT, Origin.Grade.HINT, true);
         if (store(origin, dedupKey(origin, line), line.toEvent()) instanceof InboxAnswer.Duplicate) {
             applyRepeatedReport(origin, line.toEvent().refundRef(), line.toReportedRefund());
         }
@@ -165,7 +166,7 @@ public final class EvidenceInbox {
                 .join(OUTFLOWS)
                 .on(OUTFLOWS.CALLER.eq(PAYMENTS.CALLER), OUTFLOWS.PAYMENT_ID.eq(PAYMENTS.PAYMENT_ID))
                 .where(PaymentTables.isPayment(PAYMENTS, at))
-                .and(OUTFLOWS.KIND.eq(Outflow.Kind.REFUND.word()))
+                .and(OUTFLOWS.KIND.eq(OutflowKind.REFUND))
                 .and(OUTFLOWS.STATE.ne(OutflowState.REVERSED).or(OUTFLOWS.PROVEN.isNotNull()))
                 .fetch(OUTFLOWS.REFERENCE));
     }
@@ -296,7 +297,7 @@ public final class EvidenceInbox {
                 // work that detects lost commits.
                 if (isKnown
                         && refund.state().isClosed()
-                        && !refund.payment.row.touched()
+                        && !refund.payment.hasUnwrittenChanges()
                         && event.reply().hint() == null
                         && reported.status() == ReportedRefund.Status.SUCCEEDED
                         && origin.grade() == Origin.Grade.HINT) {

@@ -12,6 +12,7 @@ import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.PaymentReads;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderEvent;
@@ -41,7 +42,7 @@ final class ListedRefunds {
         Set<String> ids = listed.stream()
                 .map(event -> event.refundRef().providerRefundId())
                 .collect(Collectors.toSet());
-        Cases.startPollingOutflows(payment, it -> it.kind() == Outflow.Kind.REFUND && !ids.contains(it.reference()));
+        Cases.startPollingOutflows(payment, it -> it.kind() == OutflowKind.REFUND && !ids.contains(it.reference()));
         if (total == null || payment.books().isUnexplainedAmountDecided(total.refunded())) {
             // Operators may already have confirmed or dismissed this total. Recording it again each time the payment is
             // fetched would block the payment's unsent refunds for ever.
@@ -72,9 +73,9 @@ final class ListedRefunds {
                 .and(REFUND_JOBS.STATE.in(RefundState.READY, RefundState.RUNNING))
                 .and(REFUND_JOBS.FIRST_SENT_AT.isNotNull())
                 .fetchSet(REFUND_JOBS.PROVIDER_KEY);
-        Map<String, String> proven = sql.select(OUTFLOWS.REFERENCE, OUTFLOWS.PROVEN)
+        Map<String, ReportedRefund.Status> proven = sql.select(OUTFLOWS.REFERENCE, OUTFLOWS.PROVEN)
                 .from(OUTFLOWS)
-                .where(Outflows.ofAccount(origin.provider(), origin.account(), Outflow.Kind.REFUND))
+                .where(Outflows.ofAccount(origin.provider(), origin.account(), OutflowKind.REFUND))
                 .and(OUTFLOWS.REFERENCE.in(listed.stream()
                         .flatMap(event -> Stream.ofNullable(event.refund()))
                         .map(ReportedRefund::providerRefundId)
@@ -91,8 +92,7 @@ final class ListedRefunds {
                     boolean isUnknownFailure = reported.status() == ReportedRefund.Status.FAILED
                             && !openSendKeys.contains(event.refundRef().providerKey())
                             && !proven.containsKey(reported.providerRefundId());
-                    return !isUnknownFailure
-                            && !reported.status().word().equals(proven.get(reported.providerRefundId()));
+                    return !isUnknownFailure && reported.status() != proven.get(reported.providerRefundId());
                 })
                 .toList();
     }
@@ -112,7 +112,7 @@ final class ListedRefunds {
      */
     static void confirmUnlessDecidedOrDoubted(DSLContext sql, Origin origin, ProviderEvent event) {
         ReportedRefund reported = Objects.requireNonNull(event.refund());
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, reported.providerRefundId());
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, OutflowKind.REFUND, reported.providerRefundId());
         Outflow known = outflow.outflow();
         OutflowStatus.OpenHint hint = known.status().openHint();
         boolean mayHaveFailed = hint != null && hint.reportedStatus() == ReportedRefund.Status.FAILED;

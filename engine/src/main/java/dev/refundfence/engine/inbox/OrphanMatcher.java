@@ -4,10 +4,8 @@ import static dev.refundfence.engine.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.db.RollingScan;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.EvidenceApplier;
@@ -113,8 +111,7 @@ public final class OrphanMatcher {
         RefundJobsRecord job = refund.row();
         OutflowsRecord outflow = Outflows.findRefund(refund.sql, job.getProvider(), job.getProviderAccount(), id);
         if (outflow == null || !job.getId().equals(outflow.getJobId())) {
-            Origin origin = refund.payment.origin(
-                    LowerCaseEnum.parse(Outflow.Source.class, orphan.kind()), Origin.Grade.HINT, true);
+            Origin origin = refund.payment.origin(orphan.kind(), Origin.Grade.HINT, true);
             var changed = new ReportedRefund(id, List.of(), null, ReportedRefund.Status.UNKNOWN);
             EvidenceApplier.applyReport(refund.sql, refund, changed, origin, changed.outcome());
         }

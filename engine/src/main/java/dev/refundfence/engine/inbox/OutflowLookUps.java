@@ -21,6 +21,8 @@ import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentRead;
@@ -108,9 +110,10 @@ public final class OutflowLookUps {
                 return TransactionResult.commit(Optional.empty());
             }
             LockedPayment owner = locked.payment();
-            Payment payment = owner == null ? null : PaymentTables.toPayment(owner.row);
-            SendRequest send =
-                    job == null || owner == null ? null : Jobs.sendRequest(job, owner.row.getProviderPaymentId());
+            Payment payment = owner == null ? null : PaymentTables.toPayment(owner.row());
+            SendRequest send = job == null || owner == null
+                    ? null
+                    : Jobs.sendRequest(job, owner.row().getProviderPaymentId());
             var origin =
                     Origin.ofLookUp(row.getProvider(), row.getProviderAccount(), contract, Origin.Grade.LATEST_PROOF);
             return TransactionResult.commit(
@@ -195,7 +198,7 @@ public final class OutflowLookUps {
                 && books.outflows().stream()
                         .anyMatch(other -> other.id() == outflowId
                                 ? !other.lowersBalance()
-                                : other.kind() == Outflow.Kind.REFUND && other.isConfirmed());
+                                : other.kind() == OutflowKind.REFUND && other.isConfirmed());
         if (mayReplaceAnother
                 || (total != null
                         && (total.minor() < books.confirmedRefundedMinor()
@@ -221,17 +224,20 @@ public final class OutflowLookUps {
         Outflow outflow = claim.outflow();
         storeIfNewestClaim(claim, null, locked -> {
             LockedPayment payment = Objects.requireNonNull(locked.payment());
-            if (outflow.kind() == Outflow.Kind.REFUND) {
+            if (outflow.kind() == OutflowKind.REFUND) {
                 return statusFromTotal(locked, Objects.requireNonNull(shown.total()), payment.books(), contract);
             }
             // An unexplained outflow is an amount that the provider reported without a refund or dispute. Once the read
             // lists that refund or dispute, which gets its own outflow, reverse the unexplained one, or the money would
             // count twice.
-            Optional<Status> found = outflow.kind() == Outflow.Kind.UNEXPLAINED
+            Optional<Status> found = outflow.kind() == OutflowKind.UNEXPLAINED
                     ? Optional.of(Status.FAILED)
                             .filter(reversed -> shown.coverage() == PaymentRead.RefundCoverage.EXPLAINED
                                     && listsCauseOfUnexplainedOutflow(
-                                            refunds, disputes, outflow, payment.row.getProviderPaymentId()))
+                                            refunds,
+                                            disputes,
+                                            outflow,
+                                            payment.row().getProviderPaymentId()))
                     : disputes.stream()
                             .filter(dispute -> dispute.id().equals(outflow.reference()))
                             .map(dispute -> dispute.status().toOutflowStatus())
@@ -249,7 +255,7 @@ public final class OutflowLookUps {
      */
     private static boolean listsCauseOfUnexplainedOutflow(
             List<ProviderEvent> refunds, List<Dispute> disputes, Outflow unexplained, String providerPaymentId) {
-        if (unexplained.source() != Outflow.Source.BANK) {
+        if (unexplained.source() != ReportSource.BANK) {
             return unexplained.amount() != null
                     || refunds.stream()
                             .anyMatch(listed ->
@@ -322,7 +328,7 @@ public final class OutflowLookUps {
             boolean wasOverdue = outflow.row().getOverdue();
             setStatusAndNextLookUp(outflow, result.apply(outflow), outcomeIfNotShown, claim.contract());
             if (outflow.row().getCaller() == null
-                    && outflow.outflow().kind() != Outflow.Kind.UNEXPLAINED
+                    && outflow.outflow().kind() != OutflowKind.UNEXPLAINED
                     && outflow.row().getOverdue()
                     && !wasOverdue) {
                 Transactions.afterCommit(
@@ -358,7 +364,7 @@ public final class OutflowLookUps {
         boolean staysOrphan = outflow.row().getCaller() == null && status.isOverdue() && !unanswered;
         boolean givenUp = !status.needsLookUp()
                 && !unanswered
-                && (outflow.outflow().kind() != Outflow.Kind.UNEXPLAINED
+                && (outflow.outflow().kind() != OutflowKind.UNEXPLAINED
                         || !outflow.outflow().lowersBalance())
                 && outflow.now().isAfter(countedAt.plus(contract.timeLimits().pendingFor()));
         outflow.lookUpAgainAfter(

@@ -8,6 +8,7 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.EvidenceApplier;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.RefundedTotal;
@@ -40,7 +41,7 @@ public final class RefundedTotals {
         return transactions.run(sql -> {
             List<LockedPayment> found =
                     LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()));
-            if (found.isEmpty() || !found.getFirst().row.getCurrency().equals(captured.currency())) {
+            if (found.isEmpty() || !found.getFirst().row().getCurrency().equals(captured.currency())) {
                 return TransactionResult.rollBack(false);
             }
             LockedPayment payment = found.getFirst();
@@ -54,10 +55,10 @@ public final class RefundedTotals {
                     named.values().stream().mapToLong(Long::longValue).sum() == rise
                             && named.keySet().stream().noneMatch(id -> isReversed(books, id));
             if (listExplainsRise) {
-                named.forEach((id, minor) -> addOutsideRefund(payment, Outflow.Source.LOOKUP, id, minor, total));
+                named.forEach((id, minor) -> addOutsideRefund(payment, ReportSource.LOOKUP, id, minor, total));
             } else {
                 String name = Outflow.RISE_PREFIX + UUID.randomUUID().toString().substring(0, RANDOM_SUFFIX_LENGTH);
-                addOutsideRefund(payment, Outflow.Source.TOTAL, name, rise, total);
+                addOutsideRefund(payment, ReportSource.TOTAL, name, rise, total);
             }
             return TransactionResult.commit(true);
         });
@@ -71,10 +72,10 @@ public final class RefundedTotals {
     }
 
     private static void addOutsideRefund(
-            LockedPayment payment, Outflow.Source source, String id, long minor, RefundedTotal total) {
-        var amount = new Money(minor, payment.row.getCurrency());
+            LockedPayment payment, ReportSource source, String id, long minor, RefundedTotal total) {
+        var amount = new Money(minor, payment.row().getCurrency());
         var reported = new ReportedRefund(
-                id, List.of(payment.row.getProviderPaymentId()), amount, ReportedRefund.Status.SUCCEEDED);
+                id, List.of(payment.row().getProviderPaymentId()), amount, ReportedRefund.Status.SUCCEEDED);
         EvidenceApplier.applyReport(
                 payment.sql,
                 null,
@@ -84,7 +85,7 @@ public final class RefundedTotals {
         var reply = new Reply("total", amount, total.evidence());
         EvidenceInbox.appendUnmatched(
                 payment.sql,
-                payment.origin(Outflow.Source.LOOKUP, Origin.Grade.LATEST_PROOF, true),
+                payment.origin(ReportSource.LOOKUP, Origin.Grade.LATEST_PROOF, true),
                 "outflow/" + UUID.randomUUID(),
                 new ProviderEvent(
                         id, new ProviderEvent.RefundRef(null, id), send -> reported.outcome(), reply, reported));

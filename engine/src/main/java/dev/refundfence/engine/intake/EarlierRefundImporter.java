@@ -23,6 +23,8 @@ import dev.refundfence.engine.intake.rules.HistoryMatching.KnownRefund;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ParsedRefund;
@@ -96,7 +98,7 @@ final class EarlierRefundImporter {
 
     /** Whether the payment's records already have all these refunds, with the same amounts and operation keys. */
     static boolean areImported(LockedPayment payment, List<EarlierRefund> refunds) {
-        String currency = payment.row.getCurrency();
+        String currency = payment.row().getCurrency();
         Map<Integer, KnownRefund> matches = HistoryMatching.match(
                 refunds, currency, storedRefundsById(payment, false).values());
         return IntStream.range(0, refunds.size()).allMatch(i -> {
@@ -112,7 +114,7 @@ final class EarlierRefundImporter {
         PaymentBooks books = payment.allBooks();
         Map<String, KnownRefund> known = new HashMap<>();
         for (Outflow outflow : books.outflows()) {
-            if (outflow.kind() == Outflow.Kind.REFUND) {
+            if (outflow.kind() == OutflowKind.REFUND) {
                 known.put(
                         outflow.reference(),
                         new KnownRefund(
@@ -122,7 +124,7 @@ final class EarlierRefundImporter {
                                 outflow.lowersBalance(),
                                 outflow.createdNoLaterThan(),
                                 books.entry(outflow).operationKey(),
-                                wasReadAtProvider || outflow.isHistory() || outflow.source() == Outflow.Source.CALLER));
+                                wasReadAtProvider || outflow.isHistory() || outflow.source() == ReportSource.CALLER));
             }
         }
         return known;
@@ -151,10 +153,10 @@ final class EarlierRefundImporter {
                 : payment.sql.fetchValue(
                         REFUND_JOBS.OPERATION_KEY,
                         DSL.and(
-                                REFUND_JOBS.PROVIDER.eq(payment.row.getProvider()),
-                                REFUND_JOBS.PROVIDER_ACCOUNT.eq(payment.row.getProviderAccount()),
+                                REFUND_JOBS.PROVIDER.eq(payment.row().getProvider()),
+                                REFUND_JOBS.PROVIDER_ACCOUNT.eq(payment.row().getProviderAccount()),
                                 REFUND_JOBS.PROVIDER_KEY.eq(entry.refundRef().providerKey()),
-                                REFUND_JOBS.CALLER.eq(payment.row.getCaller())));
+                                REFUND_JOBS.CALLER.eq(payment.row().getCaller())));
     }
 
     private boolean importAll() {
@@ -166,17 +168,17 @@ final class EarlierRefundImporter {
                     "earlier_refunds: a refund of this payment is being sent; repeat this request when it has ended");
         }
         long before = DifferenceRules.expectedTotal(payment.allBooks());
-        Map<Integer, KnownRefund> matches =
-                HistoryMatching.match(history.declared(), payment.row.getCurrency(), storedOrListedByRefundId.values());
+        Map<Integer, KnownRefund> matches = HistoryMatching.match(
+                history.declared(), payment.row().getCurrency(), storedOrListedByRefundId.values());
         boolean changed = false;
         for (int i = 0; i < history.declared().size(); i++) {
             changed |= importOneRefund(
                     "earlier_refunds[" + i + "]", history.declared().get(i), matches.get(i));
         }
         long after = DifferenceRules.expectedTotal(payment.allBooks());
-        if (after > before && after > payment.row.getCapturedMinor()) {
+        if (after > before && after > payment.row().getCapturedMinor()) {
             throw invalid("earlier_refunds: with them " + money(after) + " would be refunded of "
-                    + money(payment.row.getCapturedMinor()) + "; check their amounts, or raise captured_minor");
+                    + money(payment.row().getCapturedMinor()) + "; check their amounts, or raise captured_minor");
         }
         if (after > before && total != null && after > total.minor()) {
             throw invalid("earlier_refunds: with them " + money(after) + " would be refunded, but the provider shows "
@@ -208,8 +210,8 @@ final class EarlierRefundImporter {
         boolean isHistory = key == null ? hasNoRefundRequest : requested == null;
         String reference = match == null ? declaredOrGeneratedId(refund) : match.reference();
         Origin origin = payment.origin(
-                Outflow.Source.CALLER, Origin.Grade.PROOF, history.contract().isFailureFinal());
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.REFUND, reference);
+                ReportSource.CALLER, Origin.Grade.PROOF, history.contract().isFailureFinal());
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, OutflowKind.REFUND, reference);
         if (isOfAnotherPayment(outflow.row())) {
             throw invalid(field + ".provider_refund_id: it is a refund of another payment; check both ids");
         }
@@ -248,7 +250,7 @@ final class EarlierRefundImporter {
                     + ".refunded_at must be given, and be before the provider's setting only-refunder-since; set that"
                     + " to a time after the last refund of any other system");
         }
-        if (requested != null && !requested.getPaymentId().equals(payment.row.getPaymentId())) {
+        if (requested != null && !requested.getPaymentId().equals(payment.row().getPaymentId())) {
             throw invalid(field + ".operation_key names a refund of payment " + requested.getPaymentId()
                     + "; each key has one payment");
         }
@@ -295,16 +297,16 @@ final class EarlierRefundImporter {
         List<String> ids = Outflows.paymentIds(row);
         return row.getCaller() == null
                 ? !ids.isEmpty()
-                        && !ids.contains(payment.row.getProviderPaymentId())
+                        && !ids.contains(payment.row().getProviderPaymentId())
                         && !listedByRefundId.containsKey(row.getReference())
-                : !row.getCaller().equals(payment.row.getCaller())
-                        || !row.getPaymentId().equals(payment.row.getPaymentId());
+                : !row.getCaller().equals(payment.row().getCaller())
+                        || !row.getPaymentId().equals(payment.row().getPaymentId());
     }
 
     private void storeAsSucceeded(String key, EarlierRefund refund, LockedOutflow outflow) {
         var request = new ValidRefundRequest(
                 refundKey(key),
-                payment.row.getPaymentId(),
+                payment.row().getPaymentId(),
                 money(refund.amountMinor()),
                 ValidRefundRequest.Extras.NONE);
         Instant at = Objects.requireNonNullElse(outflow.outflow().createdNoLaterThan(), payment.lockedAt);
@@ -328,18 +330,18 @@ final class EarlierRefundImporter {
     private ReportedRefund succeededReport(String id, long minor, @Nullable Instant createdNoLaterThan) {
         return new ReportedRefund(
                 id,
-                List.of(payment.row.getProviderPaymentId()),
+                List.of(payment.row().getProviderPaymentId()),
                 money(minor),
                 ReportedRefund.Status.SUCCEEDED,
                 createdNoLaterThan);
     }
 
     private RefundKey refundKey(String key) {
-        return new RefundKey(new Caller(payment.row.getCaller()), new OperationKey(key));
+        return new RefundKey(new Caller(payment.row().getCaller()), new OperationKey(key));
     }
 
     private Money money(long minor) {
-        return new Money(minor, payment.row.getCurrency());
+        return new Money(minor, payment.row().getCurrency());
     }
 
     private static RefusedException invalid(String message) {

@@ -17,6 +17,7 @@ import dev.refundfence.engine.fence.EvidenceApplier;
 import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.intake.RegisterAnswer.RefusedException;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.sql.CommitUnknownException;
@@ -152,8 +153,8 @@ public final class PaymentIntake {
     }
 
     private static StoredPayment update(LockedPayment locked, Payment payment, @Nullable DeclaredHistory history) {
-        requireSameExceptAmount(PaymentTables.toPayment(locked.row), payment);
-        boolean changed = payment.captured().minor() > locked.row.getCapturedMinor();
+        requireSameExceptAmount(PaymentTables.toPayment(locked.row()), payment);
+        boolean changed = payment.captured().minor() > locked.row().getCapturedMinor();
         if (changed) {
             locked.replaceRegistration(payment);
         }
@@ -216,7 +217,7 @@ public final class PaymentIntake {
     }
 
     private static StoredPayment correct(LockedPayment locked, Payment right) {
-        Payment wrong = PaymentTables.toPayment(locked.row);
+        Payment wrong = PaymentTables.toPayment(locked.row());
         if (wrong.equals(right)) {
             return locked.snapshot();
         }
@@ -227,7 +228,7 @@ public final class PaymentIntake {
             requireNoOpenRefundByProviderId(locked);
         }
         locked.replaceRegistration(right);
-        long missing = locked.row.getExcessMinor() - locked.allBooks().reservedUnsentMinor();
+        long missing = locked.row().getExcessMinor() - locked.allBooks().reservedUnsentMinor();
         if (onlyAmountChanges
                 && missing > 0
                 && right.captured().minor() < wrong.captured().minor()) {
@@ -288,8 +289,7 @@ public final class PaymentIntake {
      * <p>It also refuses another provider, account or currency while a refund is open, because the refund's row stores those.
      */
     private static void requireCorrectionLosesNoRecord(PaymentBooks books, Payment wrong, Payment right) {
-        Set<Outflow.Source> onlyInOurRecords =
-                Set.of(Outflow.Source.HISTORY, Outflow.Source.CALLER, Outflow.Source.OPERATOR);
+        Set<ReportSource> onlyInOurRecords = Set.of(ReportSource.HISTORY, ReportSource.CALLER, ReportSource.OPERATOR);
         if (!wrong.providerRef().equals(right.providerRef())
                 && books.outflows().stream()
                         .filter(Outflow::lowersBalance)
@@ -323,7 +323,7 @@ public final class PaymentIntake {
                 .sql
                 .select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
-                .where(PaymentTables.refundsOf(locked.row), which)
+                .where(PaymentTables.refundsOf(locked.row()), which)
                 .fetch(REFUND_JOBS.ID)
                 .stream()
                 .map(id -> LockedRefund.lock(locked.sql, id));

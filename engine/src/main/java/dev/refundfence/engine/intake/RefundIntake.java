@@ -153,14 +153,7 @@ public final class RefundIntake {
     }
 
     private static boolean recordFirstRefusalTime(@Nullable LockedPayment payment) {
-        if (payment == null || payment.row.getFirstRefusedAt() != null) {
-            return false;
-        }
-        payment.row.setFirstRefusedAt(payment.lockedAt);
-        if (!payment.row.getPlain()) {
-            payment.markForRecount();
-        }
-        return true;
+        return payment != null && payment.recordFirstRefusalTime();
     }
 
     /**
@@ -404,7 +397,7 @@ public final class RefundIntake {
      */
     private static boolean mayRepeatRequestLostInFailover(
             LockedPayment payment, long amountMinor, @Nullable String operator, @Nullable BatchContext batch) {
-        PaymentsRecord row = payment.row;
+        PaymentsRecord row = payment.row();
         return row.getReservedMinor() + row.getRefundedMinor() + amountMinor <= row.getCapturedMinor()
                 && ((batch != null && batch.terms().mayHaveRunBeforeFailover())
                         || (operator == null && LostCommits.mayHaveLostRequest(payment.sql, payment.lockedAt)));
@@ -420,8 +413,9 @@ public final class RefundIntake {
             ValidRefundRequest request,
             @Nullable String operator,
             @Nullable BatchContext batch) {
-        ProviderContract contract = locked == null ? null : contracts.apply(locked.row.getProvider());
-        Refused invalid = RequestValidation.firstError(request, locked == null ? null : locked.row, contract);
+        ProviderContract contract =
+                locked == null ? null : contracts.apply(locked.row().getProvider());
+        Refused invalid = RequestValidation.firstError(request, locked == null ? null : locked.row(), contract);
         if (invalid != null) {
             return refuseWithoutStoring(sql, request, invalid);
         }
@@ -432,9 +426,9 @@ public final class RefundIntake {
             return refuseWithoutStoring(sql, request, new Refused(RefusalCode.PAYMENT_CONFLICT, message));
         }
         RefusalCode refusal = balanceOrDisputeRefusal(
-                payment.row,
+                payment.row(),
                 request.amount().minor(),
-                () -> provisionallyDeductedMinor(sql, payment.row, payment.books()));
+                () -> provisionallyDeductedMinor(sql, payment.row(), payment.books()));
         boolean mayBeLost = refusal != null
                 && mayRepeatRequestLostInFailover(payment, request.amount().minor(), operator, batch);
         if (mayBeLost) {
@@ -442,7 +436,7 @@ public final class RefundIntake {
             payment.markForRecount();
         }
         if (refusal != null && batch != null) {
-            return refuseWithoutStoring(sql, request, batchLineRefusal(refusal, payment.row, 0));
+            return refuseWithoutStoring(sql, request, batchLineRefusal(refusal, payment.row(), 0));
         }
         if (refusal != null && !refusal.isStoredAsFailedRefund()) {
             return refuseWithoutStoring(sql, request, replayableRefusal(refusal));
@@ -474,9 +468,9 @@ public final class RefundIntake {
         }
         boolean needsApproval = operator != null
                 || needsApproval(
-                        payment.row,
+                        payment.row(),
                         request.amount().minor(),
-                        () -> PaymentTables.sumNeedingNoApprovalMinor(sql, payment.row));
+                        () -> PaymentTables.sumNeedingNoApprovalMinor(sql, payment.row()));
         boolean awaitsApproval =
                 needsApproval && (batch == null || !batch.terms().isApproved());
         if (batch != null) {
@@ -485,7 +479,7 @@ public final class RefundIntake {
         if (awaitsApproval) {
             Holds.requireApproval(row, operator);
         } else if (batch == null) {
-            queueOrStartWorkflow(sql, row, payment.row);
+            queueOrStartWorkflow(sql, row, payment.row());
         }
         Transitions.insert(payment, row, TransitionCause.ACCEPTED);
         if (awaitsApproval) {
@@ -550,8 +544,8 @@ public final class RefundIntake {
         row.setBulk(request.extras().bulk());
         row.setNamedByProviderPaymentId(
                 request.payment() != null && !request.payment().paymentId().equals(request.paymentId()));
-        row.setProvider(payment.row.getProvider());
-        row.setProviderAccount(payment.row.getProviderAccount());
+        row.setProvider(payment.row().getProvider());
+        row.setProviderAccount(payment.row().getProviderAccount());
         // Stored, so that a later change of the contract cannot change the key of an existing refund.
         row.setProviderKey(contract.key().keyOf(request.key()).value());
         row.setAttempt(0L);

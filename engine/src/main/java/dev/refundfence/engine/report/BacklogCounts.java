@@ -15,6 +15,7 @@ import dev.refundfence.engine.report.BacklogCounts.Backlog.JobCount;
 import dev.refundfence.engine.review.Orphans;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
@@ -133,7 +134,7 @@ public record BacklogCounts(Transactions transactions) {
         Field<Integer> hoursAgo = DSL.field(
                         "TIMESTAMPDIFF(HOUR, {0}, {1})", Integer.class, REFUND_ATTEMPTS.CALLED_AT, DatabaseClock.NOW)
                 .as("hours_ago");
-        Field<String> outcome = REFUND_ATTEMPTS.OUTCOME;
+        Field<OutcomeKind> outcome = REFUND_ATTEMPTS.OUTCOME;
         Condition isSend = REFUND_ATTEMPTS.KIND.eq(NextAction.SEND);
         Condition abandoned = outcome.isNull().and(REFUND_ATTEMPTS.ENDED_AS.isNotNull());
         return transactions.read(sql -> sql.select(
@@ -143,10 +144,15 @@ public record BacklogCounts(Transactions transactions) {
                         DSL.count()
                                 .filterWhere(
                                         REFUND_ATTEMPTS.CALLED_AT.gt(DatabaseClock.nowPlus(Duration.ofMinutes(-1)))),
-                        DSL.count().filterWhere(outcome.in("unknown", "not_sent")),
+                        DSL.count().filterWhere(outcome.in(OutcomeKind.UNKNOWN, OutcomeKind.NOT_SENT)),
                         DSL.count().filterWhere(isSend),
-                        DSL.count().filterWhere(isSend, outcome.eq("unknown").or(abandoned)),
-                        DSL.count().filterWhere(isSend, outcome.in("declined", "failed", "not_sent")))
+                        DSL.count()
+                                .filterWhere(
+                                        isSend, outcome.eq(OutcomeKind.UNKNOWN).or(abandoned)),
+                        DSL.count()
+                                .filterWhere(
+                                        isSend,
+                                        outcome.in(OutcomeKind.DECLINED, OutcomeKind.FAILED, OutcomeKind.NOT_SENT)))
                 .from(recentCallsWithRefunds(Duration.ofDays(1)))
                 .groupBy(REFUND_JOBS.PROVIDER, hoursAgo)
                 .fetch(Records.mapping(HourlyCalls::new)));

@@ -104,7 +104,7 @@ public record PaymentQueries(Transactions transactions) {
                 .limit(MAX_ROWS)
                 .fetch(row -> new DisputeReport(
                         row.getDisputeId(),
-                        row.getClosed() ? "closed" : row.getStatus(),
+                        row.getClosed() ? "closed" : row.getStatus().word(),
                         DisputeReports.amount(row),
                         row.getReceivedAt()));
     }

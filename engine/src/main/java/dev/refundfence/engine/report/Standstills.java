@@ -21,6 +21,8 @@ import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.types.OutcomeKind;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -76,7 +78,7 @@ public record Standstills(
     // were just tried.
     private static final int ROWS_AT_EACH_END = 10;
 
-    private static final List<String> UNANSWERED_OUTCOMES = List.of("unknown", "not_sent");
+    private static final List<OutcomeKind> UNANSWERED_OUTCOMES = List.of(OutcomeKind.UNKNOWN, OutcomeKind.NOT_SENT);
     // How many of a refund's newest claims are read: enough for two sends and the look-ups after each.
     private static final int CLAIMS_READ_PER_REFUND = 12;
     private static final Set<ReviewReason> OUTAGE_REASONS =
@@ -201,7 +203,8 @@ public record Standstills(
     // too old.
     private static boolean hasProviderAnswered(DSLContext sql, Account account, NextAction kind, Instant since) {
         // Look-ups go on while sends are paused, so an answered look-up does not show that sends are working.
-        List<String> kinds = kind == NextAction.SEND ? List.of("send") : List.of("send", "lookup");
+        List<ReportSource> kinds =
+                kind == NextAction.SEND ? List.of(ReportSource.SEND) : List.of(ReportSource.SEND, ReportSource.LOOKUP);
         Condition isAnswer = DSL.and(
                 PROVIDER_OBSERVATIONS.PROVIDER.eq(account.provider()),
                 PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(account.name()),
@@ -301,7 +304,7 @@ public record Standstills(
         // At a provider without idempotency keys, a look-up reads the payment's refunded total. Getting that total
         // counts as an answer, even if the refund's outcome is still unknown.
         private static boolean isUnanswered(RefundAttemptsRecord claim) {
-            return "unknown".equals(claim.getOutcome())
+            return claim.getOutcome() == OutcomeKind.UNKNOWN
                     && (claim.getKind() == NextAction.SEND || claim.getRefundedMinor() == null);
         }
     }

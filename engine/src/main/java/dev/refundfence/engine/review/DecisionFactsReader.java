@@ -33,7 +33,9 @@ import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderContract;
 import java.time.Instant;
@@ -70,7 +72,7 @@ final class DecisionFactsReader {
 
     private DecisionFacts read(PaymentBooks books) {
         RefundHistory job = rows.job();
-        StoredProposal newest = readNewestProposal(REVIEW_RESOLUTIONS.RESOLUTION.ne(Resolution.SEND.word()));
+        StoredProposal newest = readNewestProposal(REVIEW_RESOLUTIONS.RESOLUTION.ne(Resolution.SEND));
         return new DecisionFacts(
                 toPayment(job == null ? 0 : job.row().getAmountMinor()),
                 books,
@@ -225,7 +227,7 @@ final class DecisionFactsReader {
                 .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(OUTFLOWS.PROVIDER_ACCOUNT))
                 .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE))
                 .where(Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()))
-                .and(PROVIDER_OBSERVATIONS.KIND.eq(Outflow.Source.EVENT.word()))
+                .and(PROVIDER_OBSERVATIONS.KIND.eq(ReportSource.EVENT))
                 .fetchSingle(Record1::value1);
     }
 
@@ -233,6 +235,6 @@ final class DecisionFactsReader {
         return sql.fetchCount(
                 OUTFLOWS.join(SETTLEMENT_LINES).on(SETTLEMENT_LINES.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE)),
                 Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()),
-                OUTFLOWS.KIND.eq(Outflow.Kind.DISPUTE.word()));
+                OUTFLOWS.KIND.eq(OutflowKind.DISPUTE));
     }
 }

@@ -10,6 +10,7 @@ import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
 import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.schema.tables.ProviderObservations;
+import dev.refundfence.engine.types.ReportSource;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +35,7 @@ public final class Orphans {
     // refund is listed.
     private static final Condition IS_OUTSIDE_REFUND_FAILED_WEBHOOK = SAME_REFUND_REPORTS
             .KIND
-            .eq("event")
+            .eq(ReportSource.EVENT)
             .and(SAME_REFUND_REPORTS.PROVIDER_KEY.isNull())
             .and(SAME_REFUND_REPORTS.STATUS_WORD.in("failed", "canceled"));
 

@@ -4,7 +4,6 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.Caller;
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
@@ -13,13 +12,13 @@ import dev.refundfence.engine.db.OperatorActions.ActionTarget;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.RefundHistory;
 import dev.refundfence.engine.review.rules.DecisionFacts;
-import dev.refundfence.engine.review.rules.MoneyEffect;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.StoredProposal;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
+import dev.refundfence.engine.types.MoneyEffect;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.Resolution;
 import java.time.Instant;
@@ -42,10 +41,10 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         row.setRequestHash(requestHash);
         row.setVersion(proposal.seenVersion());
         row.setStatus(ProposalStatus.WAITING);
-        row.setResolution(proposal.resolution().word());
+        row.setResolution(proposal.resolution());
         Money amount = Objects.requireNonNull(facts.amountAtStake(details));
         row.setEffect(effect.text(amount));
-        row.setEffectKind(effect.word());
+        row.setEffectKind(effect);
         row.setEffectMinor(amount.minor());
         row.setEffectCurrency(amount.currency());
         row.setProviderRefundId(details.providerRefundId());
@@ -80,7 +79,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
     }
 
     Resolution resolution() {
-        return LowerCaseEnum.parse(Resolution.class, row.getResolution());
+        return (Resolution) row.getResolution();
     }
 
     /** Whether nobody has approved, rejected or replaced it. */
@@ -132,7 +131,8 @@ record ProposedResolution(ReviewResolutionsRecord row) {
                 ? new ActionTarget(row.getCaller(), null, row.getPaymentId(), amount)
                 : ActionTarget.refund(Jobs.key(job.row()), amount);
         OperatorActions.record(
-                rows.sql(), new Action(operator, kind, about, row.getResolution(), reason, row.getEvidence()));
+                rows.sql(),
+                new Action(operator, kind, about, row.getResolution().word(), reason, row.getEvidence()));
     }
 
     /** {@code approver} is null if no approval was needed. */

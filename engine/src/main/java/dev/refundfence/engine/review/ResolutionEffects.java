@@ -28,7 +28,9 @@ import dev.refundfence.engine.review.rules.ResolutionRules;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
@@ -95,9 +97,9 @@ record ResolutionEffects(
     private void closeDispute(String disputeId, @Nullable Long lostMinor) {
         LockedPayment payment = payment();
         if (lostMinor != null) {
-            LockedOutflow loss = LockedOutflow.lockOrAdd(sql(), operatorOrigin(), Outflow.Kind.DISPUTE, disputeId);
-            loss.setPayment(payment.row);
-            loss.setAmount(new Money(lostMinor, payment.row.getCurrency()));
+            LockedOutflow loss = LockedOutflow.lockOrAdd(sql(), operatorOrigin(), OutflowKind.DISPUTE, disputeId);
+            loss.setPayment(payment.row());
+            loss.setAmount(new Money(lostMinor, payment.row().getCurrency()));
             loss.setStatus(loss.outflow().status().withoutPendingProof());
             saveOutflowInDecidedState(loss, OutflowState.CONFIRMED);
         }
@@ -112,7 +114,7 @@ record ResolutionEffects(
                 sql(), locked, outflow, proposed.resolution().word());
         // A dashboard refund may duplicate this transfer. A provider without idempotency keys sends no webhook for
         // dashboard refunds, so schedule fetching the payment from that provider.
-        if (outflow.outflow().kind() == Outflow.Kind.TRANSFER
+        if (outflow.outflow().kind() == OutflowKind.TRANSFER
                 && state == OutflowState.CONFIRMED
                 && rules.contract().looksUpByDifference()) {
             PaymentReads.requestAndStopSends(payment());
@@ -162,7 +164,7 @@ record ResolutionEffects(
         RefundJobsRecord row = refund.row();
         String id = Objects.requireNonNull(proposed.details().providerRefundId());
         Money moved = proposed.details().movedOrRequested(Jobs.amount(row));
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql(), operatorOrigin(), Outflow.Kind.REFUND, id);
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql(), operatorOrigin(), OutflowKind.REFUND, id);
         outflow.recordAsPayoutOf(row, refund.state() == RefundState.SUCCEEDED ? row.getClosedAt() : refund.now());
         // If the provider has confirmed an amount meanwhile, keep it. Operators are then asked about any difference.
         if (outflow.outflow().status().proven() == null) {
@@ -220,14 +222,14 @@ record ResolutionEffects(
     private LockedOutflow lockOrAddTransfer() {
         DecisionFacts facts = rules.facts();
         RefundHistory job = rows.job();
-        List<Outflow> made = job == null ? List.of() : facts.outflowsPayingRefund(Outflow.Kind.TRANSFER);
+        List<Outflow> made = job == null ? List.of() : facts.outflowsPayingRefund(OutflowKind.TRANSFER);
         if (!made.isEmpty()) {
             return LockedOutflow.lock(sql(), made.getFirst().id());
         }
         LockedOutflow transfer = LockedOutflow.lockOrAdd(
                 sql(),
                 operatorOrigin(),
-                Outflow.Kind.TRANSFER,
+                OutflowKind.TRANSFER,
                 Outflow.transferReference(proposed.row().getId()));
         transfer.setPayment(rows.payment());
         if (job != null) {
@@ -242,7 +244,7 @@ record ResolutionEffects(
     }
 
     private Origin operatorOrigin() {
-        return payment().origin(Outflow.Source.OPERATOR, Origin.Grade.HINT, true);
+        return payment().origin(ReportSource.OPERATOR, Origin.Grade.HINT, true);
     }
 
     private LockedPayment payment() {

@@ -393,8 +393,10 @@ public final class Resolutions {
             return new LockedSubject(refund, rows, new DecisionFactsReader(rows).readLocked(), read);
         }
 
+        /** A reader that sees what this transaction has changed in the payment since {@link #load}. */
         DecisionFactsReader reader() {
-            return new DecisionFactsReader(rows);
+            return new DecisionFactsReader(
+                    new SubjectRows(rows.sql(), rows.lockPayment().row(), rows.job()));
         }
     }
 
@@ -402,12 +404,12 @@ public final class Resolutions {
             DSLContext sql, Subject subject, PaymentReadRules.@Nullable CompletedRead read) {
         if (subject instanceof Subject.OfPayment(Caller caller, String paymentId)) {
             LockedPayment payment = LockedPayment.lock(sql, caller.value(), paymentId);
-            return payment == null ? null : LockedSubject.load(null, new SubjectRows(sql, payment.row, null), read);
+            return payment == null ? null : LockedSubject.load(null, new SubjectRows(sql, payment.row(), null), read);
         }
         LockedRefund refund = LockedRefund.lock(sql, ((Subject.OfRefund) subject).key());
         return refund == null
                 ? null
-                : LockedSubject.load(refund, new SubjectRows(sql, refund.payment.row, refund.history()), read);
+                : LockedSubject.load(refund, new SubjectRows(sql, refund.payment.row(), refund.history()), read);
     }
 
     private static @Nullable SubjectRows readWithoutLock(DSLContext sql, Subject subject) {

@@ -19,6 +19,7 @@ import dev.refundfence.engine.schema.tables.records.ClosedWebhookGapsRecord;
 import dev.refundfence.engine.schema.tables.records.DatabaseIdentityRecord;
 import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.engine.trust.LostCommits;
+import dev.refundfence.engine.types.ProposalKind;
 import dev.refundfence.engine.types.ProposalStatus;
 import java.time.Instant;
 import java.util.List;
@@ -32,15 +33,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>For example, support refunds 30.00 in Adyen's dashboard, and a failover loses that webhook. Adyen will not repeat it, and cannot be
  * asked, so the caller's request for the same 30.00 would be paid too. So when operators accept a database that may have lost commits, a
- * gap opens at every provider. To close it, one operator proposes {@value #ACCEPT_GAP} and another approves that through
+ * gap opens at every provider. To close it, one operator proposes {@code accept_gap} and another approves that through
  * {@link Resolutions}. A settlement file cannot close it, because one operator uploads those, and one may be missing. Every method is
  * idempotent. Thread-safe.
  */
 public final class WebhookGaps {
 
     /** The {@code review_resolutions.resolution} by which two operators close a gap. */
-    public static final String ACCEPT_GAP = "accept_gap";
-
     private static final Refused GAP_CHANGED = new Refused(
             Obstacle.REVIEW_CHANGED,
             "look again: the gap is closed, has grown, or its proposal is not the one you saw");
@@ -139,7 +138,7 @@ public final class WebhookGaps {
             row.setRequestHash("");
             row.setVersion(Long.toString(version));
             row.setStatus(ProposalStatus.WAITING);
-            row.setResolution(ACCEPT_GAP);
+            row.setResolution(ProposalKind.AboutProvider.ACCEPT_GAP);
             row.setEffect("accept gap " + version + " at " + provider);
             row.setEvidence(justification.evidence());
             row.setReason(justification.reason());

@@ -6,10 +6,11 @@ import static dev.refundfence.engine.schema.Tables.SETTLEMENT_FILES;
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_LINES;
 
 import dev.refundfence.engine.books.Outflows;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.settlement.SettlementFile.Content;
 import dev.refundfence.engine.settlement.Statement.InBooks;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.SettlementLine.Status;
 import dev.refundfence.refund.RefundState;
@@ -86,12 +87,12 @@ record AbsentRefunds(Transactions transactions, Content account) {
                         RecordMatcher.refundSummaryField(OUTFLOWS.AMOUNT_MINOR, OUTFLOWS.CURRENCY),
                         bookedAt)
                 .from(bookings)
-                .where(which, bookedAt.isNotNull(), OUTFLOWS.KIND.eq(Outflow.Kind.REFUND.word()))
+                .where(which, bookedAt.isNotNull(), OUTFLOWS.KIND.eq(OutflowKind.REFUND))
                 // No file can name a refund that has no id at its provider.
                 .and(OUTFLOWS.REFERENCE.ne(
                         DSL.concat(DSL.inline(ParsedRefund.LOCAL_ID_PREFIX), REFUND_JOBS.PROVIDER_KEY)))
                 // Skip refunds that another system made and the caller only told us of: we cannot verify their dates.
-                .and(OUTFLOWS.SOURCE.ne(Outflow.Source.HISTORY.word()))
+                .and(OUTFLOWS.SOURCE.ne(ReportSource.HISTORY))
                 .and(REFUND_JOBS.PROVIDER.eq(account.provider()))
                 .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(account.account()))
                 .andNotExists(DSL.selectOne()
@@ -100,8 +101,7 @@ record AbsentRefunds(Transactions transactions, Content account) {
                         .on(SETTLEMENT_FILES.ID.eq(SETTLEMENT_LINES.FILE_ID))
                         .where(SETTLEMENT_LINES.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE))
                         .and(SettlementFiles.isStoredFileOf(account))
-                        .and(SETTLEMENT_LINES.STATUS.in(
-                                matchingStatuses.map(Status::word).toList())))
+                        .and(SETTLEMENT_LINES.STATUS.in(matchingStatuses.toList())))
                 .orderBy(bookedAt)
                 .fetch(row -> new Absent(row.value1(), row.value2(), isReturn, row.value3()));
     }

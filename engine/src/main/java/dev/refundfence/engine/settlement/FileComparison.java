@@ -8,6 +8,7 @@ import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.provider.SettlementLine;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -103,7 +104,7 @@ record FileComparison(Transactions transactions, SettlementFile file) {
             Map<String, List<SettlementLine>> everywhere) {
         Map<String, RecordMatcher.Refund> found = matcher.findRefunds(
                 everywhere.values().stream().flatMap(List::stream).toList());
-        Map<String, OutflowsRecord> outflows = matcher.findOutflows(Outflow.Kind.REFUND, inFile.keySet());
+        Map<String, OutflowsRecord> outflows = matcher.findOutflows(OutflowKind.REFUND, inFile.keySet());
         List<ComparedRefund> compared = new ArrayList<>();
         inFile.forEach((id, here) -> {
             OutflowsRecord row = outflows.get(id);
@@ -121,7 +122,7 @@ record FileComparison(Transactions transactions, SettlementFile file) {
             RecordMatcher matcher,
             Map<String, List<SettlementLine>> inFile,
             Map<String, List<SettlementLine>> everywhere) {
-        Map<String, OutflowsRecord> outflows = matcher.findOutflows(Outflow.Kind.DISPUTE, inFile.keySet());
+        Map<String, OutflowsRecord> outflows = matcher.findOutflows(OutflowKind.DISPUTE, inFile.keySet());
         List<ComparedDispute> compared = new ArrayList<>();
         inFile.forEach((id, here) -> {
             OutflowsRecord row = outflows.get(id);
@@ -145,7 +146,7 @@ record FileComparison(Transactions transactions, SettlementFile file) {
                 row.get(SETTLEMENT_LINES.PROVIDER_KEY),
                 row.get(SETTLEMENT_LINES.PROVIDER_REFUND_ID),
                 new Money(row.get(SETTLEMENT_LINES.AMOUNT_MINOR), row.get(SETTLEMENT_LINES.CURRENCY)),
-                SettlementLine.Status.of(row.get(SETTLEMENT_LINES.STATUS)),
+                row.get(SETTLEMENT_LINES.STATUS),
                 payments.isEmpty() ? List.of() : List.of(payments.split(" ", -1)),
                 row.get(SETTLEMENT_LINES.ENTRY),
                 row.get(SETTLEMENT_LINES.MAY_BE_CONVERTED),

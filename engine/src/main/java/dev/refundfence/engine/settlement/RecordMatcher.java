@@ -9,6 +9,7 @@ import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.settlement.Statement.InBooks;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.provider.SettlementLine;
 import java.time.Instant;
 import java.util.Collection;
@@ -91,7 +92,7 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
         Map<String, Money> amounts = new HashMap<>();
         lines.forEach(line -> amounts.put(line.providerRefundId(), line.amount()));
         Table<?> outflows = OUTFLOWS.forceIndex("uk_outflows_once");
-        Condition refunds = Outflows.ofAccount(provider, account, Outflow.Kind.REFUND);
+        Condition refunds = Outflows.ofAccount(provider, account, OutflowKind.REFUND);
         // An outflow may have the provider's id before refund_jobs, which gets it once the refund is paid or pending.
         Map<String, Refund> found = findRefundsBy(
                 OUTFLOWS.REFERENCE,
@@ -99,7 +100,7 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
                 amounts.keySet());
         // Add refunds made elsewhere. Skip an outflow that never lowered the balance and that the provider never
         // confirmed: only a file's line about a failed refund has created it.
-        findOutflows(Outflow.Kind.REFUND, amounts.keySet()).values().stream()
+        findOutflows(OutflowKind.REFUND, amounts.keySet()).values().stream()
                 .filter(row -> row.getCaller() != null && (row.getCountedAt() != null || row.getProven() != null))
                 .forEach(row -> found.putIfAbsent(
                         row.getReference(),
@@ -108,7 +109,7 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
     }
 
     /** The outflows with these provider's refund or dispute ids, keyed by that id. Their payments need not be registered. */
-    Map<String, OutflowsRecord> findOutflows(Outflow.Kind kind, Collection<String> references) {
+    Map<String, OutflowsRecord> findOutflows(OutflowKind kind, Collection<String> references) {
         if (references.isEmpty()) {
             return Map.of();
         }

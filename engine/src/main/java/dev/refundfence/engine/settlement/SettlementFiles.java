@@ -134,7 +134,7 @@ public final class SettlementFiles {
                         line.providerKey(),
                         String.join(" ", line.providerPaymentIds()),
                         line.bookingId(),
-                        line.status().word(),
+                        line.status(),
                         line.amount().minor(),
                         line.amount().currency(),
                         line.mayBeConverted(),

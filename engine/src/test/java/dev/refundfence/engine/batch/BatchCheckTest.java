@@ -27,6 +27,7 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.scenarios.DashboardProvider;
+import dev.refundfence.engine.types.LineVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ReportedRefund;
 import java.time.Instant;
 import java.util.List;
@@ -24,16 +25,16 @@ class OutsideRefundOfAccountTest {
     void it_still_counts_after_operators_have_booked_a_refund_of_ours_as_it() {
         long job = store.accepted();
         var origin = new Origin(
-                StoreFixture.LEDGER, StoreFixture.ACCOUNT, Outflow.Source.TOTAL, Origin.Grade.LATEST_PROOF, true);
+                StoreFixture.LEDGER, StoreFixture.ACCOUNT, ReportSource.TOTAL, Origin.Grade.LATEST_PROOF, true);
 
         String newest = store.transactions.read(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, job);
             var byHand = new ReportedRefund(
                     "by-hand",
-                    List.of(refund.payment.row.getProviderPaymentId()),
+                    List.of(refund.payment.row().getProviderPaymentId()),
                     new Money(1_500, "EUR"),
                     ReportedRefund.Status.SUCCEEDED);
-            LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, "by-hand");
+            LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, OutflowKind.REFUND, "by-hand");
             outflow.applyReport(byHand, origin, null);
             outflow.recordAsPayoutOf(refund.row(), refund.now());
             outflow.save();

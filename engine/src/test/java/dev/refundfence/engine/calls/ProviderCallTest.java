@@ -12,6 +12,7 @@ import dev.refundfence.engine.db.Paused;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.Decision.Explanation;
+import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
@@ -86,7 +87,7 @@ class ProviderCallTest {
         provider.losesNextReply();
         assertThat(worker.send(fence)).isEqualTo(new Unknown("cut_after_succeeded"));
         assertThat(store.rows.observations(fence.jobId())).isEmpty();
-        assertThat(store.rows.attempt(fence).getOutcome()).isEqualTo("unknown");
+        assertThat(store.rows.attempt(fence).getOutcome()).isEqualTo(OutcomeKind.UNKNOWN);
     }
 
     @Test

@@ -1,11 +1,14 @@
 package dev.refundfence.engine.contracts;
 
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.rules.ClaimFacts;
 import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.fence.rules.RefundFacts.Call;
 import dev.refundfence.engine.trust.rules.DatabaseTrust;
+import dev.refundfence.engine.types.OutcomeKind;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.Attempt;
 import java.time.Instant;
@@ -20,7 +23,8 @@ final class History {
 
     /** A claim whose call began at once. {@code outcome}: null if no result was stored. */
     void called(NextAction kind, Instant at, @Nullable String outcome) {
-        calls.add(new Call(next(), kind, at, at, outcome, null));
+        calls.add(new Call(
+                next(), kind, at, at, outcome == null ? null : LowerCaseEnum.parse(OutcomeKind.class, outcome), null));
     }
 
     /** A claim whose call was never begun. */
@@ -30,7 +34,7 @@ final class History {
 
     /** An observation with only the fields that the rules read. */
     static Observation observation(ProviderOutcome outcome, boolean isProof) {
-        return new Observation(0, "lookup", null, outcome, outcome.namedRefundId(), isProof);
+        return new Observation(0, ReportSource.LOOKUP, null, outcome, outcome.namedRefundId(), isProof);
     }
 
     List<Call> calls() {

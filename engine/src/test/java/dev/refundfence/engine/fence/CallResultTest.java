@@ -13,6 +13,8 @@ import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.OutcomeKind;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
@@ -50,7 +52,7 @@ class CallResultTest {
         store.takenOver(fence);
         assertThat(store.rows.attempt(fence).getOutcome())
                 .as("once the claim has ended")
-                .isEqualTo("succeeded");
+                .isEqualTo(OutcomeKind.SUCCEEDED);
         var row = store.transactions.read(
                 sql -> sql.fetchSingle(PROVIDER_OBSERVATIONS, PROVIDER_OBSERVATIONS.JOB_ID.eq(fence.jobId())));
         assertThat(row.getIsProof()).isTrue();
@@ -124,7 +126,9 @@ class CallResultTest {
                 .containsExactly(true, false);
         assertThat(facts.firstSentAt()).isEqualTo(facts.calls().getFirst().calledAt());
         assertThat(history.outcomeOfNewestClaim()).isEqualTo(new Pending("pr-1", "in_transit"));
-        assertThat(history.observations()).extracting(Observation::kind).containsExactlyInAnyOrder("lookup", "event");
+        assertThat(history.observations())
+                .extracting(Observation::kind)
+                .containsExactlyInAnyOrder(ReportSource.LOOKUP, ReportSource.EVENT);
         assertThat(history.unread()).containsOnlyKeys(history.observation(hint));
     }
 

@@ -4,6 +4,7 @@ import static dev.refundfence.core.NextAction.RECONCILE;
 import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.AnswerWord;
 import dev.refundfence.engine.StoreFixture;
@@ -12,9 +13,11 @@ import dev.refundfence.engine.fence.evidence.OutcomeColumns;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.Decision.Explanation;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
@@ -94,7 +97,7 @@ class EvidenceApplierTest {
         return says.equals("changed")
                 ? ProviderEvent.CHANGED
                 : OutcomeColumns.toOutcome(
-                        says.replace("another ", ""),
+                        LowerCaseEnum.parse(OutcomeKind.class, says.replace("another ", "")),
                         says.startsWith("another") ? "another-" + job : "pr-" + job,
                         "words",
                         null,
@@ -171,7 +174,7 @@ class EvidenceApplierTest {
         assertThat(closed.state()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(closed.dueIn()).isNull();
         assertThat(store.rows.unread(job)).isEmpty();
-        assertThat(store.rows.outflow("pr-" + job).getHint()).isEqualTo("failed");
+        assertThat(store.rows.outflow("pr-" + job).getHint()).isEqualTo(ReportedRefund.Status.FAILED);
         assertThat(store.rows.outflow("pr-" + job).getNextLookUpAt()).isNotNull();
     }
 

@@ -15,6 +15,7 @@ import dev.refundfence.engine.fence.rules.Decision.Explanation;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.BeginAnswer.Begun;
 import dev.refundfence.engine.types.BeginAnswer.Refused;
+import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
@@ -192,7 +193,7 @@ class FencedCallsTest {
         store.begin(fence, NextAction.SEND);
         store.endedWithoutReply(fence, new Unknown("timeout"));
         store.endedWithoutReply(fence, new NotSent("refused"));
-        assertThat(store.rows.attempt(fence).getOutcome()).isEqualTo("unknown");
+        assertThat(store.rows.attempt(fence).getOutcome()).isEqualTo(OutcomeKind.UNKNOWN);
     }
 
     @ParameterizedTest

@@ -202,7 +202,7 @@ class HoldsTest {
             long before = new Rows(session).rowsRead();
             session.read(sql -> {
                 LockedPayment payment = LockedPayment.lockExisting(sql, StoreFixture.SHOP.value(), paymentId);
-                payment.row.setMarkedDisputed(true);
+                payment.setMarkedDisputed(true);
                 payment.markForRecount();
                 Holds.setOrLift(payment);
                 return payment;

@@ -4,7 +4,6 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.AnswerWord;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.Decision.Explanation;
@@ -21,6 +20,7 @@ import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderEvent;
@@ -175,7 +175,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
                 new Origin(
                         StoreFixture.LEDGER,
                         StoreFixture.ACCOUNT,
-                        Outflow.Source.EVENT,
+                        ReportSource.EVENT,
                         proof ? Origin.Grade.PROOF : Origin.Grade.HINT,
                         session.contract.isFailureFinal()),
                 new ProviderEvent(

@@ -21,7 +21,9 @@ import dev.refundfence.engine.model.Operation;
 import dev.refundfence.engine.model.Snapshot;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.OutflowState;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Instant;
@@ -47,7 +49,7 @@ final class ScriptedRefund {
             .eq(CaseReason.NOT_PAID_AFTER_ALL)
             .andExists(DSL.selectOne()
                     .from(OUTFLOWS)
-                    .where(OUTFLOWS.JOB_ID.eq(CASES.JOB_ID), OUTFLOWS.PROVEN.eq("pending")));
+                    .where(OUTFLOWS.JOB_ID.eq(CASES.JOB_ID), OUTFLOWS.PROVEN.eq(ReportedRefund.Status.PENDING)));
 
     private static final Field<Integer> DIFFERENCES = DSL.field(DSL.selectCount()
             .from(CASES)
@@ -95,7 +97,7 @@ final class ScriptedRefund {
                 OUTFLOWS,
                 OUTFLOWS.JOB_ID.eq(id),
                 OUTFLOWS.STATE.eq(OutflowState.REVERSED),
-                OUTFLOWS.HINT.eq("succeeded")));
+                OUTFLOWS.HINT.eq(ReportedRefund.Status.SUCCEEDED)));
     }
 
     Snapshot standing(Transactions transactions) {
@@ -166,7 +168,7 @@ final class ScriptedRefund {
     }
 
     /** Until a claim ends, the outcome of its successful send is only in the reply. */
-    private static @Nullable String outcome(DSLContext sql, RefundAttemptsRecord row) {
+    private static @Nullable OutcomeKind outcome(DSLContext sql, RefundAttemptsRecord row) {
         return row.getOutcome() != null || row.getEndedAs() != null || row.getCalledAt() == null
                 ? row.getOutcome()
                 : sql.fetchValue(
@@ -177,12 +179,14 @@ final class ScriptedRefund {
                                 .and(PROVIDER_OBSERVATIONS.DEDUP_KEY.eq("send/" + row.getClaimId())));
     }
 
-    private Snapshot.Claim claim(RefundAttemptsRecord row, @Nullable String outcome) {
+    private Snapshot.Claim claim(RefundAttemptsRecord row, @Nullable OutcomeKind outcome) {
         return new Snapshot.Claim(
                 number(row.getClaimId()),
                 kind(row.getKind().word()),
                 row.getCalledAt() != null,
-                Objects.requireNonNullElse(row.getRetryAfterMs(), 0L) > 0 ? CallOutcome.THROTTLED : heard(outcome),
+                Objects.requireNonNullElse(row.getRetryAfterMs(), 0L) > 0
+                        ? CallOutcome.THROTTLED
+                        : heard(LowerCaseEnum.wordOrNull(outcome)),
                 Objects.requireNonNullElse(LowerCaseEnum.wordOrNull(row.getEndedAs()), ""));
     }
 

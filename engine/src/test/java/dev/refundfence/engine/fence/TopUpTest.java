@@ -23,6 +23,7 @@ import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.PaymentRead;
@@ -226,7 +227,7 @@ class TopUpTest {
         store.rows.goesBy(job, "1 MINUTE");
         store.claimed(job);
 
-        assertThat(store.rows.attempt(stalled).getOutcome()).isEqualTo("declined");
+        assertThat(store.rows.attempt(stalled).getOutcome()).isEqualTo(OutcomeKind.DECLINED);
         assertThat(key(job)).isNotEqualTo(first);
     }
 
@@ -272,7 +273,7 @@ class TopUpTest {
 
         store.answered(resend, SEND, REPLAYED);
 
-        assertThat(store.rows.attempt(resend).getOutcome()).isEqualTo("declined");
+        assertThat(store.rows.attempt(resend).getOutcome()).isEqualTo(OutcomeKind.DECLINED);
         assertThat(store.rows.attempt(stalled).getOutcome()).isNull();
     }
 

@@ -14,6 +14,8 @@ import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.inbox.EvidenceInbox.InboxAnswer;
 import dev.refundfence.engine.schema.tables.records.ProviderObservationsRecord;
 import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.types.OutcomeKind;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderEvent.RefundRef;
 import dev.refundfence.provider.ProviderOutcome;
@@ -64,7 +66,7 @@ class EvidenceInboxTest {
                 .isNull();
         assertThat(store.rows.count(UNREAD_EVIDENCE, fence.jobId())).isEqualTo(1);
         Observation told = evidence(fence).observations().getFirst();
-        assertThat(told.kind()).isEqualTo("event");
+        assertThat(told.kind()).isEqualTo(ReportSource.EVENT);
         assertThat(told.outcome()).isEqualTo(StoreFixture.succeeded(fence));
         assertThat(told.isProof()).isFalse();
     }
@@ -181,7 +183,7 @@ class EvidenceInboxTest {
         ProviderObservationsRecord row = row(unmatched(PROVING, event).observationId());
         assertThat(row.getJobId()).isNull();
         assertThat(row.getIsProof()).isFalse();
-        assertThat(row.getOutcome()).isEqualTo("unknown");
+        assertThat(row.getOutcome()).isEqualTo(OutcomeKind.UNKNOWN);
         assertThat(row.getProviderKey()).isEqualTo("k".repeat(64));
         assertThat(row.getPayload()).isEqualTo("{}");
     }
@@ -212,7 +214,7 @@ class EvidenceInboxTest {
         store.begin(successor, NextAction.RECONCILE);
         assertThat(evidence(successor).observations())
                 .extracting(Observation::kind)
-                .containsExactly("event");
+                .containsExactly(ReportSource.EVENT);
     }
 
     private static EvidenceInbox events() {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.Dispute;
@@ -166,7 +166,7 @@ class ChangingDisputesTest extends ReadablePayment {
         store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, false);
         store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, false);
         assertThat(books.entries()).containsExactly("confirmed 1000");
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
 
         store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false);
 
@@ -182,7 +182,7 @@ class ChangingDisputesTest extends ReadablePayment {
         }
         books.importChargeback(
                 new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
 
         disputes = List.of(dispute(Dispute.Status.LOST));
         books.lookUp();
@@ -281,7 +281,7 @@ class ChangingDisputesTest extends ReadablePayment {
             store.paymentIntake.register(new Payment(StoreFixture.SHOP, other.providerPaymentId(), other, THIRTY));
         }
         chargeBack();
-        confirm(Outflow.Kind.DISPUTE);
+        confirm(OutflowKind.DISPUTE);
 
         loseOnOtherPayment();
 
@@ -318,7 +318,7 @@ class ChangingDisputesTest extends ReadablePayment {
     @Test
     void a_read_of_a_loss_of_another_amount_beats_a_dismissal() {
         report(Dispute.Status.LOST, 0);
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
 
         books.show(new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(2_000, "EUR"), null));
 
@@ -347,7 +347,7 @@ class ChangingDisputesTest extends ReadablePayment {
         for (Dispute.Status status : List.of(Dispute.Status.LOST, Dispute.Status.WON)) {
             books.show(dispute(status));
         }
-        confirm(Outflow.Kind.DISPUTE);
+        confirm(OutflowKind.DISPUTE);
         assertThat(books.entries()).contains("confirmed 3000");
 
         books.show(dispute(Dispute.Status.WON));
@@ -359,7 +359,7 @@ class ChangingDisputesTest extends ReadablePayment {
     @ValueSource(booleans = {true, false})
     void a_second_loss_beats_a_dismissal_that_was_made_before_its_event_arrived(boolean readFirst) {
         report(Dispute.Status.LOST, 0);
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
         if (readFirst) {
             books.show(dispute(Dispute.Status.LOST));
         }

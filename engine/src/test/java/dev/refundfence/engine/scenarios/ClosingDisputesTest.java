@@ -4,13 +4,14 @@ import static dev.refundfence.engine.StoreFixture.SHOP;
 import static dev.refundfence.engine.schema.Tables.OPERATOR_ACTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.Dispute;
@@ -86,7 +87,7 @@ class ClosingDisputesTest extends ReadablePayment {
         store.decide(closing("dp", 3_000L));
 
         assertThat(store.resolutions.reviewState(payment).outflows())
-                .filteredOn(entry -> entry.outflow().source() == Outflow.Source.CALLER)
+                .filteredOn(entry -> entry.outflow().source() == ReportSource.CALLER)
                 .extracting(entry -> entry.outflow().status().hasContradictingHint())
                 .containsExactly(true);
     }
@@ -137,7 +138,7 @@ class ClosingDisputesTest extends ReadablePayment {
         books.importChargeback(
                 new ReportedRefund("second", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
 
-        confirm(Outflow.Kind.DISPUTE);
+        confirm(OutflowKind.DISPUTE);
 
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(WaitsFor.Simple.PROVIDER);
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
@@ -52,7 +52,7 @@ class HalfAnswersTest extends ReadablePayment {
         turn(books.accept(1_000));
         assertThat(books.entries()).containsExactly("reported 2000");
 
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.UNEXPLAINED);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.UNEXPLAINED);
         turn(books.accept(1_000));
 
         assertThat(books.balance().outsideMinor()).isZero();
@@ -211,7 +211,7 @@ class HalfAnswersTest extends ReadablePayment {
         books.importChargeback(
                 new ReportedRefund("dp", List.of(provider.name, charge), THIRTY, ReportedRefund.Status.SUCCEEDED));
         if (!eventIsFirst) {
-            confirm(Outflow.Kind.DISPUTE);
+            confirm(OutflowKind.DISPUTE);
             books.inbox.store(books.source(), lost);
         }
 
@@ -222,7 +222,7 @@ class HalfAnswersTest extends ReadablePayment {
     void a_payment_is_read_when_its_dismissed_line_moves_to_another() {
         books.importChargeback(
                 new ReportedRefund("other", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
         books.importChargeback(
                 new ReportedRefund("other", List.of("another"), THIRTY, ReportedRefund.Status.SUCCEEDED));
         disputes = List.of(dispute(Dispute.Status.LOST));
@@ -236,7 +236,7 @@ class HalfAnswersTest extends ReadablePayment {
     @ValueSource(booleans = {true, false})
     void a_confirmed_entry_that_is_probably_no_refund_is_a_case_only_if_it_is_of_another_payment(boolean ofAnother) {
         books.tell(provider.event(provider.make(null, 3_000), DashboardProvider.Form.FULL));
-        confirm(Outflow.Kind.REFUND);
+        confirm(OutflowKind.REFUND);
         restOf = ofAnother ? "another" : provider.name;
 
         books.aDayPasses();

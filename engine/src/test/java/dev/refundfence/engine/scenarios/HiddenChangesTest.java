@@ -3,10 +3,10 @@ package dev.refundfence.engine.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.inbox.OutflowLookUps;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.rules.Proposal.Details;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderOutcome;
@@ -245,11 +245,11 @@ class HiddenChangesTest extends ReadablePayment {
     @Test
     void a_dismissed_transfer_that_is_confirmed_after_the_retry_was_paid_is_a_case() {
         proposeTransfer(failed());
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.TRANSFER);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.TRANSFER);
         refusal = null;
         assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
 
-        confirm(Outflow.Kind.TRANSFER);
+        confirm(OutflowKind.TRANSFER);
 
         assertThat(books.cases()).contains("paid_twice");
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.Resolutions;
@@ -12,6 +11,7 @@ import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ReportedRefund;
@@ -91,7 +91,7 @@ class LateMoneyTest extends ReadablePayment {
     @Test
     void a_dismissed_refund_counts_again_when_the_provider_reports_its_success_again() {
         refundInDashboard();
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
 
         change(0, Status.SUCCEEDED);
 
@@ -102,7 +102,7 @@ class LateMoneyTest extends ReadablePayment {
     void a_dismissed_dispute_counts_again_when_a_newer_event_reports_its_loss() {
         Instant now = Instant.now();
         books.inbox.store(books.source(), new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, now));
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
 
         books.inbox.store(
                 books.source(),
@@ -187,7 +187,7 @@ class LateMoneyTest extends ReadablePayment {
     void one_operator_cannot_book_a_refund_that_two_have_dismissed_and_a_late_webhook_has_revived() {
         long job = books.accept(3_000);
         turn(job);
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
         change(0, Status.SUCCEEDED);
 
         var booking = Details.forConfirmSucceeded(provider.refunds.getFirst().id, null);
@@ -200,7 +200,7 @@ class LateMoneyTest extends ReadablePayment {
     @Test
     void a_webhook_that_is_a_proof_also_revives_a_dismissed_refund() {
         refundInDashboard();
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
 
         books.inbox.store(
                 Reports.webhooks(StoreFixture.LEDGER, provider.name, true),
@@ -212,7 +212,7 @@ class LateMoneyTest extends ReadablePayment {
     @Test
     void a_refund_that_is_dismissed_against_its_proof_stays_a_suspect() {
         refundInDashboard();
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
 
         long job = books.accept(3_000);
 
@@ -227,7 +227,7 @@ class LateMoneyTest extends ReadablePayment {
         hint(0);
         books.lookUp();
         disputes = List.of(dispute(Dispute.Status.WON));
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
         books.lookUp();
 
         disputes = List.of(dispute(Dispute.Status.LOST));
@@ -319,7 +319,7 @@ class LateMoneyTest extends ReadablePayment {
         for (Dispute.Status status : List.of(Dispute.Status.LOST, Dispute.Status.OPEN)) {
             books.show(dispute(status));
         }
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
 
         books.show(dispute(Dispute.Status.LOST));
 
@@ -340,7 +340,7 @@ class LateMoneyTest extends ReadablePayment {
     @Test
     void the_event_of_a_second_loss_revives_a_dismissed_dispute_even_after_a_read() {
         books.show(dispute(Dispute.Status.LOST));
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.DISPUTE);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
         Instant lostAgain = books.transactions.read(DatabaseClock::read);
         books.show(dispute(Dispute.Status.LOST));
         assertThat(books.entries()).containsExactly("reversed 0");

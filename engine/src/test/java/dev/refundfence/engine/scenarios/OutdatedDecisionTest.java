@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentRead;
@@ -32,7 +32,7 @@ class OutdatedDecisionTest extends ReadablePayment {
         var byHand = provider.make(null, 3_000);
         books.importLine(
                 new ReportedRefund(byHand.id, List.of(provider.name), new Money(4_000, "EUR"), Status.SUCCEEDED));
-        confirm(Outflow.Kind.REFUND);
+        confirm(OutflowKind.REFUND);
 
         assertThat(turn(books.accept(3_000))).isEqualTo("manual_review");
         assertThat(books.entries()).containsExactly("confirmed 3000");
@@ -89,7 +89,7 @@ class OutdatedDecisionTest extends ReadablePayment {
         books.resolve(
                 job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("re_mistake_" + provider.name, 3_000L));
 
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
 
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
         assertThat(store.rows.job(job).getProviderRefundId()).startsWith("local:");

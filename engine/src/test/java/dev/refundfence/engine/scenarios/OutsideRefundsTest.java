@@ -300,7 +300,7 @@ class OutsideRefundsTest {
 
         store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
 
-        assertThat(store.rows.outflow(id).getHint()).isEqualTo("failed");
+        assertThat(store.rows.outflow(id).getHint()).isEqualTo(ReportedRefund.Status.FAILED);
         assertThat(store.rows.outflow(id).getNextLookUpAt()).isNotNull();
     }
 

@@ -3,11 +3,11 @@ package dev.refundfence.engine.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentRead;
@@ -46,7 +46,7 @@ class OverlookedMoneyTest extends ReadablePayment {
     @Test
     void a_total_that_operators_have_confirmed_is_read_until_the_provider_names_its_money() {
         hint(3_000);
-        confirm(Outflow.Kind.UNEXPLAINED);
+        confirm(OutflowKind.UNEXPLAINED);
         answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("busy"));
         books.lookUp();
         assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
@@ -58,7 +58,7 @@ class OverlookedMoneyTest extends ReadablePayment {
 
         assertThat(books.balance().outsideMinor()).isEqualTo(2_000);
         assertThat(books.lookUp()).isFalse();
-        assertThat(decide(Resolution.CONFIRM_OUTFLOW, Outflow.Kind.UNEXPLAINED))
+        assertThat(decide(Resolution.CONFIRM_OUTFLOW, OutflowKind.UNEXPLAINED))
                 .isInstanceOf(ResolutionAnswer.Refused.class);
     }
 
@@ -83,7 +83,7 @@ class OverlookedMoneyTest extends ReadablePayment {
     void a_refund_that_only_operators_have_confirmed_is_still_looked_up() {
         var pending = provider.make(null, 3_000);
         books.tell(provider.event(pending, DashboardProvider.Form.FULL));
-        confirm(Outflow.Kind.REFUND);
+        confirm(OutflowKind.REFUND);
         pending.status = Status.FAILED;
 
         books.lookUp();
@@ -151,7 +151,7 @@ class OverlookedMoneyTest extends ReadablePayment {
         turn(job);
         provider.refunds.getFirst().status = Status.FAILED;
         books.tell(provider.event(provider.refunds.getFirst(), DashboardProvider.Form.FULL));
-        confirm(Outflow.Kind.REFUND);
+        confirm(OutflowKind.REFUND);
 
         books.lookUp();
 
@@ -242,7 +242,7 @@ class OverlookedMoneyTest extends ReadablePayment {
     void what_operators_have_confirmed_is_polled_after_a_proof_and_until_a_last_look_up_is_answered() {
         var refund = provider.make(null, 3_000);
         books.tell(provider.event(refund, DashboardProvider.Form.FULL));
-        confirm(Outflow.Kind.REFUND);
+        confirm(OutflowKind.REFUND);
         books.lookUp();
         store.rows.execute("UPDATE outflows SET counted_at = counted_at - INTERVAL 8 DAY WHERE payment_id = '"
                 + provider.name + "'");

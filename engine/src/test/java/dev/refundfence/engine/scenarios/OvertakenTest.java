@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ReportedRefund;
@@ -76,7 +76,7 @@ class OvertakenTest extends ReadablePayment {
         disputes = List.of(dispute(Dispute.Status.WON));
         readsAfter(0);
         readsAfter(2);
-        confirm(Outflow.Kind.DISPUTE);
+        confirm(OutflowKind.DISPUTE);
 
         books.inbox.storeDisputeFromPaymentRead(
                 StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON), Duration.ofHours(1));
@@ -140,7 +140,7 @@ class OvertakenTest extends ReadablePayment {
         long job = books.accept(3_000);
         turn(job);
         store.rows.sendsWereBegun(job, "2 HOUR");
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
 
         assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
 

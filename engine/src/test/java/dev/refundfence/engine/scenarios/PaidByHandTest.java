@@ -3,11 +3,11 @@ package dev.refundfence.engine.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
@@ -341,7 +341,7 @@ class PaidByHandTest extends ReadablePayment {
         turn(sent);
         var made = provider.make(store.rows.job(sent).getProviderKey(), 3_000);
         books.importLine(new ReportedRefund(made.id, List.of(provider.name), THIRTY, Status.SUCCEEDED));
-        confirm(Outflow.Kind.REFUND);
+        confirm(OutflowKind.REFUND);
         closeWithNewestSuspect(closed);
 
         books.tell(provider.event(made, DashboardProvider.Form.FULL));

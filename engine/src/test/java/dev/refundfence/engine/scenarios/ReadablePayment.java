@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
@@ -14,6 +13,7 @@ import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ParsedRefund;
@@ -204,15 +204,15 @@ abstract class ReadablePayment {
     }
 
     /** Two operators confirm the payment's outflow of that kind. */
-    void confirm(Outflow.Kind kind) {
+    void confirm(OutflowKind kind) {
         overrule(Resolution.CONFIRM_OUTFLOW, kind);
     }
 
-    void overrule(Resolution resolution, Outflow.Kind kind) {
+    void overrule(Resolution resolution, OutflowKind kind) {
         assertThat(decide(resolution, kind)).isInstanceOf(ResolutionAnswer.Applied.class);
     }
 
-    ResolutionAnswer decide(Resolution resolution, Outflow.Kind kind) {
+    ResolutionAnswer decide(Resolution resolution, OutflowKind kind) {
         var payment = new Subject.OfPayment(SHOP, provider.name);
         ReviewState standing = store.resolutions.reviewState(payment);
         long id = standing.outflows().stream()

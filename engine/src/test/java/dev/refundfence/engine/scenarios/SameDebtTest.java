@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentRead;
@@ -41,7 +41,7 @@ class SameDebtTest extends ReadablePayment {
         refundInDashboard();
         assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
 
-        confirm(Outflow.Kind.TRANSFER);
+        confirm(OutflowKind.TRANSFER);
         assertThat(books.resolve(job, Resolution.PAID_ANOTHER_WAY, Details.NONE))
                 .isInstanceOf(ResolutionAnswer.Applied.class);
     }
@@ -188,7 +188,7 @@ class SameDebtTest extends ReadablePayment {
     @Test
     void money_after_a_confirmed_transfer_is_a_case_although_the_transfer_has_not_closed_its_refund() {
         proposeTransfer(failed());
-        confirm(Outflow.Kind.TRANSFER);
+        confirm(OutflowKind.TRANSFER);
 
         refundInDashboard();
 
@@ -272,7 +272,7 @@ class SameDebtTest extends ReadablePayment {
         pending.status = Status.PENDING;
         books.tell(provider.event(pending, DashboardProvider.Form.FULL));
         books.lookUp();
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
 
         long job = books.accept(3_000);
 
@@ -331,7 +331,7 @@ class SameDebtTest extends ReadablePayment {
                 StoreFixture.LEDGER,
                 provider.name,
                 new SettlementLine(1, key, "other", THIRTY, SettlementLine.Status.SUCCEEDED));
-        confirm(Outflow.Kind.REFUND);
+        confirm(OutflowKind.REFUND);
         store.rows.execute(
                 "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown', next_run_at = NULL WHERE id = "
                         + job);
@@ -351,7 +351,7 @@ class SameDebtTest extends ReadablePayment {
         answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("broke off"));
         turn(job);
         answer = whole;
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
 
         assertThat(turn(job)).isEqualTo("ready");
         assertThat(books.entries()).containsExactly("reported 3000");
@@ -382,7 +382,7 @@ class SameDebtTest extends ReadablePayment {
     @Test
     void a_send_waits_if_its_read_says_something_new_about_a_dismissed_refund() {
         refundInDashboard();
-        overrule(Resolution.DISMISS_OUTFLOW, Outflow.Kind.REFUND);
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
         long job = books.accept(3_000);
         turn(job);
         books.resolve(job, Resolution.BOTH_OWED, Details.NONE);

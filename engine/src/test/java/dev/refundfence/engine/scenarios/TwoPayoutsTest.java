@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -198,7 +198,7 @@ class TwoPayoutsTest extends ReadablePayment {
         apply(
                 second,
                 Resolution.ALREADY_PAID,
-                suspect(second, entry -> entry.outflow().kind() == Outflow.Kind.TRANSFER));
+                suspect(second, entry -> entry.outflow().kind() == OutflowKind.TRANSFER));
 
         comesBack(provider.refunds.getFirst());
 

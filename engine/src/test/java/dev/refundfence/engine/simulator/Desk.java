@@ -26,6 +26,7 @@ import dev.refundfence.engine.settlement.SettlementFile;
 import dev.refundfence.engine.settlement.SettlementFiles;
 import dev.refundfence.engine.simulator.Truth.Request;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.WaitsFor;
@@ -282,8 +283,8 @@ final class Desk {
                 outflow.id(),
                 outflow.reference().replaceFirst("^caller:(.*)@.*", "$1"),
                 entry.countedMinor(),
-                outflow.kind() == Outflow.Kind.REFUND,
-                outflow.kind() == Outflow.Kind.TRANSFER,
+                outflow.kind() == OutflowKind.REFUND,
+                outflow.kind() == OutflowKind.TRANSFER,
                 outflow.state() != OutflowState.REVERSED,
                 outflow.state() == OutflowState.CONFIRMED,
                 outflow.status().proven() == ReportedRefund.Status.PENDING,

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payments;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.simulator.Line.Fault;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -95,7 +95,7 @@ class WithoutKeysLateMoneyTest extends OnePaymentWithoutKeys {
 
         assertThat(new Payments(till.transactions).outsideMoney(StoreFixture.SHOP, Till.PAYMENT, 10))
                 .extracting(entry -> entry.outflow().kind())
-                .containsExactly(Outflow.Kind.TRANSFER);
+                .containsExactly(OutflowKind.TRANSFER);
     }
 
     @Test

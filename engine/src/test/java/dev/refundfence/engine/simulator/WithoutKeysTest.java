@@ -10,6 +10,7 @@ import dev.refundfence.engine.intake.RegisterAnswer;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.simulator.Line.Fault;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.refund.ClaimAnswer;
 import java.time.Duration;
@@ -171,7 +172,7 @@ class WithoutKeysTest extends OnePaymentWithoutKeys {
         byHandJustBeforeTheSend(300);
         refund("a", 300, ofMinutes(10));
         assertThat(till.rows.outflow(till.row("a").getProviderRefundId()).getSource())
-                .isEqualTo("inferred");
+                .isEqualTo(ReportSource.INFERRED);
 
         till.line.deliverDelayed();
         till.pass(ofHours(2));

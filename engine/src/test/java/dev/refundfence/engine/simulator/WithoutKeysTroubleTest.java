@@ -9,13 +9,14 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.LockedOutflow;
 import dev.refundfence.engine.books.Origin;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.db.Witnesses;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.simulator.Line.Fault;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.fake.FakeEcPay;
 import dev.refundfence.provider.ReportedRefund;
@@ -298,9 +299,9 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
         var outside =
                 new ReportedRefund("by-hand", List.of(other), new Money(5_000, "TWD"), ReportedRefund.Status.SUCCEEDED);
         till.transactions.write(sql -> {
-            var origin = new Origin(
-                    account.name, till.line.account(), Outflow.Source.LOOKUP, Origin.Grade.LATEST_PROOF, true);
-            LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, "by-hand");
+            var origin =
+                    new Origin(account.name, till.line.account(), ReportSource.LOOKUP, Origin.Grade.LATEST_PROOF, true);
+            LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, OutflowKind.REFUND, "by-hand");
             outflow.applyReport(outside, origin, null);
             return outflow.save();
         });

@@ -1,9 +1,9 @@
 package dev.refundfence.provider;
 
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +28,7 @@ public record Dispute(
     }
 
     /** How the dispute stands. */
-    public enum Status {
+    public enum Status implements LowerCaseEnum {
         /** Not decided yet. */
         OPEN,
         /** The merchant keeps the money. */
@@ -46,11 +46,6 @@ public record Dispute(
                 case WON -> ReportedRefund.Status.FAILED;
                 case LOST -> ReportedRefund.Status.SUCCEEDED;
             };
-        }
-
-        /** The name in lower case, as the database stores it. */
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.refundfence.provider;
 
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import java.time.Instant;
 import java.util.List;
@@ -43,18 +44,13 @@ public record ReportedRefund(
     }
 
     /** What became of the refund. */
-    public enum Status {
+    public enum Status implements LowerCaseEnum {
         SUCCEEDED,
         PENDING,
         /** The refund moved no money, or the money came back. */
         FAILED,
         /** The provider has given no status, or one that we do not know. */
         UNKNOWN;
-
-        /** The name in lower case, as the database stores it. */
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
 
         /** The inverse of {@link #word}. */
         public static Status of(String word) {

@@ -1,5 +1,6 @@
 package dev.refundfence.provider;
 
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.Mismatch;
@@ -67,8 +68,8 @@ public record SettlementLine(
         return isComparableTo(ours) && !amount.equals(ours);
     }
 
-    /** What became of the money. */
-    public enum Status {
+    /** What became of the money. Its {@link #word} is the {@code status} column of our own {@code plain} file format. */
+    public enum Status implements LowerCaseEnum {
         /** The money moved. */
         SUCCEEDED,
         /** No money moved. */
@@ -88,11 +89,6 @@ public record SettlementLine(
         /** The inverse of {@link #word}. */
         public static Status of(String word) {
             return valueOf(word.toUpperCase(Locale.ROOT));
-        }
-
-        /** The name in lower case, as in the {@code status} column of our own {@code plain} file format. */
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
         }
     }
 

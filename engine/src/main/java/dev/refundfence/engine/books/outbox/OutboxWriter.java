@@ -32,12 +32,12 @@ public final class OutboxWriter {
         money.put("caller", row.getCaller());
         money.put("payment_id", row.getPaymentId());
         money.put("provider", row.getProvider());
-        money.put("kind", row.getKind());
+        money.put("kind", row.getKind().word());
         money.put("reference", row.getReference());
         money.put("state", state.word());
         money.put("amount_minor", row.getAmountMinor());
         money.put("currency", row.getCurrency());
-        money.put("source", row.getSource());
+        money.put("source", row.getSource().word());
         money.put("created_at", isoTimeOrNull(row.getCountedAt()));
         money.put("updated_at", isoTimeOrNull(now));
         insert(

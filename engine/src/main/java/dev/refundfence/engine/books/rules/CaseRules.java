@@ -1,11 +1,11 @@
 package dev.refundfence.engine.books.rules;
 
-import dev.refundfence.engine.books.rules.Outflow.Kind;
 import dev.refundfence.engine.books.rules.PaymentBooks.Booking;
 import dev.refundfence.engine.books.rules.PaymentBooks.Case;
 import dev.refundfence.engine.books.rules.PaymentBooks.Refund;
 import dev.refundfence.engine.books.rules.Payouts.Payout;
 import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,7 +34,8 @@ record CaseRules(PaymentBooks books) {
             }
         }
         for (Outflow outflow : books.outflows()) {
-            boolean isUnapprovedTransfer = outflow.kind() == Kind.TRANSFER && outflow.state() == OutflowState.REPORTED;
+            boolean isUnapprovedTransfer =
+                    outflow.kind() == OutflowKind.TRANSFER && outflow.state() == OutflowState.REPORTED;
             if (isUnapprovedTransfer || outflow.status().isOverdue()) {
                 CaseReason reason = isUnapprovedTransfer ? CaseReason.TRANSFER_UNAPPROVED : CaseReason.HINT_UNPROVEN;
                 cases.add(new Case(reason, outflow.paysRefundId(), outflow.id(), books.countedMinor(outflow), ""));
@@ -83,7 +84,7 @@ record CaseRules(PaymentBooks books) {
      */
     private String reversalsFingerprint() {
         return books.outflows().stream()
-                        .filter(outflow -> !outflow.lowersBalance() && outflow.kind() != Kind.UNEXPLAINED)
+                        .filter(outflow -> !outflow.lowersBalance() && outflow.kind() != OutflowKind.UNEXPLAINED)
                         .map(outflow -> outflow.id() + " " + outflow.status().proven())
                         .toList()
                 + " "
@@ -106,7 +107,7 @@ record CaseRules(PaymentBooks books) {
         }
         return books.outflows().stream()
                 .filter(outflow -> outflow.isConfirmed() && !outflow.isHistory())
-                .filter(outflow -> !(outflow.kind() == Kind.DISPUTE && outflow.isPending()))
+                .filter(outflow -> !(outflow.kind() == OutflowKind.DISPUTE && outflow.isPending()))
                 .map(outflow -> new Payout(outflow, paid.getOrDefault(outflow.id(), List.of())))
                 .filter(payout -> payout.refunds().stream()
                         .allMatch(refund -> refund.state().isClosed()))
@@ -157,7 +158,7 @@ record CaseRules(PaymentBooks books) {
             return solePayout.isPending() && !solePayout.isHistory() ? CaseReason.NOT_PAID_AFTER_ALL : null;
         }
         boolean own = Objects.equals(solePayout.paysRefundId(), refund.id());
-        if (!refund.paidAnotherWay() || (own && solePayout.kind() == Kind.REFUND)) {
+        if (!refund.paidAnotherWay() || (own && solePayout.kind() == OutflowKind.REFUND)) {
             return CaseReason.SUCCEEDED_AFTER_FAILED;
         }
         return own || (coversItsRefunds(solePayout) && !solePayout.isPending()) ? null : CaseReason.NOT_PAID_AFTER_ALL;
@@ -217,7 +218,7 @@ record CaseRules(PaymentBooks books) {
                 .sum();
         Refund own = outflow.paysRefundId() == null ? null : books.findRefund(outflow.paysRefundId());
         if (own == null
-                || !(outflow.kind() == Kind.TRANSFER
+                || !(outflow.kind() == OutflowKind.TRANSFER
                         ? own.isReportedToCallerAsPaid()
                         : books.isPayoutReportedToCaller(outflow))) {
             return declaredPaidMinor;
@@ -225,7 +226,7 @@ record CaseRules(PaymentBooks books) {
         // The outflow has also paid the refund that it belongs to ("own"), so add that amount, unless operators have
         // said that "own" and the other refunds that they declared paid by this outflow ask for the same money.
         boolean isOwedSeparately =
-                (outflow.kind() == Kind.REFUND && !own.matchesWhatWeSent(outflow, books.countedMinor(outflow)))
+                (outflow.kind() == OutflowKind.REFUND && !own.matchesWhatWeSent(outflow, books.countedMinor(outflow)))
                         || books.sameDebtAnswers().stream()
                                 .anyMatch(answer -> answer.isSameDebt()
                                         && Objects.equals(answer.outflowId(), outflow.id())

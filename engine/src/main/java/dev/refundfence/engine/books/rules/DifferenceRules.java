@@ -1,5 +1,6 @@
 package dev.refundfence.engine.books.rules;
 
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class DifferenceRules {
     }
 
     private static boolean isConfirmedRefund(Outflow outflow) {
-        return outflow.kind() == Outflow.Kind.REFUND && outflow.isConfirmed();
+        return outflow.kind() == OutflowKind.REFUND && outflow.isConfirmed();
     }
 
     /**
@@ -52,7 +53,7 @@ public final class DifferenceRules {
     public static boolean hasOnlyOurRefunds(PaymentBooks books) {
         return !mayUnpaidSendStillArrive(books)
                 && books.outflows().stream()
-                        .filter(outflow -> outflow.kind() == Outflow.Kind.REFUND)
+                        .filter(outflow -> outflow.kind() == OutflowKind.REFUND)
                         .noneMatch(outflow -> outflow.paysRefundId() == null
                                 || outflow.assigned()
                                 || outflow.source().isSettlementFileOrOperator());

@@ -1,9 +1,10 @@
 package dev.refundfence.engine.books.rules;
 
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.trust.rules.LostPeriod;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.ReportedRefund;
 import java.time.Duration;
@@ -27,13 +28,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record Outflow(
         long id,
-        Kind kind,
+        OutflowKind kind,
         String reference,
         @Nullable Long paysRefundId,
         boolean assigned,
         @Nullable Money amount,
         OutflowStatus status,
-        Source source,
+        ReportSource source,
         boolean watched,
         @Nullable Instant createdNoLaterThan,
         @Nullable Instant countedAt,
@@ -47,53 +48,15 @@ public record Outflow(
     private static final Duration PROVIDER_DATE_MARGIN = Duration.ofDays(1);
 
     /**
-     * The reference of an {@link Kind#UNEXPLAINED} outflow. {@code cause}: a dispute's id, an event's type, or null.
+     * The reference of an {@link OutflowKind#UNEXPLAINED} outflow. {@code cause}: a dispute's id, an event's type, or null.
      */
     public static String unexplainedReference(String providerPaymentId, @Nullable String cause) {
         return cause == null ? providerPaymentId : providerPaymentId + " " + cause;
     }
 
-    /** The type of the event that reported an {@link Source#UNCOLLECTED} outflow; null for any other source. */
+    /** The type of the event that reported an {@link ReportSource#UNCOLLECTED} outflow; null for any other source. */
     public @Nullable String uncollectedEventType() {
-        return source == Source.UNCOLLECTED ? reference.substring(reference.indexOf(' ') + 1) : null;
-    }
-
-    public enum Kind implements LowerCaseEnum {
-        REFUND,
-        /** A chargeback. */
-        DISPUTE,
-        /** A payout in another way, such as a bank transfer. */
-        TRANSFER,
-        /** Money that the provider says has left, without naming the refund or dispute. */
-        UNEXPLAINED
-    }
-
-    /** How we learnt of the outflow. */
-    public enum Source implements LowerCaseEnum {
-        SEND,
-        LOOKUP,
-        /** Our refund request got no answer, and the provider's refunded total has risen by its amount. */
-        INFERRED,
-        /** A rise of the refunded total at a provider without idempotency keys. It may be the sum of several refunds. */
-        TOTAL,
-        EVENT,
-        /** A webhook that says that a bank has taken money back, but not how much. We expect to find a dispute for it. */
-        BANK,
-        /** A webhook that says that the payment was never collected. */
-        UNCOLLECTED,
-        SETTLEMENT,
-        /** The caller has told us of a lost dispute, or of a refund made elsewhere that does not count as {@link #HISTORY}. */
-        CALLER,
-        /** The caller has declared it with the payment, as a refund by another system. See {@link #isHistory}. */
-        HISTORY,
-        OPERATOR;
-
-        /**
-         * Whether the source is a settlement file or an operator. We drop their reports if the provider repeatedly cannot find the money.
-         */
-        public boolean isSettlementFileOrOperator() {
-            return this == SETTLEMENT || this == OPERATOR;
-        }
+        return source == ReportSource.UNCOLLECTED ? reference.substring(reference.indexOf(' ') + 1) : null;
     }
 
     /**
@@ -102,24 +65,24 @@ public record Outflow(
      * balance, but does not stop the new one as a possible duplicate.
      */
     public boolean isHistory() {
-        return source == Source.HISTORY;
+        return source == ReportSource.HISTORY;
     }
 
     /** Whether {@code reference} is the provider's id of this refund, and not a name that we made up because we were given none. */
     public boolean hasProviderRefundId() {
-        return kind == Kind.REFUND
+        return kind == OutflowKind.REFUND
                 && !reference.startsWith(RISE_PREFIX)
                 && !reference.startsWith(ParsedRefund.LOCAL_ID_PREFIX);
     }
 
     /** Whether it is a lost dispute that only the caller has reported. */
     public boolean isCallerReportedChargeback() {
-        return kind == Kind.DISPUTE && source == Source.CALLER;
+        return kind == OutflowKind.DISPUTE && source == ReportSource.CALLER;
     }
 
     /** Whether we know it only as a rise of the provider's refunded total that exceeds this amount, and so may contain such a refund. */
     boolean mayIncludeRefundOf(long minor) {
-        return source == Source.TOTAL && amount != null && amount.minor() > minor;
+        return source == ReportSource.TOTAL && amount != null && amount.minor() > minor;
     }
 
     /** The start of the {@code reference} of a refund that we first knew only as a rise of the provider's refunded total. */
@@ -152,7 +115,7 @@ public record Outflow(
 
     /** When we learnt that this money is gone. For a confirmed dispute that is its loss, not its first report. */
     Instant learntAt() {
-        return Objects.requireNonNull(kind == Kind.DISPUTE && isConfirmed() ? confirmedAt : countedAt);
+        return Objects.requireNonNull(kind == OutflowKind.DISPUTE && isConfirmed() ? confirmedAt : countedAt);
     }
 
     /**
@@ -162,7 +125,7 @@ public record Outflow(
      */
     boolean predates(Instant request) {
         return learntAt().isBefore(request)
-                || (kind == Kind.REFUND && isBefore(createdNoLaterThan, request.minus(PROVIDER_DATE_MARGIN)));
+                || (kind == OutflowKind.REFUND && isBefore(createdNoLaterThan, request.minus(PROVIDER_DATE_MARGIN)));
     }
 
     /**
@@ -171,7 +134,7 @@ public record Outflow(
      * failed before it was paid, so that a request of any amount may be its replacement.
      */
     boolean mayBeLostSend(LostPeriod loss) {
-        return kind == Kind.REFUND
+        return kind == OutflowKind.REFUND
                 && paysRefundId == null
                 && !predates(loss.from())
                 && isBefore(createdNoLaterThan, loss.until().plus(PROVIDER_DATE_MARGIN));
@@ -197,7 +160,7 @@ public record Outflow(
     /** Whether it is a lost dispute, and a settlement file shows a further chargeback that is not checked yet. */
     boolean mayHaveFurtherChargeback() {
         OutflowStatus.OpenHint hint = status.openHint();
-        return kind == Kind.DISPUTE
+        return kind == OutflowKind.DISPUTE
                 && isConfirmed()
                 && hint != null
                 && hint.reportedStatus() == ReportedRefund.Status.UNKNOWN;
@@ -211,7 +174,8 @@ public record Outflow(
         OutflowStatus.OpenHint hint = before.status.openHint();
         boolean wasContradicted = hint != null && !hint.refutable() && before.mayHaveComeBack() && !mayHaveComeBack();
         return status.proven() == ReportedRefund.Status.SUCCEEDED
-                && (before.isPending() || (kind == Kind.REFUND && (wasContradicted || before.status.proven() == null)));
+                && (before.isPending()
+                        || (kind == OutflowKind.REFUND && (wasContradicted || before.status.proven() == null)));
     }
 
     /** Whether operators have dismissed it although the provider last showed it as paid or on its way. */
@@ -226,7 +190,7 @@ public record Outflow(
     public boolean needsLookUp() {
         boolean isDismissedUnproven = status.overruled() && status.proven() == null && !isCallerReportedChargeback();
         return status.needsLookUp()
-                || (kind != Kind.TRANSFER
+                || (kind != OutflowKind.TRANSFER
                         && watched
                         && (lowersBalance() || isDismissedButShownPaid() || isDismissedUnproven));
     }
@@ -242,11 +206,11 @@ public record Outflow(
 
     /** For people, such as {@code refund re_1 of 25.00 EUR}. */
     public String describe() {
-        if (source == Source.UNCOLLECTED) {
+        if (source == ReportSource.UNCOLLECTED) {
             return "an uncollected amount (" + uncollectedEventType() + ")";
         }
         String of = amount == null ? "" : " of " + amount;
-        return kind == Kind.UNEXPLAINED ? "an unexplained outflow" + of : kind.word() + " " + reference + of;
+        return kind == OutflowKind.UNEXPLAINED ? "an unexplained outflow" + of : kind.word() + " " + reference + of;
     }
 
     /** Adds two amounts up to a cap, so that a file with thousands of huge false amounts cannot overflow the sum. */

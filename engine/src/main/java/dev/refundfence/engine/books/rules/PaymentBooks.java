@@ -1,9 +1,9 @@
 package dev.refundfence.engine.books.rules;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.books.rules.Outflow.Kind;
 import dev.refundfence.engine.trust.rules.LostPeriod;
 import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.RefundState;
@@ -99,7 +99,7 @@ public final class PaymentBooks {
         boolean matchesWhatWeSent(Outflow outflow, long countedMinor) {
             return sent
                     && !noSendExecuted
-                    && outflow.kind() == Kind.REFUND
+                    && outflow.kind() == OutflowKind.REFUND
                     && !outflow.assigned()
                     && countedMinor == amountMinor;
         }
@@ -384,7 +384,7 @@ public final class PaymentBooks {
     public boolean isRepresentedByRefund(Outflow outflow) {
         Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null
-                && outflow.kind() == Kind.REFUND
+                && outflow.kind() == OutflowKind.REFUND
                 && (!outflow.lowersBalance() || !refund.state().isClosed() || isPayoutReportedToCaller(outflow));
     }
 
@@ -392,7 +392,7 @@ public final class PaymentBooks {
         Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null
                 && refund.booking() != null
-                && outflow.kind() == Kind.REFUND
+                && outflow.kind() == OutflowKind.REFUND
                 && refund.booking().providerRefundId().equals(outflow.reference());
     }
 
@@ -524,7 +524,7 @@ public final class PaymentBooks {
      */
     public long confirmedRefundedMinor() {
         return summedRefunds.refunded()
-                + sumCountedMinor(outflow -> outflow.kind() == Kind.REFUND
+                + sumCountedMinor(outflow -> outflow.kind() == OutflowKind.REFUND
                         && outflow.isConfirmed()
                         && outflow.status().proven() != null
                         && !outflow.status().hasContradictingHint());
@@ -533,7 +533,8 @@ public final class PaymentBooks {
     /** Whether the provider's refunded total may be about to change: we have an unverified report of a refund, or one of ours is open. */
     public boolean mayRefundedTotalChange() {
         return outflows.stream()
-                        .anyMatch(outflow -> outflow.kind() == Kind.REFUND && outflow.state() == OutflowState.REPORTED)
+                        .anyMatch(outflow ->
+                                outflow.kind() == OutflowKind.REFUND && outflow.state() == OutflowState.REPORTED)
                 || balance().reserved() > 0;
     }
 
@@ -548,7 +549,7 @@ public final class PaymentBooks {
                 totalMinor
                         - sends
                         - summedRefunds.refunded()
-                        - sumCountedMinor(outflow -> outflow.kind() == Kind.REFUND && outflow.lowersBalance()));
+                        - sumCountedMinor(outflow -> outflow.kind() == OutflowKind.REFUND && outflow.lowersBalance()));
     }
 
     /** Whether a provider's refunded total has money that our records lack, and that operators have not decided on. False for null. */
@@ -560,7 +561,7 @@ public final class PaymentBooks {
     public boolean isUnexplainedAmountDecided(@Nullable Money total) {
         return total != null
                 && outflows.stream()
-                        .anyMatch(outflow -> outflow.kind() == Kind.UNEXPLAINED
+                        .anyMatch(outflow -> outflow.kind() == OutflowKind.UNEXPLAINED
                                 && outflow.status().overruled()
                                 && outflow.amount() != null
                                 && outflow.amount().minor() >= unexplainedMinor(total.minor()));

@@ -1,7 +1,7 @@
 package dev.refundfence.engine.books.rules;
 
-import dev.refundfence.engine.books.rules.Outflow.Kind;
 import dev.refundfence.engine.books.rules.PaymentBooks.Refund;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.provider.ReportedRefund;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,9 +64,9 @@ record Payouts(PaymentBooks books) {
             return predatesRefundRequest(payout, other)
                     || (wasMadeAfterSendSucceeded(payout, other) && looksDeliberate(payout, other));
         }
-        Kind kind = payout.outflow().kind();
+        OutflowKind kind = payout.outflow().kind();
         return kind == other.outflow().kind()
-                && (kind == Kind.REFUND || kind == Kind.DISPUTE)
+                && (kind == OutflowKind.REFUND || kind == OutflowKind.DISPUTE)
                 && payout.refunds().isEmpty()
                 && other.refunds().isEmpty()
                 && !books.hasUnpaidRequest();
@@ -156,9 +156,9 @@ record Payouts(PaymentBooks books) {
         // pay again.
         boolean mayLookUnpaid =
                 send.refunds().size() > 1 || books.followsUnpaidRequest(sent) || books.mayReplaceUnpaidRequest(sent);
-        boolean isDeliberate = outflow.kind() == Kind.REFUND
+        boolean isDeliberate = outflow.kind() == OutflowKind.REFUND
                 ? !mayLookUnpaid && hasOtherAmount(outflow, sent)
-                : outflow.kind() == Kind.TRANSFER && outflow.paysRefundId() != null;
+                : outflow.kind() == OutflowKind.TRANSFER && outflow.paysRefundId() != null;
         return isDeliberate && payout.refunds().stream().noneMatch(refund -> refund.mayBeRepeatedBy(sent));
     }
 

@@ -2,6 +2,7 @@ package dev.refundfence.engine.books.rules;
 
 import dev.refundfence.engine.books.rules.PaymentBooks.Refund;
 import dev.refundfence.engine.trust.rules.DatabaseTrust;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.provider.ProviderContract;
 import java.time.Instant;
 import java.util.List;
@@ -33,7 +34,7 @@ public record Suspects(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
                 .filter(outflow -> mayRetryUnpaidRefund
                         || (loss != null
                                 && !books.lostPeriodsThatMayExplain(outflow).isEmpty())
-                        || outflow.kind() == Outflow.Kind.DISPUTE
+                        || outflow.kind() == OutflowKind.DISPUTE
                         || (books.isPayoutReportedToCaller(outflow) && outflow.isPending())
                         || books.countedMinor(outflow) == refund.amountMinor()
                         || outflow.mayIncludeRefundOf(refund.amountMinor())
@@ -92,7 +93,7 @@ public record Suspects(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
     /** Whether a dispute was lost after the refund was accepted. */
     public boolean hasLostDisputeSinceAcceptance() {
         return books.outflows().stream()
-                .anyMatch(outflow -> outflow.kind() == Outflow.Kind.DISPUTE
+                .anyMatch(outflow -> outflow.kind() == OutflowKind.DISPUTE
                         && outflow.isConfirmed()
                         && !outflow.isPending()
                         && !Outflow.isBefore(outflow.confirmedAt(), refund.acceptedAt()));

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.fence.evidence;
 
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ProviderOutcome;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Observation(
         long id,
-        String kind,
+        ReportSource kind,
         @Nullable Long attempt,
         ProviderOutcome outcome,
         @Nullable String providerRefundId,

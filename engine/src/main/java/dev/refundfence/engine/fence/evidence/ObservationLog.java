@@ -7,6 +7,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.Reply;
@@ -67,14 +68,14 @@ public final class ObservationLog {
                 .set(PROVIDER_OBSERVATIONS.PROVIDER, origin.provider())
                 .set(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT, origin.account())
                 .set(PROVIDER_OBSERVATIONS.DEDUP_KEY, dedupKey)
-                .set(PROVIDER_OBSERVATIONS.KIND, origin.source().word())
+                .set(PROVIDER_OBSERVATIONS.KIND, origin.source())
                 .set(PROVIDER_OBSERVATIONS.IS_PROOF, origin.isProof() && about.jobId() != null)
                 .set(PROVIDER_OBSERVATIONS.JOB_ID, about.jobId())
                 .set(PROVIDER_OBSERVATIONS.ATTEMPT, about.attempt())
                 .set(
                         PROVIDER_OBSERVATIONS.PROVIDER_KEY,
                         Truncate.textOrNull(about.providerKey(), MAX_PROVIDER_KEY_LENGTH))
-                .set(PROVIDER_OBSERVATIONS.OUTCOME, outcome.word())
+                .set(PROVIDER_OBSERVATIONS.OUTCOME, OutcomeKind.of(outcome))
                 .set(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID, providerRefundIdToStore(about, outcome, reply))
                 .set(PROVIDER_OBSERVATIONS.DETAIL, OutcomeColumns.detail(outcome))
                 .set(PROVIDER_OBSERVATIONS.STATUS_WORD, Truncate.text(reply.statusWord(), MAX_STATUS_WORD_LENGTH))

@@ -1,6 +1,7 @@
 package dev.refundfence.engine.fence.evidence;
 
 import dev.refundfence.core.Truncate;
+import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Ambiguous;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -42,42 +43,41 @@ public final class OutcomeColumns {
     }
 
     /** The value of {@code review_reason}; null unless the refund needs an operator, or a top-up of our balance at the provider. */
-    public static @Nullable String reviewReason(ProviderOutcome outcome) {
-        ReviewReason reason = switch (outcome) {
+    public static @Nullable ReviewReason reviewReason(ProviderOutcome outcome) {
+        return switch (outcome) {
             case Declined declined -> declined.reviewReason();
             case Failed failed -> failed.reviewReason();
             case Pending pending when pending.awaitsFunds() -> ReviewReason.INSUFFICIENT_BALANCE;
             default -> null;
         };
-        return reason == null ? null : reason.word();
     }
 
-    /** {@code word} is the column {@code outcome}. Throws {@link IllegalStateException} if the columns hold no valid outcome. */
+    /** {@code kind} is the column {@code outcome}. Throws {@link IllegalStateException} if the columns hold no valid outcome. */
     public static ProviderOutcome toOutcome(
-            String word,
+            OutcomeKind kind,
             @Nullable String providerRefundId,
             @Nullable String detail,
-            @Nullable String reviewReason,
+            @Nullable ReviewReason review,
             boolean replayed) {
         String text = detail == null ? "" : detail;
-        ReviewReason review = reviewReason == null ? null : ReviewReason.of(reviewReason);
-        return switch (word) {
-            case "succeeded" -> new Succeeded(requireRefundId(word, providerRefundId));
-            case "pending" -> new Pending(providerRefundId, text, review == ReviewReason.INSUFFICIENT_BALANCE);
-            case "failed" -> new Failed(requireRefundId(word, providerRefundId), text, review);
-            case "declined" -> new Declined(text, review, replayed);
-            case "not_sent" -> new NotSent(text);
-            case "not_found" -> new NotFound(text);
-            case "ambiguous" -> new Ambiguous(text.isEmpty() ? List.of() : List.of(text.split("\n", -1)));
-            case "mismatch" -> new Mismatch(text);
-            case "unknown" -> new Unknown(text);
-            default -> throw new IllegalStateException("provider_observations.outcome holds an unknown word: " + word);
+
+        return switch (kind) {
+            case SUCCEEDED -> new Succeeded(requireRefundId(kind, providerRefundId));
+            case PENDING -> new Pending(providerRefundId, text, review == ReviewReason.INSUFFICIENT_BALANCE);
+            case FAILED -> new Failed(requireRefundId(kind, providerRefundId), text, review);
+            case DECLINED -> new Declined(text, review, replayed);
+            case NOT_SENT -> new NotSent(text);
+            case NOT_FOUND -> new NotFound(text);
+            case AMBIGUOUS -> new Ambiguous(text.isEmpty() ? List.of() : List.of(text.split("\n", -1)));
+            case MISMATCH -> new Mismatch(text);
+            case UNKNOWN -> new Unknown(text);
         };
     }
 
-    private static String requireRefundId(String word, @Nullable String providerRefundId) {
+    private static String requireRefundId(OutcomeKind kind, @Nullable String providerRefundId) {
         if (providerRefundId == null) {
-            throw new IllegalStateException("an observation of outcome " + word + " names no provider_refund_id");
+            throw new IllegalStateException(
+                    "an observation of outcome " + kind.word() + " names no provider_refund_id");
         }
         return providerRefundId;
     }

@@ -3,8 +3,8 @@ package dev.refundfence.engine.fence.rules;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.trust.rules.DatabaseTrust;
 import dev.refundfence.engine.trust.rules.FailoverDoubt;
+import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
 import java.time.Instant;
@@ -95,7 +95,7 @@ public record RefundFacts(
     /** When the latest send without an answer began, counting one that the database may have lost; empty if none. */
     public Optional<Instant> lastUnansweredSendAt() {
         return latestStartIncludingLost(sendsThatMayHaveArrived().stream()
-                .filter(send -> send.outcome() == null || Call.UNKNOWN.equals(send.outcome())));
+                .filter(send -> send.outcome() == null || send.outcome() == OutcomeKind.UNKNOWN));
     }
 
     private Optional<Instant> latestStartIncludingLost(Stream<Call> sends) {
@@ -146,20 +146,20 @@ public record RefundFacts(
         return calls.stream()
                 .filter(call ->
                         call.kind() == NextAction.RECONCILE && !call.begunAt().isBefore(time))
-                .anyMatch(call -> !call.isInconclusive() || Call.NOT_FOUND.equals(call.outcome()));
+                .anyMatch(call -> !call.isInconclusive() || call.outcome() == OutcomeKind.NOT_FOUND);
     }
 
     /** Whether the current claim is a look-up that began after {@code time} and reported a failure. */
     public boolean isFailureReportedAfter(Instant time) {
         return !calls.isEmpty()
-                && calls.getLast().isLookUpWithOutcome(Call.FAILED)
+                && calls.getLast().isLookUpWithOutcome(OutcomeKind.FAILED)
                 && calls.getLast().begunAt().isAfter(time);
     }
 
     /** The start times of the look-ups that began after {@code time} and found nothing, oldest first. */
     List<Instant> notFoundLookUpStartsAfter(Instant time) {
         return calls.stream()
-                .filter(call -> call.isLookUpWithOutcome(Call.NOT_FOUND))
+                .filter(call -> call.isLookUpWithOutcome(OutcomeKind.NOT_FOUND))
                 .map(Call::begunAt)
                 .filter(time::isBefore)
                 .sorted()
@@ -204,7 +204,7 @@ public record RefundFacts(
      */
     public boolean maySuccessBeReplayed() {
         return undeclinedSendsThatMayHaveArrived().size() > 1
-                && !calls.getLast().isLookUpWithOutcome(Call.SUCCEEDED);
+                && !calls.getLast().isLookUpWithOutcome(OutcomeKind.SUCCEEDED);
     }
 
     /** Whether a send at {@code now} could pay twice, because the provider may have forgotten our idempotency key by its arrival. */
@@ -246,7 +246,7 @@ public record RefundFacts(
                 ? timeLimitsStart()
                 : latestCallsWhile(call -> call.kind() == NextAction.RECONCILE
                                 && call.isInconclusive()
-                                && !Call.NOT_FOUND.equals(call.outcome()))
+                                && call.outcome() != OutcomeKind.NOT_FOUND)
                         .stream()
                         .map(Call::claimedAt)
                         .filter(this::isAfterLostCommits)
@@ -274,7 +274,7 @@ public record RefundFacts(
      * One claim and its call.
      *
      * @param calledAt when its call began; null if it did not
-     * @param outcome the outcome's {@link ProviderOutcome#word}; null if no call result was stored
+     * @param outcome null if no call result was stored
      * @param stopReason why it did not reach the provider; null if it did, or if that is unknown
      */
     public record Call(
@@ -282,17 +282,11 @@ public record RefundFacts(
             NextAction kind,
             Instant claimedAt,
             @Nullable Instant calledAt,
-            @Nullable String outcome,
+            @Nullable OutcomeKind outcome,
             @Nullable StopReason stopReason) {
 
-        private static final String NOT_SENT = new ProviderOutcome.NotSent("").word();
-        private static final String NOT_FOUND = new ProviderOutcome.NotFound("").word();
-        private static final String SUCCEEDED = new ProviderOutcome.Succeeded("").word();
-        private static final String PENDING = new ProviderOutcome.Pending(null, "").word();
-        private static final String FAILED = new ProviderOutcome.Failed("", "").word();
-        private static final String DECLINED = new ProviderOutcome.Declined("").word();
-        private static final String UNKNOWN = new ProviderOutcome.Unknown("").word();
-        private static final Set<String> INCONCLUSIVE = Set.of(UNKNOWN, NOT_FOUND, NOT_SENT);
+        private static final Set<OutcomeKind> INCONCLUSIVE =
+                Set.of(OutcomeKind.UNKNOWN, OutcomeKind.NOT_FOUND, OutcomeKind.NOT_SENT);
 
         public boolean isUndeclinedSendThatMayHaveArrived() {
             return isSendThatMayHaveArrived() && !isDeclined();
@@ -304,19 +298,19 @@ public record RefundFacts(
 
         /** Whether this claim certainly did not reach the provider: no call began, or its outcome is {@code not_sent}. */
         public boolean isUnsent() {
-            return calledAt == null || NOT_SENT.equals(outcome);
+            return calledAt == null || outcome == OutcomeKind.NOT_SENT;
         }
 
         public boolean isDeclined() {
-            return DECLINED.equals(outcome);
+            return outcome == OutcomeKind.DECLINED;
         }
 
-        private boolean isLookUpWithOutcome(String word) {
-            return kind == NextAction.RECONCILE && word.equals(outcome);
+        private boolean isLookUpWithOutcome(OutcomeKind wanted) {
+            return kind == NextAction.RECONCILE && outcome == wanted;
         }
 
         private boolean hasCreatedRefund() {
-            return PENDING.equals(outcome) || SUCCEEDED.equals(outcome) || FAILED.equals(outcome);
+            return outcome == OutcomeKind.PENDING || outcome == OutcomeKind.SUCCEEDED || outcome == OutcomeKind.FAILED;
         }
 
         private boolean isInconclusive() {

@@ -41,6 +41,7 @@ import dev.refundfence.engine.trust.rules.DatabaseTrust;
 import dev.refundfence.engine.trust.rules.FailoverDoubt;
 import dev.refundfence.engine.types.BeginAnswer.Refused;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.Described;
 import dev.refundfence.provider.PaymentRead.NoAnswer;
@@ -403,7 +404,7 @@ public final class SendRules {
     private boolean hasUnapprovedTransfer() {
         return books.outflowsAwaitingConfirmation().stream()
                 .anyMatch(other ->
-                        other.kind() == Outflow.Kind.TRANSFER && Objects.equals(other.paysRefundId(), refund.id()));
+                        other.kind() == OutflowKind.TRANSFER && Objects.equals(other.paysRefundId(), refund.id()));
     }
 
     // An unconfirmed report that money has left the payment may be false, or about one of our own refunds. So the send

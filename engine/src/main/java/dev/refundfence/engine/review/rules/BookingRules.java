@@ -3,12 +3,13 @@ package dev.refundfence.engine.review.rules;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.DifferenceRules;
 import dev.refundfence.engine.books.rules.Outflow;
-import dev.refundfence.engine.books.rules.Outflow.Kind;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.RefundUnderReview.Report;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
 import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ReportedRefund;
 import java.util.Comparator;
 import java.util.Objects;
@@ -53,13 +54,14 @@ public record BookingRules(DecisionFacts facts) {
         Report unclear = newestUnclearLookUp();
         if (unclear != null
                 && unclear.providerRefundId() != null
-                && facts.outflowsPayingRefund(Kind.REFUND).isEmpty()) {
+                && facts.outflowsPayingRefund(OutflowKind.REFUND).isEmpty()) {
             return Details.forConfirmSucceeded(unclear.providerRefundId(), null);
         }
         return Stream.concat(
-                        facts.outflowsPayingRefund(Kind.REFUND).stream(),
+                        facts.outflowsPayingRefund(OutflowKind.REFUND).stream(),
                         facts.suspects().outflowsThatMayHavePaid().stream()
-                                .filter(outflow -> outflow.kind() == Kind.REFUND && outflow.paysRefundId() == null))
+                                .filter(outflow ->
+                                        outflow.kind() == OutflowKind.REFUND && outflow.paysRefundId() == null))
                 .findFirst()
                 .map(outflow -> outflow.amount() == null
                         ? Details.forConfirmSucceeded(outflow.reference(), null)
@@ -133,10 +135,10 @@ public record BookingRules(DecisionFacts facts) {
 
     /** Whether our own send made the provider's refund that the operator names. If its amount differs, only our send's reply shows that. */
     boolean isResultOfOurSend(Details details) {
-        return facts.outflowsPayingRefund(Kind.REFUND).stream()
+        return facts.outflowsPayingRefund(OutflowKind.REFUND).stream()
                 .anyMatch(outflow -> outflow.reference().equals(details.providerRefundId())
                         && !outflow.source().isSettlementFileOrOperator()
-                        && (outflow.source() == Outflow.Source.SEND
+                        && (outflow.source() == ReportSource.SEND
                                 || facts.requestedAmount().equals(outflow.amount())));
     }
 

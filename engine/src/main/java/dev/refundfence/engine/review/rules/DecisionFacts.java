@@ -6,6 +6,7 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.books.rules.Suspects;
 import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ProposalStatus;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -81,11 +82,11 @@ public record DecisionFacts(
 
     /** Whether two operators have confirmed that a bank transfer paid the refund. */
     boolean isTransferConfirmed() {
-        return outflowsPayingRefund(Outflow.Kind.TRANSFER).stream().anyMatch(Outflow::isConfirmed);
+        return outflowsPayingRefund(OutflowKind.TRANSFER).stream().anyMatch(Outflow::isConfirmed);
     }
 
     /** The outflows of this kind that pay the refund, except those that failed, came back or were dismissed. */
-    public List<Outflow> outflowsPayingRefund(Outflow.Kind kind) {
+    public List<Outflow> outflowsPayingRefund(OutflowKind kind) {
         return books.unreversedOutflowsOf(refund()).stream()
                 .filter(outflow -> outflow.kind() == kind)
                 .toList();

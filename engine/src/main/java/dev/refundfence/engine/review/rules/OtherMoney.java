@@ -1,8 +1,8 @@
 package dev.refundfence.engine.review.rules;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
 
@@ -36,7 +36,7 @@ public record OtherMoney(long outsideMinor, long refundsMinor, long newestRefund
                 .filter(refund -> refund.state() == RefundState.SUCCEEDED
                         || !refund.state().isClosed()
                         || books.unreversedOutflowsOf(refund).stream()
-                                .anyMatch(outflow -> outflow.kind() == Outflow.Kind.REFUND))
+                                .anyMatch(outflow -> outflow.kind() == OutflowKind.REFUND))
                 .toList();
     }
 

@@ -1,9 +1,9 @@
 package dev.refundfence.engine.review.rules;
 
 import dev.refundfence.engine.books.rules.DifferenceRules;
-import dev.refundfence.engine.books.rules.Outflow.Kind;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
@@ -42,7 +42,7 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
             // has confirmed a refund under it.
             return isApproval
                     && facts.books().outflows().stream()
-                            .noneMatch(outflow -> outflow.kind() == Kind.REFUND
+                            .noneMatch(outflow -> outflow.kind() == OutflowKind.REFUND
                                     && outflow.status().proven() == ReportedRefund.Status.SUCCEEDED);
         }
         return needsProvidersCurrentRefunds(resolution)
@@ -147,7 +147,7 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
                     : null;
         }
         String adviceIfPaidAnyway = "; if you have checked it there and paid anyway, "
-                + (facts.outflowsPayingRefund(Kind.TRANSFER).isEmpty()
+                + (facts.outflowsPayingRefund(OutflowKind.TRANSFER).isEmpty()
                         ? "use record_transfer on the payment"
                         : "use confirm_outflow on the transfer, and propose this again");
         return switch (read) {

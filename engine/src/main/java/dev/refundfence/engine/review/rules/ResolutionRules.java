@@ -2,7 +2,6 @@ package dev.refundfence.engine.review.rules;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
-import dev.refundfence.engine.books.rules.Outflow.Kind;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.review.rules.DecisionFacts.Case;
 import dev.refundfence.engine.review.rules.Proposal.Details;
@@ -10,6 +9,8 @@ import dev.refundfence.engine.review.rules.RefundUnderReview.Report;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
 import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.MoneyEffect;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
@@ -89,14 +90,16 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
             case CONFIRM_SUCCEEDED ->
                 isInReview()
                         || (facts.refund().state().isClosed()
-                                && !facts.outflowsPayingRefund(Kind.REFUND).isEmpty()
+                                && !facts.outflowsPayingRefund(OutflowKind.REFUND)
+                                        .isEmpty()
                                 && (facts.refund().booking() == null
                                         || closedRefundMismatch() == CaseReason.BOOKING_DIFFERS
                                         || closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL));
             case PAID_ANOTHER_WAY ->
                 mayStillBeOwed()
                         || (closedRefundMismatch() == CaseReason.BOOKING_DIFFERS
-                                && !facts.outflowsPayingRefund(Kind.TRANSFER).isEmpty());
+                                && !facts.outflowsPayingRefund(OutflowKind.TRANSFER)
+                                        .isEmpty());
             case ALREADY_PAID ->
                 mayStillBeOwed() && !facts.suspects().outflowsThatMayHavePaid().isEmpty();
             case BOTH_OWED -> mayStillBeOwed() && hasPossibleDuplicates();
@@ -169,7 +172,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
                         () -> sendRules().refusalToResend());
             case PAID_ANOTHER_WAY ->
                 firstRefusal(
-                        () -> refusalIfPaidOrEvidenceUnread(facts.outflowsPayingRefund(Kind.REFUND)),
+                        () -> refusalIfPaidOrEvidenceUnread(facts.outflowsPayingRefund(OutflowKind.REFUND)),
                         () -> facts.isTransferConfirmed()
                                 ? null
                                 : firstRefusal(
@@ -268,7 +271,8 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
             return AWAITS_PROVIDER_CHECK;
         }
         List<Outflow> awaited = facts.books().outflowsAwaitingConfirmation().stream()
-                .filter(outflow -> !facts.outflowsPayingRefund(Kind.TRANSFER).contains(outflow))
+                .filter(outflow ->
+                        !facts.outflowsPayingRefund(OutflowKind.TRANSFER).contains(outflow))
                 .toList();
         return awaited.isEmpty()
                 ? refusalIfPossibleDuplicates(
@@ -398,7 +402,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
     private static boolean wouldChangeOutflow(Resolution resolution, Outflow outflow) {
         // This outflow was a placeholder for money that the provider has since listed as a specific refund or dispute.
         // Confirming it would subtract that money from the balance twice.
-        if (outflow.kind() == Kind.UNEXPLAINED
+        if (outflow.kind() == OutflowKind.UNEXPLAINED
                 && !outflow.lowersBalance()
                 && !outflow.status().overruled()) {
             return false;

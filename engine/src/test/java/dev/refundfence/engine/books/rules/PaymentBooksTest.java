@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
@@ -24,13 +26,13 @@ class PaymentBooksTest {
         Money largest = new Money(Money.MAX_MINOR, "EUR");
         var line = new Outflow(
                 1,
-                Outflow.Kind.REFUND,
+                OutflowKind.REFUND,
                 "re-1",
                 null,
                 false,
                 largest,
                 status,
-                Outflow.Source.SETTLEMENT,
+                ReportSource.SETTLEMENT,
                 false,
                 null,
                 now,
@@ -53,13 +55,13 @@ class PaymentBooksTest {
     void a_rise_of_the_total_has_no_provider_id_even_after_the_caller_has_declared_it() {
         var declared = new Outflow(
                 1,
-                Outflow.Kind.REFUND,
+                OutflowKind.REFUND,
                 Outflow.RISE_PREFIX + "1a2b",
                 null,
                 false,
                 null,
                 OutflowStatus.NONE,
-                Outflow.Source.HISTORY,
+                ReportSource.HISTORY,
                 false,
                 null,
                 null,
@@ -105,27 +107,16 @@ class PaymentBooksTest {
                 booking,
                 null);
         var ours = new Outflow(
-                1,
-                Outflow.Kind.REFUND,
-                "ours",
-                7L,
-                false,
-                thirty,
-                paid,
-                Outflow.Source.SEND,
-                false,
-                null,
-                asked,
-                asked);
+                1, OutflowKind.REFUND, "ours", 7L, false, thirty, paid, ReportSource.SEND, false, null, asked, asked);
         var theirs = new Outflow(
                 2,
-                Outflow.Kind.REFUND,
+                OutflowKind.REFUND,
                 "theirs",
                 null,
                 false,
                 new Money(minor, "EUR"),
                 paid,
-                Outflow.Source.EVENT,
+                ReportSource.EVENT,
                 false,
                 asked.minus(Duration.ofDays(2)),
                 later,
@@ -168,13 +159,13 @@ class PaymentBooksTest {
         OutflowStatus hinted = OutflowStatus.NONE.afterHint(ReportedRefund.Status.SUCCEEDED, true, true, now);
         var outflow = new Outflow(
                 1,
-                Outflow.Kind.REFUND,
+                OutflowKind.REFUND,
                 "re-1",
                 7L,
                 false,
                 amount,
                 hinted,
-                Outflow.Source.SETTLEMENT,
+                ReportSource.SETTLEMENT,
                 false,
                 null,
                 now,

@@ -6,7 +6,9 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.fence.rules.ClaimFacts;
 import dev.refundfence.engine.trust.rules.DatabaseTrust;
 import dev.refundfence.engine.trust.rules.LostPeriod;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
@@ -61,13 +63,13 @@ class SuspectsAfterFailoverTest {
         var paid = new OutflowStatus(OutflowState.CONFIRMED, ReportedRefund.Status.SUCCEEDED, false, null);
         var outside = new Outflow(
                 1,
-                Outflow.Kind.REFUND,
+                OutflowKind.REFUND,
                 "re_1",
                 null,
                 false,
                 new Money(30, "EUR"),
                 paid,
-                Outflow.Source.EVENT,
+                ReportSource.EVENT,
                 false,
                 hour(madeAt),
                 hour(heardAt),

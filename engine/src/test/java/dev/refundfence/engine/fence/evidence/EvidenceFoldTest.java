@@ -2,6 +2,7 @@ package dev.refundfence.engine.fence.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Ambiguous;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -176,7 +177,7 @@ class EvidenceFoldTest {
     }
 
     private static Observation observation(ProviderOutcome outcome, boolean isProof) {
-        return new Observation(1, "event", null, outcome, outcome.namedRefundId(), isProof);
+        return new Observation(1, ReportSource.EVENT, null, outcome, outcome.namedRefundId(), isProof);
     }
 
     /** Every way to choose so many outcomes, each at most once. */
@@ -215,7 +216,9 @@ class EvidenceFoldTest {
     @Test
     void a_temporary_refusal_does_not_end_a_later_send_that_did_not_leave() {
         Declined noMoney = new Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false);
-        assertThat(fold(List.of(new Observation(1, "send", 1L, noMoney, noMoney.namedRefundId(), true)), NOT_SENT))
+        assertThat(fold(
+                        List.of(new Observation(1, ReportSource.SEND, 1L, noMoney, noMoney.namedRefundId(), true)),
+                        NOT_SENT))
                 .isEqualTo(NOT_SENT);
     }
 

@@ -1,9 +1,11 @@
 package dev.refundfence.engine.fence.evidence;
 
+import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.core.Truncate;
+import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Ambiguous;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -41,6 +43,7 @@ class OutcomeColumnsTest {
     @MethodSource("outcomes")
     void outcome_comes_back_from_its_columns(ProviderOutcome outcome) {
         assertThat(back(outcome)).isEqualTo(outcome);
+        assertThat(OutcomeKind.of(outcome).word()).isEqualTo(outcome.word());
     }
 
     @Test
@@ -59,14 +62,14 @@ class OutcomeColumnsTest {
 
     @Test
     void unknown_stored_outcome_is_an_error() {
-        assertThatThrownBy(() -> OutcomeColumns.toOutcome("maybe", null, null, null, false))
-                .hasMessageContaining("maybe");
-        assertThatThrownBy(() -> OutcomeColumns.toOutcome("succeeded", null, null, null, false))
+        assertThatThrownBy(() -> PROVIDER_OBSERVATIONS.OUTCOME.getDataType().convert("maybe"))
+                .hasMessageContaining("MAYBE");
+        assertThatThrownBy(() -> OutcomeColumns.toOutcome(OutcomeKind.SUCCEEDED, null, null, null, false))
                 .hasMessageContaining("provider_refund_id");
     }
 
     private static ProviderOutcome back(ProviderOutcome outcome) {
         return OutcomeColumns.toOutcome(
-                outcome.word(), outcome.namedRefundId(), OutcomeColumns.detail(outcome), null, false);
+                OutcomeKind.of(outcome), outcome.namedRefundId(), OutcomeColumns.detail(outcome), null, false);
     }
 }

@@ -3,9 +3,11 @@ package dev.refundfence.engine.fence.rules;
 import static dev.refundfence.core.NextAction.RECONCILE;
 import static dev.refundfence.core.NextAction.SEND;
 
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.fence.rules.RefundFacts.Call;
 import dev.refundfence.engine.trust.rules.DatabaseTrust;
+import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
 import java.time.Instant;
@@ -80,7 +82,13 @@ record CallHistory(List<Call> calls) {
 
     private CallHistory and(NextAction kind, Instant claimedAt, @Nullable Instant calledAt, @Nullable String outcome) {
         List<Call> longer = new ArrayList<>(calls);
-        longer.add(new Call(new Attempt(calls.size() + 1L), kind, claimedAt, calledAt, outcome, null));
+        longer.add(new Call(
+                new Attempt(calls.size() + 1L),
+                kind,
+                claimedAt,
+                calledAt,
+                outcome == null ? null : LowerCaseEnum.parse(OutcomeKind.class, outcome),
+                null));
         return new CallHistory(List.copyOf(longer));
     }
 

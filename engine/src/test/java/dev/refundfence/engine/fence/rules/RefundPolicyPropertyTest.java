@@ -10,6 +10,7 @@ import dev.refundfence.engine.fence.rules.Decision.Fail;
 import dev.refundfence.engine.fence.rules.Decision.ManualReview;
 import dev.refundfence.engine.fence.rules.Decision.Reschedule;
 import dev.refundfence.engine.fence.rules.RefundFacts.Call;
+import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderContract.Resend;
@@ -41,12 +42,12 @@ class RefundPolicyPropertyTest {
         List<Call> openSends() {
             return facts.calls().stream()
                     .filter(call ->
-                            call.kind() == SEND && call.calledAt() != null && !"not_sent".equals(call.outcome()))
+                            call.kind() == SEND && call.calledAt() != null && call.outcome() != OutcomeKind.NOT_SENT)
                     .toList();
         }
 
         boolean allRefused() {
-            return openSends().stream().allMatch(call -> "declined".equals(call.outcome()));
+            return openSends().stream().allMatch(call -> call.outcome() == OutcomeKind.DECLINED);
         }
 
         Instant lastSend() {
@@ -83,12 +84,12 @@ class RefundPolicyPropertyTest {
                     && (tried.outcome() instanceof NotFound
                             || tried.outcome() instanceof NotSent
                             || tried.outcome() instanceof ProviderOutcome.Unknown)
-                    && tried.openSends().stream().noneMatch(call -> "declined".equals(call.outcome()));
+                    && tried.openSends().stream().noneMatch(call -> call.outcome() == OutcomeKind.DECLINED);
             boolean refusedForNow = tried.outcome() instanceof Declined declined && declined.reviewReason() != null;
             boolean refusedTwice = tried.openSends().size() > 1
                     && tried.openSends().reversed().stream()
                             .limit(2)
-                            .allMatch(call -> "declined".equals(call.outcome()));
+                            .allMatch(call -> call.outcome() == OutcomeKind.DECLINED);
             boolean asksForStoredReply = refusedForNow && !refusedTwice && confirmed(tried);
             assertThat(didNotLeave || notThere || nothingElseCanAsk || asksForStoredReply)
                     .isTrue();
@@ -136,7 +137,7 @@ class RefundPolicyPropertyTest {
         ProviderContract.LookupPromise promise = tried.contract().lookup();
         Instant visible = tried.lastSend().plus(promise.visibilityDelay());
         List<Instant> counted = tried.facts().calls().stream()
-                .filter(call -> call.kind() == RECONCILE && "not_found".equals(call.outcome()))
+                .filter(call -> call.kind() == RECONCILE && call.outcome() == OutcomeKind.NOT_FOUND)
                 .map(Call::calledAt)
                 .filter(visible::isBefore)
                 .toList();
@@ -159,7 +160,7 @@ class RefundPolicyPropertyTest {
 
     private static boolean refusalStays(Case tried) {
         List<Call> open = tried.openSends();
-        boolean refused = open.stream().anyMatch(call -> "declined".equals(call.outcome()));
+        boolean refused = open.stream().anyMatch(call -> call.outcome() == OutcomeKind.DECLINED);
         return refused && (tried.allRefused() || tried.contract().key().resend() == Resend.REPLAYS_EVERY_ANSWER);
     }
 

@@ -12,7 +12,9 @@ import dev.refundfence.engine.trust.rules.DatabaseTrust;
 import dev.refundfence.engine.trust.rules.FailoverDoubt;
 import dev.refundfence.engine.types.BeginAnswer.Refused;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.RefundCoverage;
 import dev.refundfence.provider.ProviderOutcome;
@@ -225,10 +227,10 @@ class SendRulesTest {
     /** From a fact such as "30 before", null, "hint of 5 after" or "lost after". */
     private static Outflow outflow(long id, String fact) {
         String word = fact.replaceAll(" .*", "");
-        Outflow.Kind kind = switch (word) {
-            case "lost" -> Outflow.Kind.DISPUTE;
-            case "transfer" -> Outflow.Kind.TRANSFER;
-            default -> Outflow.Kind.REFUND;
+        OutflowKind kind = switch (word) {
+            case "lost" -> OutflowKind.DISPUTE;
+            case "transfer" -> OutflowKind.TRANSFER;
+            default -> OutflowKind.REFUND;
         };
         OutflowStatus status = switch (word) {
             case "hint", "transfer" -> new OutflowStatus(OutflowState.REPORTED, null, false, null);
@@ -239,7 +241,6 @@ class SendRulesTest {
         String digits = fact.replaceAll("\\D", "");
         Money amount = new Money(digits.isEmpty() ? 10 : Long.parseLong(digits), "EUR");
         Instant at = fact.endsWith("before") ? BEFORE : AFTER;
-        return new Outflow(
-                id, kind, "re_" + id, pays, false, amount, status, Outflow.Source.EVENT, false, null, at, at);
+        return new Outflow(id, kind, "re_" + id, pays, false, amount, status, ReportSource.EVENT, false, null, at, at);
     }
 }

@@ -1,7 +1,6 @@
-package dev.refundfence.engine.batch;
+package dev.refundfence.engine.types;
 
 import dev.refundfence.core.LowerCaseEnum;
-import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 
 /**
  * The result of checking one line. A payable line can still become {@code KNOWN} or {@code REFUSED} later, when it is
@@ -25,9 +24,5 @@ public enum LineVerdict implements LowerCaseEnum {
     /** Whether the line becomes a refund of the batch. */
     public boolean isPayable() {
         return this == READY || this == LOOKS_REPEATED;
-    }
-
-    static LineVerdict of(BatchVerdictsRecord row) {
-        return LowerCaseEnum.parse(LineVerdict.class, row.getVerdict());
     }
 }

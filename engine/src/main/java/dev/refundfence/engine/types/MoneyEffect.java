@@ -1,4 +1,4 @@
-package dev.refundfence.engine.review.rules;
+package dev.refundfence.engine.types;
 
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;

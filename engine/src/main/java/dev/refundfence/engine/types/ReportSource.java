@@ -1,0 +1,31 @@
+package dev.refundfence.engine.types;
+
+import dev.refundfence.core.LowerCaseEnum;
+
+/** How we learnt of an outflow. An observation comes only from a send, a look-up, an event or a settlement file. */
+public enum ReportSource implements LowerCaseEnum {
+    SEND,
+    LOOKUP,
+    /** Our refund request got no answer, and the provider's refunded total has risen by its amount. */
+    INFERRED,
+    /** A rise of the refunded total at a provider without idempotency keys. It may be the sum of several refunds. */
+    TOTAL,
+    EVENT,
+    /** A webhook that says that a bank has taken money back, but not how much. We expect to find a dispute for it. */
+    BANK,
+    /** A webhook that says that the payment was never collected. */
+    UNCOLLECTED,
+    SETTLEMENT,
+    /** The caller has told us of a lost dispute, or of a refund made elsewhere that does not count as {@link #HISTORY}. */
+    CALLER,
+    /** The caller has declared it with the payment, as a refund by another system. See {@code Outflow.isHistory}. */
+    HISTORY,
+    OPERATOR;
+
+    /**
+     * Whether the source is a settlement file or an operator. We drop their reports if the provider repeatedly cannot find the money.
+     */
+    public boolean isSettlementFileOrOperator() {
+        return this == SETTLEMENT || this == OPERATOR;
+    }
+}
