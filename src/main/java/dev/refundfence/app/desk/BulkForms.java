@@ -46,8 +46,7 @@ final class BulkForms {
     static final String UNMATCHED_REPORTS = "orphans";
     static final String UNDELIVERED_EVENTS = "events";
 
-    /** The word of {@link WaitsFor.Simple#RETURNED}, as a constant for a switch. */
-    static final String RETURNED_REFUNDS = "returned";
+    static final String RETURNED_REFUNDS = WaitsFor.Simple.RETURNED.word();
 
     static final int MAX_ROWS = 100;
     // The limit for the HTML of all rows together, which keeps the page under 150 KB.
@@ -150,19 +149,22 @@ final class BulkForms {
 
     /** Whether there is a form for this cause, and the user's role may send it. */
     static boolean isAvailableTo(String cause, CurrentUser user) {
-        return switch (cause) {
-            case OpenReview.PROPOSED -> user.hasRole("approver");
-            case RETURNED_REFUNDS, UNMATCHED_REPORTS, UNDELIVERED_EVENTS ->
-                user.hasRole("reviewer") || user.hasRole("approver");
-            default -> user.hasRole("reviewer") && canBeDecidedInBulk(cause);
-        };
+        if (cause.equals(OpenReview.PROPOSED)) {
+            return user.hasRole("approver");
+        }
+        if (List.of(RETURNED_REFUNDS, UNMATCHED_REPORTS, UNDELIVERED_EVENTS).contains(cause)) {
+            return user.hasRole("reviewer") || user.hasRole("approver");
+        }
+        return user.hasRole("reviewer") && canBeDecidedInBulk(cause);
     }
 
     /** Builds the form for a cause. {@code batch} limits refunds in manual review to those of one batch; null for no such limit. */
     BulkForm forCause(String cause, @Nullable Long batch, CurrentUser user) {
+        if (cause.equals(RETURNED_REFUNDS)) {
+            return new BulkForm(cause, returnedRefundRows(user), List.of());
+        }
         return switch (cause) {
             case OpenReview.PROPOSED -> new BulkForm("approve", awaitingApprovalRows(user), List.of());
-            case RETURNED_REFUNDS -> new BulkForm(cause, returnedRefundRows(user), List.of());
             case UNMATCHED_REPORTS -> new BulkForm(cause, unmatchedReportRows(), List.of());
             case UNDELIVERED_EVENTS -> new BulkForm(cause, undeliveredEventRows(user), List.of());
             default -> decisionForm(cause, batch, user);

@@ -190,7 +190,9 @@ class DecideTogetherController {
         return runOrShowFormAgain(form, user, () -> {
             String reason = ResolutionBody.requireText("reason", form.reason());
             int done = switch (cause) {
-                case BulkForms.RETURNED_REFUNDS -> workList.markReturnsHandled(selectedIds(form), user.name(), reason);
+                case String word
+                when word.equals(BulkForms.RETURNED_REFUNDS) ->
+                    workList.markReturnsHandled(selectedIds(form), user.name(), reason);
                 case BulkForms.UNMATCHED_REPORTS -> reviews.dismissOrphans(selectedIds(form), user.name(), reason);
                 default ->
                     events.retryDeadEvents(

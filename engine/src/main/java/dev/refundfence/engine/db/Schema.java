@@ -72,7 +72,7 @@ public final class Schema {
         return loadAcceptingNewerMinorVersions(flyway(login).locations(MIGRATIONS));
     }
 
-    // A build that knows V1 accepts V1.1, which only adds, so that two builds can run at once (docs/how-to/upgrade.md).
+    // A build that knows V1 accepts V1.1, because a minor version may only add what older builds can ignore.
     // It rejects V2, which may have rules that it does not know.
     private static Flyway loadAcceptingNewerMinorVersions(FluentConfiguration flyway) {
         MigrationInfoService migrations = flyway.load().info();
