@@ -14,10 +14,13 @@ import static dev.refundfence.engine.batch.LineResult.Outcome.CANCELLED;
 import static dev.refundfence.engine.batch.LineResult.Outcome.FAILED;
 import static dev.refundfence.engine.batch.LineResult.Outcome.PAID;
 import static dev.refundfence.engine.batch.LineResult.Outcome.WAITING;
+import static dev.refundfence.engine.schema.Tables.HEARTBEATS;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.AnswerWord;
 import dev.refundfence.engine.InMemoryBindingStore;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
@@ -31,13 +34,16 @@ import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SendRequest;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,6 +82,21 @@ class BatchRunTest {
         assertThat(shop.batch(id).state()).isEqualTo(BatchState.FINISHED);
         assertThat(shop.store.rows.events(0)).containsExactly("batch.finished");
         assertThat(shop.reports.chartPoints(id, 5).getLast().paid()).isEqualTo(12);
+    }
+
+    @Test
+    void loss_of_the_commit_that_accepted_lines_stops_sends_before_any_check() {
+        StoreFixture store = shop.store;
+        store.watch().check();
+        Fence single = store.held();
+        shop.approved(List.of(line("line", store.payment(), 100L)));
+        long beatBefore =
+                store.transactions.read(sql -> sql.fetchSingle(HEARTBEATS).getBeat());
+
+        shop.runner().advanceStartedBatches();
+        store.rows.execute("UPDATE heartbeats SET beat = " + beatBefore);
+
+        assertThat(store.begin(single, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.DATABASE_IN_DOUBT));
     }
 
     /** A runner's first transaction lists the batches with their cursors. */
