@@ -210,23 +210,29 @@ class GapAfterFailoverIT {
                 .owner()
                 .sql("UPDATE database_identity SET server = 'restored'")
                 .update();
+        // The application pauses sends when it notices, and refuses a resume from an operator who has not seen that.
+        PaymentRows.await(
+                () -> "the automatic pause",
+                () -> OPERATORS
+                        .get("/providers/paypal")
+                        .body()
+                        .required("sends_paused")
+                        .asBoolean());
         // An adoption is for all providers. Through Adyen it would also lift an operator's pause there.
         control("paypal", "\"sends_paused\":false,\"new_database\":true,\"transfers_checked\":true");
         Stream.of(purchases).forEach(purchase -> purchase.rows().age(TWO_HOURS));
         PaymentRows.ageTable("database_identity", TWO_HOURS);
     }
 
-    /** Repeats the change if the application has paused the provider meanwhile. */
     private static void control(String provider, String fields) {
         String path = "/providers/" + provider;
-        Response answer;
-        do {
-            String seen = fields.contains("\"sends_paused\":true")
-                    ? ""
-                    : OPERATORS.get(path).text("changed_at");
-            String version = seen.isEmpty() ? "" : ",\"changed_at\":\"" + seen + "\"";
-            answer = OPERATORS.put(path, "{" + fields + version + ",\"reason\":\"a test\"}");
-        } while (answer.text("code").equals("pause_changed"));
+
+        String seen = fields.contains("\"sends_paused\":true")
+                ? ""
+                : OPERATORS.get(path).text("changed_at");
+        String version = seen.isEmpty() ? "" : ",\"changed_at\":\"" + seen + "\"";
+        Response answer = OPERATORS.put(path, "{" + fields + version + ",\"reason\":\"a test\"}");
+
         assertThat(answer.status()).as("%s", answer.body()).isEqualTo(200);
     }
 

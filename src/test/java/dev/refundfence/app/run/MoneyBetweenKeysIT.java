@@ -108,17 +108,13 @@ class MoneyBetweenKeysIT {
         payment.backdateCalls("2 HOUR");
         OPERATORS.approve(
                 payment.propose("confirm_succeeded", ",\"provider_refund_id\":\"re_mistyped\""), "book 400.00 EUR");
+        // When the look-ups give up on the mistyped id, they change the facts, which would outdate a dismissal.
+        payment.awaitRest();
         JsonNode page = OPERATORS.get("/refunds/between/mistyped").body();
         assertThat(page.at("/cases/0/reason").asString()).isEqualTo("paid_twice");
 
-        SHOP.awaitZero(
-                "dismissals that a look-up of the mistyped id has overtaken",
-                () -> OPERATORS.dismiss(
-                                "/payments/between/mistyped",
-                                page.at("/outflows/1/id").asLong(),
-                                "400.00 EUR")
-                        ? 0L
-                        : 1L);
+        OPERATORS.dismiss(
+                "/payments/between/mistyped", page.at("/outflows/1/id").asLong(), "400.00 EUR");
         payment.comesBack();
 
         assertThat(SHOP.events("mistyped")).endsWith("refund.returned");

@@ -71,8 +71,8 @@ record OperatorProbe(Stack stack) {
         assertThat(approval.text("status")).as("%s", approval.body()).isEqualTo("applied");
     }
 
-    /** Both dismiss that outflow. Returns false if the payment changed meanwhile, so that they must look again. */
-    boolean dismiss(String payment, long outflow, String amount) {
+    /** Both dismiss that outflow. The payment must be {@linkplain #awaitRest at rest}. */
+    void dismiss(String payment, long outflow, String amount) {
         String body = """
                 {"resolution":"dismiss_outflow","outflow":%d,"version":"%s","evidence":"the dashboard","reason":"a typo"}""";
         Response last = post(
@@ -82,11 +82,7 @@ record OperatorProbe(Stack stack) {
         if (last.text("status").equals("awaiting_approval")) {
             last = answer(last, "dismiss " + amount);
         }
-        boolean applied = last.text("status").equals("applied");
-        assertThat(applied || last.text("code").equals("review_changed"))
-                .as("%s", last.body())
-                .isTrue();
-        return applied;
+        assertThat(last.text("status")).as("%s", last.body()).isEqualTo("applied");
     }
 
     private Response answer(Response proposal, String effect) {

@@ -1,6 +1,7 @@
 package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.HttpRefundClient;
@@ -9,6 +10,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
 import io.temporal.client.WorkflowNotFoundException;
 import java.net.URI;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -41,13 +43,12 @@ class OvertakingIT {
             for (int i = 1; i <= BACKLOG; i++) {
                 ask(MASS, refund("bulk-" + i, "backlog").asBulk());
             }
-            mass.allowSends(true);
-            mass.awaitState("bulk-1", "succeeded");
-            assertThat(hasWorkflow("bulk-1")).isTrue();
-            assertThat(hasWorkflow(last)).isFalse();
-
+            // The single refunds come last, but while the backlog stands still, so this thread's speed does not matter.
             ask(MASS, refund("single", "own-single"));
             ask(SMALL, refund("single", "other-single"));
+            assertThatThrownBy(() -> workflowStart(last)).isInstanceOf(WorkflowNotFoundException.class);
+
+            mass.allowSends(true);
             mass.awaitState("single", "succeeded");
             small.awaitState("single", "succeeded");
         } finally {
@@ -60,7 +61,7 @@ class OvertakingIT {
                 .debitsInOrderOfRefunds(List.of("backlog", "own-single", "other-single"));
         assertThat(paid).hasSize(BACKLOG + 2);
         assertThat(paid.subList(0, BACKLOG / 2)).containsOnlyOnce("own-single", "other-single");
-        assertThat(hasWorkflow(last)).isTrue();
+        assertThat(workflowStart(last)).isAfter(workflowStart("bulk-1")).isAfter(workflowStart("single"));
     }
 
     private static void limitTo(int requestsPerSecond) {
@@ -79,12 +80,10 @@ class OvertakingIT {
         assertThat(client.request(refund)).isInstanceOf(Acceptance.Accepted.class);
     }
 
-    private boolean hasWorkflow(String key) {
-        try {
-            mass.temporal.newUntypedWorkflowStub("refund/" + MASS + "/" + key).describe();
-            return true;
-        } catch (WorkflowNotFoundException none) {
-            return false;
-        }
+    private Instant workflowStart(String key) {
+        return mass.temporal
+                .newUntypedWorkflowStub("refund/" + MASS + "/" + key)
+                .describe()
+                .getStartTime();
     }
 }

@@ -368,14 +368,20 @@ class ProductionIT {
         SHOP.capture(key, 100, "TWD");
         String body = """
                 {"dry_run":false,"caller":"%s","operation_key":"%2$s","payment_id":"%2$s","amount_minor":100,"currency":"TWD"}""";
-        // On a starved machine a token can be ten seconds old before a cold instance has checked it.
-        assertThat(Stream.generate(() -> send(token(name), "/refunds", "application/json", body.formatted(CALLER, key))
-                                .status())
-                        .limit(5)
-                        .filter(status -> status != 401)
-                        .findFirst())
-                .contains(200);
+        warmUpTokenChecks();
+        assertThat(send(token(name), "/refunds", "application/json", body.formatted(CALLER, key))
+                        .status())
+                .isEqualTo(200);
         return "/refunds/" + CALLER + "/" + key;
+    }
+
+    // The first token makes the instance discover the issuer and fetch its keys, which can outlast a token's ten
+    // seconds. So this one is dated ahead. It has its own account, because it would hide later changes of roles.
+    private static void warmUpTokenChecks() {
+        issuer.accounts.put("first", new Account("first@shop.example", BOTH));
+        String token =
+                issuer.token("first", claims -> claims.issuedAt(Instant.now().plusSeconds(50)));
+        assertThat(get("Bearer " + token, "/reviews").status()).isEqualTo(200);
     }
 
     private static Response approve(String login, String approval) {

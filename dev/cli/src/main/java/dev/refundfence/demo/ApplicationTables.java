@@ -1,7 +1,6 @@
 package dev.refundfence.demo;
 
 import dev.refundfence.services.SchemaAccess;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,17 +83,6 @@ final class ApplicationTables implements AutoCloseable {
     String refundState(String operationKey) {
         return queryTexts("SELECT state FROM refund_jobs WHERE operation_key = ?", operationKey)
                 .getFirst();
-    }
-
-    /**
-     * Uses up the provider's rate limit, so that the application starts no call to it for this long (at most ten
-     * seconds). It is the only write of this class.
-     */
-    void useUpRateLimit(String provider, Duration time) {
-        jdbc.update(
-                "UPDATE provider_rate_limits SET permits_used_until = UTC_TIMESTAMP(6) + INTERVAL ? SECOND WHERE provider = ?",
-                time.toSeconds(),
-                provider);
     }
 
     private List<String> queryTexts(String query, String parameter) {

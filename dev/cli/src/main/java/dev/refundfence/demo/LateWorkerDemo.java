@@ -36,6 +36,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
  * Shows that a worker that stalls cannot overwrite a refund that another worker has taken over: the write is refused, because its attempt
@@ -62,19 +64,22 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
         Demo.client(stack)
                 .register(new NewPayment(PAYMENT_ID, PAYMENT.provider(), PAYMENT.providerPaymentId(), AMOUNT));
         SchemaAccess schema = stack.applicationSchema();
-        try (HikariDataSource pool =
-                Databases.pool(new DatabaseLogin(schema.url(), schema.user(), schema.password()), "late-worker", 1)) {
+        try (HikariDataSource pool = Databases.pool(
+                        new DatabaseLogin(schema.url(), schema.user(), schema.password()), "late-worker", 1);
+                var owner = new SingleConnectionDataSource(
+                        schema.url(), schema.migrationUser(), schema.migrationPassword(), true)) {
             return playStallingWorker(
                     new Transactions(pool),
+                    new JdbcTemplate(owner),
                     new RefundKey(new Caller(stack.caller().caller()), new OperationKey(PAYMENT_ID)));
         }
     }
 
-    private boolean playStallingWorker(Transactions database, RefundKey key) {
+    private boolean playStallingWorker(Transactions database, JdbcTemplate owner, RefundKey key) {
         ProviderGateway provider = openLedgerGateway();
         var calls = new FencedCalls(database, any -> provider.contract(), any -> provider.account(), LEASE);
-        // Blocks worker B for five seconds, so that B cannot claim the new refund before A does.
-        tables.useUpRateLimit(PAYMENT.provider(), Duration.ofSeconds(5));
+        // B's dispatcher reads this table before it hands out any refund. So B waits until A has claimed and sent.
+        owner.execute("LOCK TABLES provider_rate_limits WRITE");
         var noLimits = new DailyLimits(Map.of());
         var intake = new RefundIntake(database, any -> provider.contract(), noLimits, Map.of(), null, request -> {});
         intake.accept(new ValidRefundRequest(key, PAYMENT_ID, AMOUNT, ValidRefundRequest.Extras.NONE));
@@ -86,6 +91,7 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
             throw new IllegalStateException("worker A may not send: " + answer);
         }
         ProviderGateway.ProviderResult sent = provider.send(begun.send(), begun.sending());
+        owner.execute("UNLOCK TABLES");
         out.printf(
                 "  Worker A claims a refund of %s as attempt %s, and sends it. The ledger pays.%n",
                 AMOUNT, fence.attempt());
