@@ -133,6 +133,36 @@ class LauncherTest {
                 .endsWith("unset unset kept\nexit 0");
     }
 
+    /** Apple's stub is first on the PATH, and reports the version of the newest JDK. Some shells also name it in JAVA_HOME. */
+    @Test
+    void apples_stub_is_neither_run_nor_taken_for_a_jdk(@TempDir Path home) throws Exception {
+        project(home, "echo $JAVA_HOME");
+        script(home.resolve("bin/javac"), "touch stub-ran; echo javac 99");
+        Path jdk = newestJdk(home.resolve("Library/Java/JavaVirtualMachines/temurin.jdk/Contents/Home"));
+
+        for (String javaHome : List.of("", "" + home)) {
+            assertThat(in(home, "mvn", Map.of("HOME", "" + home, "JAVA_HOME", javaHome)))
+                    .endsWith(jdk + "\nexit 0");
+        }
+        assertThat(home.resolve("stub-ran")).doesNotExist();
+    }
+
+    @Test
+    void java_home_may_hold_only_links_to_the_jdk_as_homebrews_does(@TempDir Path home) throws Exception {
+        project(home, "echo $JAVA_HOME");
+        Path brew = home.resolve("openjdk");
+        Path jdk = newestJdk(brew.resolve("libexec/openjdk.jdk/Contents/Home"));
+        Files.createSymbolicLink(Files.createDirectory(brew.resolve("bin")).resolve("javac"), jdk.resolve("bin/javac"));
+
+        assertThat(in(home, "mvn", Map.of("JAVA_HOME", "" + brew))).endsWith(jdk.toRealPath() + "\nexit 0");
+    }
+
+    private static Path newestJdk(Path folder) throws IOException {
+        script(Files.createDirectories(folder.resolve("bin")).resolve("javac"), "echo javac 99");
+        Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"99.0.1\"\n");
+        return folder;
+    }
+
     private static void script(Path file, String text) throws IOException {
         assertThat(Files.writeString(file, "#!/bin/sh\n" + text).toFile().setExecutable(true))
                 .isTrue();
