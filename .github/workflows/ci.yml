@@ -37,3 +37,37 @@ jobs:
           path: |
             **/target/surefire-reports
             **/target/failsafe-reports
+
+  # The README's commands on the other machines that people have, with the oldest JDK that we support.
+  laptop:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - runner: macos-15
+            servers: download,embedded
+          # The embedded database has no build for Linux on ARM.
+          - runner: ubuntu-24.04-arm
+            servers: download,docker
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 45
+    env:
+      TEST_SERVERS: ${{ matrix.servers }}
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "21"
+          cache: maven
+      - if: runner.os == 'macOS'
+        run: brew install pcre2 openssl@3
+      - run: ./refunds demo
+      - run: ./refunds test -B
+      - name: The launcher finds a JDK by itself, and the stack has Temporal's UI
+        run: |
+          env -u JAVA_HOME PATH="/usr/bin:$PATH" ./refunds up
+          curl --fail --silent --show-error --output /dev/null http://127.0.0.1:8233
+          ./refunds down

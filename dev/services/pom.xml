@@ -32,6 +32,11 @@
     <!-- MySQL and Temporal in containers, if Docker is available. -->
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-mysql</artifactId></dependency>
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers</artifactId></dependency>
+    <!-- Only for its downloader of the Temporal CLI. -->
+    <dependency>
+      <groupId>io.temporal</groupId><artifactId>temporal-testing</artifactId>
+      <exclusions><exclusion><groupId>com.jayway.jsonpath</groupId><artifactId>json-path</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- Used to create schemas and users. -->
     <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>runtime</scope></dependency>
     <!-- For TestSession. Whatever runs the tests brings them. -->

@@ -59,6 +59,10 @@ public enum CondaForge {
     }
 
     Optional<Path> findOrInstall(Progress progress, Path root, Optional<Path> installer) {
+        // Before the pins are read, so that a Mac without conda is not told that its platform has none.
+        if (installer.isEmpty() && !Files.exists(root)) {
+            return Optional.empty();
+        }
         List<String> pins = pins(PLATFORM);
         // Each set of pinned versions gets its own folder, because a server may still be running from an older set.
         Path folder = root.resolve(packageName + "-" + Integer.toHexString(pins.hashCode()));

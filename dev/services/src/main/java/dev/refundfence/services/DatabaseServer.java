@@ -64,6 +64,7 @@ public final class DatabaseServer implements AutoCloseable {
                         CondaForge.MYSQL
                                 .findOrInstall(progress)
                                 .map(mysqld -> InstalledDatabase.start(progress, options, mysqld, source));
+                    case DOWNLOAD -> Optional.empty();
                     case EMBEDDED -> Optional.of(EmbeddedDatabase.start(progress, options));
                 });
     }

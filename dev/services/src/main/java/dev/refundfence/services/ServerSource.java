@@ -14,6 +14,8 @@ enum ServerSource {
     /** A server program that is installed on the PATH. */
     PATH,
     CONDA_FORGE,
+    /** Temporal's own build of its command-line tool. There is no such source for the database. */
+    DOWNLOAD,
     /** MariaDB from a Maven artifact, and Temporal's test server inside the JVM. Both need only a JDK. */
     EMBEDDED;
 

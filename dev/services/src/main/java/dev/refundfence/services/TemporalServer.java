@@ -63,6 +63,12 @@ public final class TemporalServer implements AutoCloseable {
                         CondaForge.TEMPORAL
                                 .findOrInstall(progress)
                                 .map(tool -> TemporalProcess.start(tool, options, source));
+                    case DOWNLOAD ->
+                        Optional.of(TemporalProcess.start(
+                                TemporalDownload.findOrDownload(
+                                        progress, Folders.cache().resolve("temporal")),
+                                options,
+                                source));
                     case EMBEDDED -> Optional.of(inJvm(options.port()));
                 });
     }

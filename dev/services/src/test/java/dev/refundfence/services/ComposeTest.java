@@ -104,6 +104,7 @@ class ComposeTest {
         assertThat(strings(services.get("temporal").get("command"))).containsAll(temporal);
         assertThat(services.get("database").get("image")).isEqualTo(Containers.MYSQL_IMAGE);
         assertThat(services.get("temporal").get("image")).isEqualTo(Containers.TEMPORAL_IMAGE);
+assertThat(Containers.TEMPORAL_IMAGE).contains(":" + TemporalDownload.VERSION + "@");
     }
 
     @Test

@@ -28,6 +28,6 @@ class ServerSourceTest {
     @Test
     void an_unknown_source_is_refused_with_the_known_ones() {
         assertThatThrownBy(() -> ServerSource.parse("podman"))
-                .hasMessageContainingAll("TEST_SERVERS", "podman", "docker,path,conda-forge,embedded");
+                .hasMessageContainingAll("TEST_SERVERS", "podman", "docker,path,conda-forge,download,embedded");
     }
 }
