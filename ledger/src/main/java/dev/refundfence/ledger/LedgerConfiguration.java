@@ -17,11 +17,13 @@ import dev.refundfence.ledger.book.LedgerTransactions;
 import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.Wallets;
 import dev.refundfence.ledger.book.WebhookEvents;
+import dev.refundfence.sql.DatabaseWait;
 import dev.refundfence.sql.SeenNonces;
 import java.time.Clock;
 import java.util.List;
 import javax.sql.DataSource;
 import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.output.MigrateResult;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -102,15 +104,16 @@ class LedgerConfiguration implements WebMvcConfigurer {
     /** Checks the database server's settings, migrates, then checks that UPDATE reports matched rows (this check needs the tables). */
     @Bean
     FlywayMigrationStrategy checkThenMigrate(DatabaseCheck check) {
-        return flyway -> {
+        return flyway -> DatabaseWait.retry(() -> {
             check.checkServer();
             try {
-                flyway.migrate();
+                MigrateResult result = flyway.migrate();
+                check.checkCountsMatchedRows();
+                return result;
             } catch (FlywayException failure) {
                 throw check.startFailure("cannot be migrated: " + failure.getMessage(), failure);
             }
-            check.checkCountsMatchedRows();
-        };
+        });
     }
 
     @Bean

@@ -3,22 +3,27 @@ package dev.refundfence.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.mysql.cj.protocol.StandardSocketFactory;
 import dev.refundfence.ledger.http.LedgerClient;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.net.SocketTimeoutException;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.web.server.PortInUseException;
 import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.core.env.StandardEnvironment;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** How the ledger starts, refuses to start, and verifies. */
 @Tag("service")
@@ -36,15 +41,36 @@ class StartTest {
 
     @Test
     void database_that_is_not_there_is_named_without_its_password() {
-        assertThatThrownBy(() -> LedgerApplication.start(
-                        "--LEDGER_DB_URL=jdbc:mysql://root:hidden@127.0.0.1:9/books?password=hidden",
-                        "--ledger.callers.shop.secrets=" + "s".repeat(32),
-                        "--server.port=0",
-                        "--management.server.port=0",
-                        "--logging.level.root=off"))
+        String url = "jdbc:mysql://root:hidden@127.0.0.1:9/books?password=hidden";
+
+        assertThatThrownBy(new DatabaseCheck(new DriverManagerDataSource(url), url)::checkServer)
                 .isInstanceOf(LedgerStartException.class)
                 .hasMessage(
                         "The ledger's database at jdbc:mysql://127.0.0.1:9/books does not answer: Connection refused");
+    }
+
+    /** Lets the first connection time out, as on a busy machine. */
+    public static final class LateAtFirst extends StandardSocketFactory {
+        static final AtomicInteger CONNECTIONS = new AtomicInteger();
+
+        @Override
+        public void beforeHandshake() throws IOException {
+            if (CONNECTIONS.incrementAndGet() == 1) {
+                throw new SocketTimeoutException("Read timed out");
+            }
+            super.beforeHandshake();
+        }
+    }
+
+    @Test
+    void database_that_answers_late_is_waited_for() {
+        try (TestLedger ledger = TestLedger.start(
+                DatabaseServer.shared().freshSchema(),
+                "--spring.datasource.hikari.data-source-properties.socketFactory=" + LateAtFirst.class.getName())) {
+            assertThat(LedgerClient.withWallet(ledger, 1000).debit("pay-1", 300).status())
+                    .isBetween(200, 201);
+            assertThat(LateAtFirst.CONNECTIONS).hasValueGreaterThan(1);
+        }
     }
 
     @Test

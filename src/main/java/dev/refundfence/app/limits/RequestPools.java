@@ -28,7 +28,12 @@ public final class RequestPools implements WebMvcConfigurer, HandlerInterceptor,
     public RequestPools(Transactions transactions, DatabaseLogin login, Duration timeout) {
         this.transactions = transactions;
         this.reads = Databases.forReadRequests(login, timeout);
-        this.writes = Databases.forWriteRequests(login, timeout);
+        try {
+            this.writes = Databases.forWriteRequests(login, timeout);
+        } catch (RuntimeException e) {
+            reads.close();
+            throw e;
+        }
     }
 
     public DataSource writes() {

@@ -11,6 +11,7 @@ import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Schema;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.report.ConsistencyCheck;
+import dev.refundfence.sql.DatabaseWait;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.sql.SQLException;
@@ -35,9 +36,16 @@ public final class DatabaseStartup {
 
     static HikariDataSource openPoolAndCheckOrMigrate(Db db) {
         DatabaseLogin login = login(db);
-        HikariDataSource pool = null;
         try {
-            pool = Databases.pool(login, "refunds", POOL_SIZE);
+            return DatabaseWait.retry(() -> openPoolAndCheckOrMigrate(login));
+        } catch (RuntimeException e) {
+            throw DatabaseAdvice.APPLICATION.toStartRefusal(login.url(), e);
+        }
+    }
+
+    private static HikariDataSource openPoolAndCheckOrMigrate(DatabaseLogin login) {
+        HikariDataSource pool = Databases.pool(login, "refunds", POOL_SIZE);
+        try {
             DatabaseChecks checks = new DatabaseChecks(new Transactions(pool), login);
             if (!checks.isUserDeniedDeletingReplies()) {
                 LOG.warn("the database user can delete evidence: the append-only tables are not protected from it;"
@@ -50,17 +58,15 @@ public final class DatabaseStartup {
             checks.run().forEach(LOG::warn);
             return pool;
         } catch (RuntimeException e) {
-            if (pool != null) {
-                pool.close();
-            }
-            throw DatabaseAdvice.APPLICATION.toStartRefusal(login.url(), e);
+            pool.close();
+            throw e;
         }
     }
 
     static RequestPools openForRequests(Db db, Transactions transactions) {
         DatabaseLogin login = login(db);
         try {
-            return new RequestPools(transactions, login, db.requestTimeout());
+            return DatabaseWait.retry(() -> new RequestPools(transactions, login, db.requestTimeout()));
         } catch (RuntimeException e) {
             throw DatabaseAdvice.APPLICATION.toStartRefusal(login.url(), e);
         }
@@ -69,16 +75,16 @@ public final class DatabaseStartup {
     /**
      * Migrates the schema and grants the application user its rights. Only a separate command calls this, never the running server.
      *
-     * @throws StartRefusedException if the database is unreachable or a migration fails
+     * @throws StartRefusedException if the database is unreachable for two minutes or a migration fails
      */
     public static void migrate(
             String url, String migrationUser, String migrationPassword, String user, String password) {
         requireUrl(url);
+        var owner = new DatabaseLogin(url, migrationUser, migrationPassword);
         try {
-            Schema.migrate(
-                    new DatabaseLogin(url, migrationUser, migrationPassword),
-                    user,
-                    hostsToGrantTo(new DatabaseLogin(url, user, password)));
+            // Only connecting is repeated. A migration that broke off needs a person (docs/how-to/upgrade.md).
+            DatabaseWait.retry(() -> Databases.pool(owner, "migration", 1)).close();
+            Schema.migrate(owner, user, hostsToGrantTo(new DatabaseLogin(url, user, password)));
         } catch (RuntimeException e) {
             throw DatabaseAdvice.MIGRATION.toStartRefusal(url, e);
         }

@@ -8,5 +8,6 @@
   <logger name="io.temporal.internal.testservice.TestWorkflowMutableStateImpl" level="OFF"/>
   <!-- Testcontainers logs an error on a machine without Docker, where demo and up simply take other servers. -->
   <logger name="org.testcontainers.dockerclient.DockerClientProviderStrategy" level="OFF"/>
+  <logger name="dev.refundfence.sql.DatabaseWait" level="WARN"/>
   <root level="ERROR"><appender-ref ref="err"/></root>
 </configuration>

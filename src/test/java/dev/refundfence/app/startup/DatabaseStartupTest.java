@@ -1,17 +1,31 @@
 package dev.refundfence.app.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.mysql.cj.protocol.StandardSocketFactory;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.app.settings.RefundsProperties.Db;
 import dev.refundfence.app.startup.DatabaseStartup.DatabaseAdvice;
+import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.sql.DatabaseWait;
+import java.io.IOException;
+import java.net.ConnectException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -53,5 +67,62 @@ class DatabaseStartupTest {
                     .isEmpty();
             sql.execute("DROP USER " + account);
         }
+    }
+
+    /** Refuses one connection whenever a test says so, as a server does that is still starting. */
+    public static final class RefusingOnce extends StandardSocketFactory {
+        static final AtomicBoolean REFUSE_NEXT = new AtomicBoolean();
+
+        @Override
+        public void beforeHandshake() throws IOException {
+            if (REFUSE_NEXT.getAndSet(false)) {
+                throw new ConnectException("Connection refused");
+            }
+            super.beforeHandshake();
+        }
+    }
+
+    @Test
+    @Tag("service")
+    @Tag("slow")
+    void migration_and_every_pool_wait_for_a_database_that_is_still_starting() {
+        SchemaAccess access = DatabaseServer.shared().freshSchema();
+        String url = access.url() + "&socketFactory=" + RefusingOnce.class.getName();
+        var settings = Map.of("db.url", url, "db.user", access.user(), "db.password", access.password());
+        Db db = new Binder(new MapConfigurationPropertySource(settings)).bindOrCreate("db", Db.class);
+
+        RefusingOnce.REFUSE_NEXT.set(true);
+        DatabaseStartup.migrate(
+                url, access.migrationUser(), access.migrationPassword(), access.user(), access.password());
+        RefusingOnce.REFUSE_NEXT.set(true);
+        HikariDataSource pool = DatabaseStartup.openPoolAndCheckOrMigrate(db);
+        // Closed first, or it might use up the next refusal while it fills.
+        pool.close();
+        RefusingOnce.REFUSE_NEXT.set(true);
+        DatabaseStartup.openForRequests(db, new Transactions(pool)).close();
+
+        assertThat(RefusingOnce.REFUSE_NEXT).isFalse();
+    }
+
+    @Test
+    void wrong_password_is_not_waited_for() {
+        assertNotRepeated(Duration.ofHours(1), new SQLException("Access denied", "28000", 1045));
+    }
+
+    @Test
+    void wait_ends_with_the_failure_when_the_time_is_up() {
+        assertNotRepeated(Duration.ZERO, new ConnectException("Connection refused"));
+    }
+
+    private static void assertNotRepeated(Duration limit, Exception cause) {
+        var tried = new AtomicBoolean();
+        Supplier<String> failingOnce = () -> {
+            if (tried.getAndSet(true)) {
+                return "connected";
+            }
+            throw new IllegalStateException(cause);
+        };
+
+        assertThatThrownBy(() -> DatabaseWait.retry(limit, failingOnce)).hasCause(cause);
     }
 }
