@@ -22,8 +22,7 @@ final class DownCommand implements Callable<Integer> {
             progress.say("no stack is running (looked in " + LocalStack.folder() + ")");
             return ExitStatus.SUCCESS;
         }
-        progress.say("stopping application, ledger, Temporal, database (process "
-                + running.get().pid() + ")");
+        progress.say("stopping the stack (process " + running.get().pid() + ")");
         if (running.get().stop(LocalStack.folder())) {
             progress.say("stopped");
             return ExitStatus.SUCCESS;

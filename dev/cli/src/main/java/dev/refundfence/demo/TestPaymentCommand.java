@@ -72,6 +72,11 @@ final class TestPaymentCommand implements Callable<Integer> {
         Map<String, String> addresses = StackState.findRunning(LocalStack.folder())
                 .orElseThrow(() -> new ServiceMissingException("no stack is running; start it with ./refunds up"))
                 .addresses();
+        if (!addresses.containsKey("ledger")) {
+            throw new ServiceMissingException(
+                    "this stack has no ledger: make the payment in your provider's test account,"
+                            + " or run ./refunds down, then ./refunds up without --provider");
+        }
         URI application = URI.create(Objects.requireNonNull(addresses.get("application")));
         var ledger = new DemoLedger(
                 Objects.requireNonNull(addresses.get("ledger")),

@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -29,7 +31,9 @@ import picocli.CommandLine.Option;
         footer = {
             "Everything is kept in .cache/stack. Calling it again prints the addresses.",
             "It ignores the variables that configure a real installation. To give the application a setting, put TEST_",
-            "before its name, as in TEST_REFUNDS_PROVIDERS_STRIPE_API_KEY.",
+            "before its name, as in TEST_REFUNDS_LEASE.",
+            "With --provider it takes that provider's variables, and refuses those of a live account:",
+            "  REFUNDS_PROVIDERS_STRIPE_API_KEY=sk_test_... ./refunds up --provider stripe --payment pi_...",
             "A port that is taken: set STACK_APPLICATION_PORT, STACK_LEDGER_PORT, STACK_TEMPORAL_PORT,",
             "STACK_TEMPORAL_UI_PORT or STACK_DATABASE_PORT."
         })
@@ -42,9 +46,26 @@ final class UpCommand implements Callable<Integer> {
             description = "Let other machines reach the application's port. Everything else stays on 127.0.0.1.")
     private boolean allInterfaces;
 
+    /** Given to the background process, whose parent has checked the test account and prints the request. */
+    @Option(names = "--no-ledger", hidden = true)
+    private boolean noLedger;
+
+    @ArgGroup(exclusive = false)
+    private @Nullable TestAccountOptions testAccount;
+
+    private final Map<String, String> environment;
+
+    /** {@code environment} is that of the user's shell, with the variables of a real installation still in it. */
+    UpCommand(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
     @Override
     public Integer call() throws InterruptedException {
         Progress progress = Progress.printingTo(System.out);
+        Map<String, String> settings = testAccount == null ? Map.of() : testAccount.checkedSettings(environment);
+        String request =
+                testAccount == null ? "" : testAccount.requestToPaste(LoginFile.callerScript(LocalStack.folder()));
         Optional<StackState> running = StackState.findRunning(LocalStack.folder());
         if (running.isPresent()) {
             URI application = URI.create(running.get().addresses().getOrDefault("application", ""));
@@ -54,49 +75,66 @@ final class UpCommand implements Callable<Integer> {
             }
             progress.say("the stack is up already (process " + running.get().pid() + "); ./refunds down stops it");
             printAddresses(running.get().addresses(), System.out);
-            printLoginHints(progress);
-            if (allInterfaces) {
-                throw new IllegalArgumentException("--all-interfaces changes no running stack: ./refunds down first");
+            printLoginHints(progress, running.get());
+            if (allInterfaces || testAccount != null) {
+                throw new IllegalArgumentException(
+                        "--all-interfaces and --provider change no running stack: ./refunds down first");
             }
             return ExitStatus.SUCCESS;
         }
-        return foreground ? runInForeground(progress) : runInBackground(progress);
+        return foreground ? runInForeground(progress, settings, request) : runInBackground(progress, settings, request);
     }
 
-    private int runInBackground(Progress progress) throws InterruptedException {
+    private boolean hasLedger() {
+        return testAccount == null && !noLedger;
+    }
+
+    private int runInBackground(Progress progress, Map<String, String> settings, String request)
+            throws InterruptedException {
         StackState state = DetachedStack.start(
                 progress,
                 LocalStack.folder(),
+                settings,
                 DevMain.class.getName(),
                 "up",
                 "--foreground",
+                "--no-ledger=" + !hasLedger(),
                 "--all-interfaces=" + allInterfaces);
         printAddresses(state.addresses(), System.out);
-        printLoginHints(progress);
+        printLoginHints(progress, state);
         progress.say("./refunds down stops it");
+        request.lines().forEach(progress::say);
         return ExitStatus.SUCCESS;
     }
 
     /** Runs until this process is terminated. The stack's shutdown hook then stops the services in order. */
-    private int runInForeground(Progress progress) throws InterruptedException {
-        StackPlan plan = StackPlan.persistent(LocalStack.folder());
+    private int runInForeground(Progress progress, Map<String, String> settings, String request)
+            throws InterruptedException {
+        StackPlan plan = StackPlan.persistent(LocalStack.folder()).with(settings);
+        if (!hasLedger()) {
+            plan = plan.withoutLedger();
+        }
         try (Stack stack = Stack.start(
                 progress, allInterfaces ? plan.with("SERVER_ADDRESS", "0.0.0.0") : plan, DatabaseStartup::migrate)) {
             LoginFile.saveCallerScript(LocalStack.folder(), stack);
             printAddresses(stack.addresses(), System.out);
+            request.lines().forEach(progress::say);
             StackState.ofThisProcess(stack.addresses()).save(LocalStack.folder());
             new CountDownLatch(1).await();
             return ExitStatus.SUCCESS;
         }
     }
 
-    private static void printLoginHints(Progress progress) {
-        progress.say("a caller needs REFUND_FENCE_URL, _CALLER, and _SECRET or _BEARER_KEY. This loads them, and the"
-                + " operator's DESK_PASSWORD: . " + LoginFile.callerScript(LocalStack.folder()));
+    private static void printLoginHints(Progress progress, StackState stack) {
+        progress.say("a caller needs REFUND_FENCE_URL, _CALLER, and _SECRET or _BEARER_KEY. This loads them,"
+                + " TEMPORAL_ADDRESS and the operator's DESK_PASSWORD: . "
+                + LoginFile.callerScript(LocalStack.folder()));
         progress.say("all logins are in " + LoginFile.path(LocalStack.folder())
                 + "; each start of the stack makes new ones");
-        progress.say(
-                "./refunds test-payment order-1001 makes a payment to refund; docs/tutorial/first-refund.md goes on from there");
+        if (stack.addresses().containsKey("ledger")) {
+            progress.say(
+                    "./refunds test-payment order-1001 makes a payment to refund; docs/tutorial/first-refund.md goes on from there");
+        }
         progress.say("log in at the desk as 'operator'; to approve that operator's proposals, as 'second-operator'");
     }
 

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -51,7 +52,7 @@ class CommandsPageTest {
     @Test
     void the_checked_in_page_is_what_the_commands_say() throws IOException {
         List<CommandLine> commands =
-                below(DevMain.commandLine().setUsageHelpWidth(WIDTH)).toList();
+                below(DevMain.commandLine(Map.of()).setUsageHelpWidth(WIDTH)).toList();
         String text = PAGE.formatted(
                 REWRITE,
                 commands.stream().map(CommandsPageTest::row).collect(Collectors.joining("\n")),

@@ -11,11 +11,13 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -24,6 +26,7 @@ class DevMainTest {
     Path home;
 
     private final String before = System.getProperty("refunds.home", "");
+    private final Map<String, String> environment = new HashMap<>();
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
@@ -55,9 +58,37 @@ class DevMainTest {
         assertThat(err.toString()).contains("its application has ended", "./refunds down");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "stripe, REFUNDS_PROVIDERS_STRIPE_API_KEY, sk_live_hidden, refuses a live account",
+        "stripe, TEST_REFUNDS_PROVIDERS_STRIPE_API_KEY, rk_live_hidden, refuses a live account",
+        "mollie, REFUNDS_PROVIDERS_MOLLIE_API_KEY, live_hiddenhiddenhiddenhiddenhidden, refuses a live account",
+        "stripe, REFUNDS_PROVIDERS_STRIPE_API_KEY, pk_test_hidden, api-key must be a secret",
+        "stripe, REFUNDS_PROVIDERS_STRIPE_API_KEY, sk_test_hidden, --payment: ",
+        "stripe, STRIPE_KEY, sk_test_hidden, REFUNDS_PROVIDERS_STRIPE_API_KEY is not set",
+        "paypal, REFUNDS_PROVIDERS_PAYPAL_CLIENT_SECRET, hidden, docs/providers/paypal.md",
+        "strip, REFUNDS_PROVIDERS_STRIPE_API_KEY, sk_test_hidden, --provider must be one of"
+    })
+    void wrong_test_account_is_refused_before_anything_starts_and_without_its_key(
+            String provider, String variable, String key, String message) {
+        environment.put(variable, key);
+
+        assertThat(run("up", "--provider", provider, "--payment", "re_1")).isEqualTo(ExitStatus.USAGE_ERROR);
+        assertThat(err.toString()).contains(message).doesNotContain("hidden");
+        assertThat(home).isEmptyDirectory();
+    }
+
+    @Test
+    void test_payment_says_when_the_stack_has_no_ledger() throws IOException {
+        StackState.ofThisProcess(Map.of()).save(Files.createDirectories(home.resolve(".cache/stack")));
+
+        assertThat(run("test-payment", "order-1")).isEqualTo(ExitStatus.SERVICE_MISSING);
+        assertThat(err.toString()).contains("without --provider");
+    }
+
     @Test
     void help_and_shell_completion_know_these_commands_and_the_production_ones() {
-        assertThat(DevMain.commandLine().getSubcommands().keySet())
+        assertThat(DevMain.commandLine(Map.of()).getSubcommands().keySet())
                 .startsWith("demo", "up", "down", "test-payment", "bench", "migrate", "serve", "ledger", "submit");
         assertThat(run("generate-completion")).isEqualTo(ExitStatus.SUCCESS);
         assertThat(out.toString()).contains("complete", "ledger", "serve");
@@ -65,7 +96,7 @@ class DevMainTest {
 
     private int run(String... arguments) {
         System.setProperty("refunds.home", home.toString());
-        CommandLine line = DevMain.commandLine();
+        CommandLine line = DevMain.commandLine(environment);
         line.setOut(new PrintWriter(out));
         line.setErr(new PrintWriter(err));
         return line.execute(arguments);

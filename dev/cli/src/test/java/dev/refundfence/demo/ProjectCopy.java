@@ -24,6 +24,23 @@ record ProjectCopy(Path folder, int shopPort) {
         return copy;
     }
 
+    /** Shares the project's jars too. Its {@code ./refunds} builds nothing, and runs the commands on this JVM's class path. */
+    static ProjectCopy alreadyBuilt() throws IOException, InterruptedException {
+        ProjectCopy copy = new ProjectCopy(Folders.createTemporary("refunds-copy"), Ports.reserveFree());
+        Files.writeString(copy.folder.resolve("refunds"), """
+                #!/bin/sh
+                export JDK_JAVA_OPTIONS=@.mvn/short-lived.options
+                exec java --add-opens=java.base/java.util=ALL-UNNAMED -cp '%s' %s "$@"
+                """.formatted(
+                        System.getProperty("java.class.path"), DevMain.class.getName()));
+        copy.run("""
+                chmod +x refunds
+                mkdir -p .cache '%1$s/.cache/conda-forge'
+                for shared in .mvn src .cache/conda-forge; do ln -s '%1$s'/$shared $shared; done
+                """.formatted(Folders.home()));
+        return copy;
+    }
+
     Path stack() {
         return folder.resolve(".cache/stack");
     }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,13 +23,14 @@ public final class DetachedStack {
      * Returns when the stack is ready. If this JVM is stopped before that, the stack is stopped too.
      *
      * @param folder the stack's folder, in which the owner must save its {@link StackState} when everything is up
+     * @param settings variables for the application. The owner gets them in its environment, with {@code TEST_} before each name
      * @param command the main class of the owner process, followed by its arguments
      * @throws ServiceMissingException if the owner exits early; its output has been passed to {@code progress}
      */
-    public static StackState start(Progress progress, Path folder, String... command) {
+    public static StackState start(Progress progress, Path folder, Map<String, String> settings, String... command) {
         Path log = Folders.createPrivate(folder).resolve("stack.log");
         Folders.delete(log);
-        Process owner = launchStackProcess(folder, List.of(command), log);
+        Process owner = launchStackProcess(folder, settings, List.of(command), log);
         Runnable stop = owner::destroy;
         AtExit.add(stop);
         int linesRead = 0;
@@ -66,7 +68,8 @@ public final class DetachedStack {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    private static Process launchStackProcess(Path folder, List<String> arguments, Path log) {
+    private static Process launchStackProcess(
+            Path folder, Map<String, String> settings, List<String> arguments, Path log) {
         List<String> command = new ArrayList<>();
         Processes.findOnPath("setsid").ifPresent(setsid -> command.add(setsid.toString()));
         command.addAll(
@@ -80,6 +83,7 @@ public final class DetachedStack {
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile());
             ProductionVariables.removeFrom(builder.environment());
+            settings.forEach((name, value) -> builder.environment().put(ProductionVariables.TEST_PREFIX + name, value));
             return builder.start();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start the stack's process", e);

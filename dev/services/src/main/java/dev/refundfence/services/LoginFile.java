@@ -62,6 +62,8 @@ public final class LoginFile {
                 "REFUND_FENCE_CALLER", stack.caller().caller(),
                 "REFUND_FENCE_SECRET", stack.caller().secret(),
                 "REFUND_FENCE_BEARER_KEY", stack.caller().bearerKey(),
+                "TEMPORAL_ADDRESS", stack.temporal().address(),
+                "TEMPORAL_NAMESPACE", stack.temporal().namespace(),
                 "DESK_PASSWORD", stack.operators().first().secret()));
         SchemaAccess shop = stack.database().createSchema("shop");
         variables.putAll(Map.of(

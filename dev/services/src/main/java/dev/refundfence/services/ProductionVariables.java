@@ -30,7 +30,7 @@ public final class ProductionVariables {
     private static final Set<String> JVM_VARIABLES = Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
     private static final Pattern PROPERTY_OPTION = Pattern.compile("-D([^=\\s]+)");
 
-    private static final String TEST_PREFIX = "TEST_";
+    static final String TEST_PREFIX = "TEST_";
 
     private ProductionVariables() {}
 
@@ -75,7 +75,7 @@ public final class ProductionVariables {
     }
 
     /** Our settings that are given with {@code TEST_}, without that prefix: {@code TEST_REFUNDS_LEASE} gives {@code REFUNDS_LEASE}. */
-    static Map<String, String> testSettingsIn(Map<String, String> environment) {
+    public static Map<String, String> testSettingsIn(Map<String, String> environment) {
         return environment.entrySet().stream()
                 .filter(variable -> variable.getKey().startsWith(TEST_PREFIX))
                 .map(variable -> Map.entry(variable.getKey().substring(TEST_PREFIX.length()), variable.getValue()))

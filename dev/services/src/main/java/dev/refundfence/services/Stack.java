@@ -25,7 +25,7 @@ public final class Stack implements AutoCloseable {
     private final Map<String, String> applicationVariables;
     private final TemporalServer temporal;
     private final DatabaseServer database;
-    private final Instance ledger;
+    private final Optional<Instance> ledger;
     private @Nullable Instance application;
     private final List<Instance> additionalApplications = new ArrayList<>();
 
@@ -36,7 +36,7 @@ public final class Stack implements AutoCloseable {
         this.temporal = temporal;
         this.settings = new StackSettings(plan, database.createSchema("refunds"), database.createSchema("ledger"));
         this.applicationVariables = settings.applicationEnvironment(temporal);
-        this.ledger = new Instance(progress, settings.ledgerSpec());
+        this.ledger = plan.hasLedger() ? Optional.of(new Instance(progress, settings.ledgerSpec())) : Optional.empty();
     }
 
     /**
@@ -51,7 +51,7 @@ public final class Stack implements AutoCloseable {
         Stack stack = startWithoutApplication(progress, plan, migrate);
         try {
             stack.application().start();
-            stack.ledger.awaitReady();
+            stack.ledger.ifPresent(Instance::awaitReady);
             return stack;
         } catch (RuntimeException e) {
             stack.close();
@@ -69,8 +69,10 @@ public final class Stack implements AutoCloseable {
         try {
             Stack stack = startDatabaseAndTemporal(progress, plan, stopActions);
             LoginFile.save(plan.folder(), stack.settings);
-            stopActions.push(stack.ledger::stop);
-            stack.ledger.launch();
+            stack.ledger.ifPresent(ledger -> {
+                stopActions.push(ledger::stop);
+                ledger.launch();
+            });
             stack.applicationSchema().migrate(migrate);
             return stack;
         } catch (RuntimeException e) {
@@ -125,7 +127,7 @@ public final class Stack implements AutoCloseable {
     private static void requireFreePorts(StackPlan plan) {
         for (StackPort name : StackPort.values()) {
             int port = plan.port(name);
-            if (Ports.isBusy(port)) {
+            if (plan.uses(name) && Ports.isBusy(port)) {
                 throw new ServiceMissingException("port " + port
                         + " is taken by another program, and the stack wants it for "
                         + name.name().toLowerCase(Locale.ROOT).replace('_', ' ') + ". Stop that program, or set "
@@ -173,8 +175,9 @@ public final class Stack implements AutoCloseable {
         return "http://127.0.0.1:" + plan.port(StackPort.APPLICATION_MANAGEMENT);
     }
 
+    /** The ledger's process. Throws {@link IllegalStateException} if the plan has none. */
     public Instance ledger() {
-        return ledger;
+        return ledger.orElseThrow(() -> new IllegalStateException("this stack has no ledger"));
     }
 
     /** The secret with which the refund application signs its requests to the ledger, under the client name {@code refunds}. */
@@ -214,7 +217,7 @@ public final class Stack implements AutoCloseable {
         addresses.put("desk", applicationUrl() + "/desk");
         addresses.put("application", applicationUrl());
         addresses.put("health", applicationManagementUrl() + "/actuator/health");
-        addresses.put("ledger", ledger.url());
+        ledger.ifPresent(running -> addresses.put("ledger", running.url()));
         addresses.put("temporal", temporal.address());
         addresses.put("temporal-ui", temporal.uiUrl().orElse("none"));
         addresses.put("database", database.toString());
@@ -229,7 +232,7 @@ public final class Stack implements AutoCloseable {
         if (application != null) {
             application.stop();
         }
-        ledger.stop();
+        ledger.ifPresent(Instance::stop);
         temporal.close();
         database.close();
     }

@@ -13,13 +13,15 @@ import java.util.stream.Collectors;
  * @param temporalStorage the storage and UI of its Temporal server
  * @param settings additional environment variables for the application
  * @param javaArguments the Java arguments that run the application (class path and main class); empty for the packaged jar
+ * @param hasLedger whether the ledger runs; if not, {@code settings} must configure another provider
  */
 public record StackPlan(
         Path folder,
         Map<StackPort, Integer> ports,
         TemporalOptions.Storage temporalStorage,
         Map<String, String> settings,
-        List<String> javaArguments) {
+        List<String> javaArguments,
+        boolean hasLedger) {
 
     /** The environment variable from which every JVM reads additional options. */
     static final String JAVA_OPTIONS_VARIABLE = "JAVA_TOOL_OPTIONS";
@@ -41,12 +43,12 @@ public record StackPlan(
             Map<StackPort, Integer> ports,
             TemporalOptions.Storage temporal,
             Map<String, String> settings) {
-        this(folder, ports, temporal, settings, List.of());
+        this(folder, ports, temporal, settings, List.of(), true);
     }
 
     /**
      * The plan of {@code ./refunds up}: default ports, and data that survives a restart. Environment variables may override the ports. Any
-     * with the prefix {@code TEST_}, such as {@code TEST_REFUNDS_PROVIDERS_STRIPE_API_KEY}, become settings of the application.
+     * with the prefix {@code TEST_}, such as {@code TEST_REFUNDS_LEASE}, become settings of the application.
      */
     public static StackPlan persistent(Path folder) {
         return new StackPlan(
@@ -78,11 +80,19 @@ public record StackPlan(
     public StackPlan with(Map<String, String> variables) {
         Map<String, String> more = new HashMap<>(settings);
         more.putAll(variables);
-        return new StackPlan(folder, ports, temporalStorage, more, javaArguments);
+        return new StackPlan(folder, ports, temporalStorage, more, javaArguments, hasLedger);
     }
 
     public StackPlan withJavaArguments(List<String> program) {
-        return new StackPlan(folder, ports, temporalStorage, settings, program);
+        return new StackPlan(folder, ports, temporalStorage, settings, program, hasLedger);
+    }
+
+    public StackPlan withoutLedger() {
+        return new StackPlan(folder, ports, temporalStorage, settings, javaArguments, false);
+    }
+
+    boolean uses(StackPort port) {
+        return hasLedger || (port != StackPort.LEDGER && port != StackPort.LEDGER_MANAGEMENT);
     }
 
     int port(StackPort port) {

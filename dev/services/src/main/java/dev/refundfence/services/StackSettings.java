@@ -46,6 +46,9 @@ final class StackSettings {
     /** All of the application's environment variables. Call it once: each call generates a new key for operators' browser sessions. */
     Map<String, String> applicationEnvironment(TemporalServer temporal) {
         Map<String, String> environment = new HashMap<>(connectionVariables(temporal.address()));
+        if (!plan.hasLedger()) {
+            environment.keySet().removeIf(name -> name.startsWith("REFUNDS_PROVIDERS_LEDGER_"));
+        }
         environment.putAll(operators.variables());
         environment.put(
                 "REFUNDS_CALLERS_" + StackCaller.NAME.toUpperCase(Locale.ROOT) + "_BEARERKEYHASHES_0",
