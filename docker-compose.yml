@@ -1,7 +1,8 @@
-# The stack in containers. `./refunds up` uses its database and Temporal if Docker is available. To run all of it:
-#   deploy/make-secrets && docker compose --profile all up --wait
-#   deploy/test-payment order-1001 3000      # a payment of 100.00 EUR, and a refund of 30.00
-# With `--profile all --profile watch` also Prometheus and Grafana, for metrics and alerts (docs/reference/metrics.md).
+# The stack in containers, for trying it on your own machine (docs/how-to/compose.md):
+#   deploy/make-secrets
+#   docker compose up --wait
+# With `--profile watch` also Prometheus and Grafana, for metrics and alerts (docs/reference/metrics.md).
+# `./refunds up` uses the database and Temporal of this file if Docker is available.
 # Ports, variables and settings are the ones of `./refunds up` (a test compares them). Everything listens on this machine only.
 name: refund-fence
 
@@ -69,7 +70,6 @@ services:
       retries: 60
 
   ledger:
-    profiles: [all]
     build:
       context: .
       dockerfile: deploy/Dockerfile
@@ -105,7 +105,6 @@ services:
 
   # A separate service, so that the application never holds the password that may change tables.
   migrate:
-    profiles: [all]
     build: &refunds-build
       context: .
       dockerfile: deploy/Dockerfile
@@ -122,12 +121,21 @@ services:
         condition: service_healthy
 
   application:
-    profiles: [all]
     build: *refunds-build
     command: [serve]
     # It finishes its calls in flight within 27 seconds; Docker would kill it after 10.
     stop_grace_period: 30s
+    # Further settings, such as a provider's key. They come from the file only, never from the shell.
+    env_file:
+      - path: .env
+        required: false
     environment:
+      # That file also has secrets that the application must not get.
+      STACK_DATABASE_PASSWORD: ""
+      STACK_MIGRATION_DB_PASSWORD: ""
+      STACK_LEDGER_DB_PASSWORD: ""
+      STACK_GRAFANA_PASSWORD: ""
+      STACK_BEARER_KEY: ""
       REFUNDS_DB_URL: *refunds-url
       REFUNDS_DB_USER: refunds_app
       REFUNDS_DB_PASSWORD: ${STACK_APPLICATION_DB_PASSWORD:?run deploy/make-secrets}
@@ -136,8 +144,9 @@ services:
       REFUNDS_PROVIDERS_LEDGER_BASE_URL: http://ledger:8090
       REFUNDS_PROVIDERS_LEDGER_SECRET: ${STACK_LEDGER_SECRET:?run deploy/make-secrets}
       REFUNDS_PROVIDERS_LEDGER_WEBHOOK_SECRETS_0: ${STACK_WEBHOOK_SECRET:?run deploy/make-secrets}
-      # To request refunds: REFUNDS_CALLER=shop and REFUNDS_SECRET with this value from .env.
+      # `. deploy/caller.env` loads this caller's secret and bearer key into a shell.
       REFUNDS_CALLERS_SHOP_SECRETS_0: ${STACK_CALLER_SECRET:?run deploy/make-secrets}
+      REFUNDS_CALLERS_SHOP_BEARERKEYHASHES_0: ${STACK_BEARER_KEY_HASH:?run deploy/make-secrets}
       # For the review commands: REFUNDS_OPERATOR=operator, and REFUNDS_OPERATOR_PASSWORD with this value from .env.
       REFUNDS_OPERATORS_0_NAME: operator
       REFUNDS_OPERATORS_0_PASSWORD: "{noop}${STACK_OPERATOR_PASSWORD:?run deploy/make-secrets}"
@@ -148,8 +157,10 @@ services:
       REFUNDS_OPERATORS_1_ROLES_0: reviewer
       REFUNDS_OPERATORS_1_ROLES_1: approver
       REFUNDS_DESK_SESSION_KEY: ${STACK_SESSION_KEY:?run deploy/make-secrets}
+      REFUNDS_DESK_TEMPORAL_UI: http://127.0.0.1:${STACK_TEMPORAL_UI_PORT:-8233}
       # The port is published on loopback only, but requests come from Docker's gateway.
       REFUNDS_REVIEW_ALLOW_PLAIN_HTTP: "true"
+      REFUNDS_ALLOW_PLAIN_HTTP_BEARER_KEYS: "true"
       # This stack holds no real money, and may be down for days. Keep the default in production.
       REFUNDS_DB_MAX_HEARTBEAT_GAP: 0s
       SERVER_PORT: "8080"

@@ -71,3 +71,21 @@ jobs:
           env -u JAVA_HOME PATH="/usr/bin:$PATH" ./refunds up
           curl --fail --silent --show-error --output /dev/null http://127.0.0.1:8233
           ./refunds down
+
+  # The only check that builds the Dockerfile and runs it beside the official images.
+  compose:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: deploy/make-secrets && docker compose up --wait
+      - run: |
+          . deploy/caller.env
+          deploy/test-payment order-1 3000
+          until curl -sS -H "Authorization: Bearer $REFUND_FENCE_BEARER_KEY" "$REFUND_FENCE_URL/v1/refunds/refund-order-1" |
+            grep '"state":"succeeded"'; do sleep 1; done
+        timeout-minutes: 2
+      - if: failure()
+        run: docker compose logs

@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
  * Identifies a caller by {@code Authorization: Bearer <key>}. Keys are long and random, so storing a plain SHA-256 of each is safe.
  *
  * @param callersByKeyHash the callers' names by the SHA-256 of their keys, in lower-case hex
+ * @param allowPlainHttp whether a key is accepted from another machine without TLS
  */
-record BearerKeys(Map<String, String> callersByKeyHash) implements RequestAuthenticator.BearerKeyResolver {
+record BearerKeys(Map<String, String> callersByKeyHash, boolean allowPlainHttp)
+        implements RequestAuthenticator.BearerKeyResolver {
 
     private static final Pattern BEARER_HEADER = Pattern.compile("(?i:Bearer) (\\p{Graph}{32,})");
 
@@ -27,7 +29,7 @@ record BearerKeys(Map<String, String> callersByKeyHash) implements RequestAuthen
         if (header == null || request.getHeader("Signature") != null) {
             return null;
         }
-        if (RequestSecurityChecks.checkTls(request) != null) {
+        if (!allowPlainHttp && RequestSecurityChecks.checkTls(request) != null) {
             throw new ProblemException(
                     IntakeProblem.HTTPS_REQUIRED,
                     "a bearer key is taken only over https or from this machine, and one that was sent in the clear"

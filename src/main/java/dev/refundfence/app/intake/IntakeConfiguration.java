@@ -68,7 +68,7 @@ class IntakeConfiguration implements WebMvcConfigurer {
                         new CallerNonces(nonces, Nonces.retention(properties.signatureWindow())),
                         new CallerRateLimiter(perSecond, bulkhead),
                         Clock.systemUTC(),
-                        new BearerKeys(Map.copyOf(callersByKeyHash))));
+                        new BearerKeys(Map.copyOf(callersByKeyHash), properties.allowPlainHttpBearerKeys())));
     }
 
     @Bean

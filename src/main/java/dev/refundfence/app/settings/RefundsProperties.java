@@ -40,6 +40,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param signatureWindow How far a signature's time may differ from ours, in either direction.
  * @param allowUnsignedRequests Whether refund requests through Temporal need no signature. Set it only if you trust every
  *     user of the namespace (see docs/explanation/security.md).
+ * @param allowPlainHttpBearerKeys Whether bearer keys are accepted from other machines without TLS. Set it only if nobody else can read
+ *     the traffic, as with a container whose port is published on 127.0.0.1.
  * @param providers the providers by name
  * @param desk the pages under {@code /desk}
  * @param operators the accounts that have a password
@@ -70,6 +72,7 @@ public record RefundsProperties(
         Duration signatureWindow,
 
         @DefaultValue("false") boolean allowUnsignedRequests,
+        @DefaultValue("false") boolean allowPlainHttpBearerKeys,
 
         @DefaultValue @NotEmpty(message = "is empty: set up at least one, as its page in docs/providers says")
         Map<String, ProviderProperties> providers,

@@ -72,7 +72,7 @@ public final class DeskClient {
         }
 
         /** The first group of each match in the markup. */
-        List<String> all(String pattern) {
+        public List<String> all(String pattern) {
             return Pattern.compile(pattern)
                     .matcher(html)
                     .results()

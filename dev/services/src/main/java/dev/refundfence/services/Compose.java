@@ -90,7 +90,7 @@ final class Compose {
                 List.of("sh", "" + Folders.home().resolve("deploy/make-secrets"), "" + file), log, DOWN_TIMEOUT);
         Map<String, String> secrets = new HashMap<>();
         Folders.readLines(file).stream()
-                .filter(line -> line.matches("STACK_\\w+_(PASSWORD|SECRET|KEY)=.+"))
+                .filter(line -> line.matches("STACK_\\w+_(PASSWORD|SECRET|KEY|HASH)=.+"))
                 .map(line -> line.split("=", 2))
                 .forEach(pair -> secrets.put(pair[0], pair[1]));
         return secrets;

@@ -28,6 +28,7 @@ class ComposeTest {
             "image",
             "build",
             "command",
+            "env_file",
             "environment",
             "ports",
             "volumes",
@@ -87,7 +88,8 @@ class ComposeTest {
                 new TreeSet<>(settings.connectionVariables("t").keySet());
         application.addAll(StackOperators.generate().variables().keySet());
         application.addAll(StackPlan.persistent(Path.of("f")).settings().keySet());
-        application.add("REFUNDS_REVIEW_ALLOW_PLAIN_HTTP");
+        application.addAll(List.of("REFUNDS_CALLERS_SHOP_BEARERKEYHASHES_0", "REFUNDS_DESK_TEMPORAL_UI"));
+        application.addAll(List.of("REFUNDS_REVIEW_ALLOW_PLAIN_HTTP", "REFUNDS_ALLOW_PLAIN_HTTP_BEARER_KEYS"));
         assertThat(variables("application")).isEqualTo(application);
         assertThat(variables("ledger")).isEqualTo(settings.ledgerVariables().keySet());
     }
@@ -104,7 +106,7 @@ class ComposeTest {
         assertThat(strings(services.get("temporal").get("command"))).containsAll(temporal);
         assertThat(services.get("database").get("image")).isEqualTo(Containers.MYSQL_IMAGE);
         assertThat(services.get("temporal").get("image")).isEqualTo(Containers.TEMPORAL_IMAGE);
-assertThat(Containers.TEMPORAL_IMAGE).contains(":" + TemporalDownload.VERSION + "@");
+        assertThat(Containers.TEMPORAL_IMAGE).contains(":" + TemporalDownload.VERSION + "@");
     }
 
     @Test
@@ -112,7 +114,26 @@ assertThat(Containers.TEMPORAL_IMAGE).contains(":" + TemporalDownload.VERSION + 
         Map<String, Object> application = services.get("application");
         assertThat(map(application.get("depends_on")))
                 .containsEntry("migrate", Map.of("condition", "service_completed_successfully"));
-        assertThat(application.get("environment").toString()).doesNotContain("MIGRATION", "STACK_DATABASE_PASSWORD");
+        assertThat(application.get("environment").toString())
+                .doesNotContain("${STACK_MIGRATION", "${STACK_DATABASE_PASSWORD");
+    }
+
+    @Test
+    void secrets_in_the_env_file_that_the_application_does_not_use_are_hidden_from_it(@TempDir Path folder) {
+        Map<String, Object> environment = map(services.get("application").get("environment"));
+
+        assertThat(Compose.readOrCreateSecrets(folder.resolve(".env"), folder.resolve("log"))
+                        .keySet())
+                .filteredOn(name -> !environment.toString().contains("${" + name + ":"))
+                .isNotEmpty()
+                .allSatisfy(name -> assertThat(environment).containsEntry(name, ""));
+    }
+
+    @Test
+    void plain_up_starts_all_but_the_watchers() {
+        assertThat(services.keySet())
+                .filteredOn(name -> services.get(name).containsKey("profiles"))
+                .containsExactly("prometheus", "grafana");
     }
 
     @Test
@@ -121,14 +142,14 @@ assertThat(Containers.TEMPORAL_IMAGE).contains(":" + TemporalDownload.VERSION + 
         Path file = Files.writeString(folder.resolve(".env"), "STACK_GRAFANA_PORT=3001");
         Map<String, String> made = Compose.readOrCreateSecrets(file, folder.resolve("log"));
 
-        assertThat(made.values()).hasSize(11).doesNotHaveDuplicates().allMatch(secret -> secret.length() >= 48);
+        assertThat(made.values()).hasSize(13).doesNotHaveDuplicates().allMatch(secret -> secret.length() >= 48);
         assertThat(Compose.readOrCreateSecrets(file, folder.resolve("log"))).isEqualTo(made);
         assertThat(Files.readAllLines(file)).contains("STACK_GRAFANA_PORT=3001");
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         String required = "(\\{noop})?\\$\\{(" + String.join("|", made.keySet()) + "):\\?run deploy/make-secrets}";
         for (Map<String, Object> service : services.values()) {
             assertThat(map(service.getOrDefault("environment", Map.of())).entrySet())
-                    .filteredOn(variable -> variable.getKey().matches(".*(PASSWORD|SECRET).*"))
+                    .filteredOn(variable -> variable.getKey().matches("(?!STACK_).*(PASSWORD|SECRET).*"))
                     .map(variable -> variable.getValue().toString())
                     .doesNotHaveDuplicates()
                     .allMatch(value -> value.matches(required));
@@ -171,6 +192,7 @@ assertThat(Containers.TEMPORAL_IMAGE).contains(":" + TemporalDownload.VERSION + 
         Set<String> names = new TreeSet<>(environment.keySet());
         // Only a container must listen on more than the loopback address.
         names.remove("SERVER_ADDRESS");
+        names.removeIf(name -> name.startsWith("STACK_"));
         return names;
     }
 
