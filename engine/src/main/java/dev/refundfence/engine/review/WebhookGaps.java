@@ -39,7 +39,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WebhookGaps {
 
-    /** The {@code review_resolutions.resolution} by which two operators close a gap. */
     private static final Refused GAP_CHANGED = new Refused(
             Obstacle.REVIEW_CHANGED,
             "look again: the gap is closed, has grown, or its proposal is not the one you saw");

@@ -1,10 +1,10 @@
 package dev.refundfence.engine.fence.evidence;
 
-import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.core.Truncate;
+import dev.refundfence.engine.schema.WordConverter;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Ambiguous;
@@ -62,7 +62,7 @@ class OutcomeColumnsTest {
 
     @Test
     void unknown_stored_outcome_is_an_error() {
-        assertThatThrownBy(() -> PROVIDER_OBSERVATIONS.OUTCOME.getDataType().convert("maybe"))
+        assertThatThrownBy(() -> new WordConverter<>(OutcomeKind.class).from("maybe"))
                 .hasMessageContaining("MAYBE");
         assertThatThrownBy(() -> OutcomeColumns.toOutcome(OutcomeKind.SUCCEEDED, null, null, null, false))
                 .hasMessageContaining("provider_refund_id");
