@@ -50,7 +50,7 @@ services:
       - --search-attribute=RefundNextAction=Keyword
       - --search-attribute=RefundPaymentId=Keyword
       - --search-attribute=RefundProvider=Keyword
-      - --search-attribute=RefundReviewReason=Keyword
+      - --search-attribute=RefundWaitsFor=Keyword
       - --search-attribute=RefundCaller=Keyword
       - --search-attribute=RefundState=Keyword
       - --dynamic-config-value=history.transferProcessorMaxPollRPS=2000
@@ -157,6 +157,7 @@ services:
       REFUNDS_OPERATORS_1_ROLES_0: reviewer
       REFUNDS_OPERATORS_1_ROLES_1: approver
       REFUNDS_DESK_SESSION_KEY: ${STACK_SESSION_KEY:?run deploy/make-secrets}
+      REFUNDS_DESK_URL: http://127.0.0.1:${STACK_APPLICATION_PORT:-8080}/desk
       REFUNDS_DESK_TEMPORAL_UI: http://127.0.0.1:${STACK_TEMPORAL_UI_PORT:-8233}
       # The port is published on loopback only, but requests come from Docker's gateway.
       REFUNDS_REVIEW_ALLOW_PLAIN_HTTP: "true"

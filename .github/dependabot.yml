@@ -2,7 +2,7 @@
 version: 2
 updates:
   - package-ecosystem: maven
-    directories: [/, /examples/order-service, /examples/provider]
+    directories: [/, /examples/java, /examples/order-service, /examples/provider]
     schedule: {interval: weekly}
     ignore:
       - dependency-name: dev.refundfence:*

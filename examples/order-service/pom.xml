@@ -20,6 +20,9 @@
 
   <dependencies>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-spring-boot-starter</artifactId><version>${refundfence.version}</version></dependency>
+    <!-- These two start the refunds' workflows. With refund-fence.transport=http, the shop needs neither. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-workflows</artifactId><version>${refundfence.version}</version></dependency>
+    <dependency><groupId>io.temporal</groupId><artifactId>temporal-spring-boot-starter</artifactId><version>1.38.0</version></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId></dependency>
     <!-- Shows refunds that cannot be delivered, at /actuator/health. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId></dependency>
@@ -32,14 +35,4 @@
       <plugin><groupId>org.springframework.boot</groupId><artifactId>spring-boot-maven-plugin</artifactId></plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- With -Ptemporal and the setting refund-fence.temporal.target, refunds go through Temporal and not over HTTP. -->
-      <id>temporal</id>
-      <dependencies>
-        <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-workflows</artifactId><version>${refundfence.version}</version></dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -26,8 +26,14 @@ public record RefundActivitiesImpl(
         Claims claims,
         Admissions admissions,
         PermitBalances permitBalances,
-        WorkerSteps steps)
+        WorkerSteps steps,
+        DeskLinks desk)
         implements RefundActivities {
+
+    /** Tells the address of a refund's page at the desk. */
+    public interface DeskLinks {
+        String urlOf(RefundKey refund);
+    }
 
     @Override
     public AcceptAnswer accept(RefundRequest request) {
@@ -50,7 +56,8 @@ public record RefundActivitiesImpl(
 
     @Override
     public ClaimAnswer claim(RefundKey key, UUID claimId) {
-        return StepRunner.run("claim", () -> claims.claim(key, claimId, admissions));
+        return StepRunner.run(
+                "claim", () -> claims.claim(key, claimId, admissions).withDeskUrl(desk.urlOf(key)));
     }
 
     @Override

@@ -40,13 +40,17 @@ public final class RequestVerifier {
     /** Null if the signature is accepted; else the refusal. {@code expected} computes the request's signature with a given signer. */
     @Nullable
     Refused verify(Caller caller, @Nullable String signature, Function<RequestSigner, String> expected) {
-        String fix = "; give RefundClient one of refunds.callers." + caller + ".secrets";
+        String fix =
+                "; sign with one of refunds.callers." + caller + ".secrets, as docs/how-to/start-a-workflow.md shows";
         if (signature == null) {
             return allowUnsigned ? null : new Refused(RefusalCode.SIGNATURE_MISSING, "signature: there is none" + fix);
         }
         return matchingSigner(caller, signature, expected) != null
                 ? null
-                : new Refused(RefusalCode.SIGNATURE_INVALID, "signature: it does not match this request" + fix);
+                : new Refused(
+                        RefusalCode.SIGNATURE_INVALID,
+                        "signature: it does not match this request, as happens with a wrong secret or caller, or a misspelt or missing field such as bulk"
+                                + fix);
     }
 
     @Nullable

@@ -29,6 +29,11 @@ final class RealActivities {
                         new Registrations(transactions, new Providers(Map.of()))),
                 new Cancellations(transactions));
         return new RefundActivitiesImpl(
-                callerSteps, worker.claims, StoreFixture.admissions(transactions, balances), balances, worker.steps);
+                callerSteps,
+                worker.claims,
+                StoreFixture.admissions(transactions, balances),
+                balances,
+                worker.steps,
+                key -> "/desk");
     }
 }

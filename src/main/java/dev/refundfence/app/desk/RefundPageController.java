@@ -4,6 +4,7 @@ import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundDetails.ResolutionRow;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import java.time.Instant;
@@ -46,9 +47,8 @@ class RefundPageController {
                 .addAttribute("summary", RefundSummary.of(view, user))
                 .addAttribute("changes", seen == null ? List.of() : view.eventsAfter(seen))
                 .addAttribute("dashboard", views.dashboardUrl(view))
-                // A refund on which no worker has begun (attempt 0) may have no Temporal workflow to link to.
                 .addAttribute(
-                        "workflow", view.refund().attempt() > 0 ? workflowUrl(RefundViews.parseKey(caller, key)) : null)
+                        "workflow", hasWorkflow(view.refund()) ? workflowUrl(RefundViews.parseKey(caller, key)) : null)
                 .addAttribute("poll", pollUrl(view));
         ResolutionRow proposal = view.proposal();
         if (proposal != null) {
@@ -75,6 +75,11 @@ class RefundPageController {
                 "parts :: news",
                 Map.of("text", text, "link", link),
                 HttpStatusCode.valueOf(changed ? DeskSecurity.STOP_POLLING : 204));
+    }
+
+    /** A refund that is queued for its first send may have no workflow. A held one, which is open and never due, gets one at once. */
+    private static boolean hasWorkflow(RefundDetails.Refund refund) {
+        return refund.attempt() > 0 || (refund.closedAt() == null && refund.nextRunAt() == null);
     }
 
     /** The address of the refund's workflow in Temporal's UI; null if no UI is configured. */

@@ -152,7 +152,8 @@ public final class Dispatcher {
                 client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
                                 .setWorkflowExecution(run.getExecution())
                                 .build())
-                        .terminate("its refund was admitted, and this run did not claim it");
+                        .terminate(
+                                "The refund goes on in a new run with the same id, because this run did not claim it in time.");
                 LOG.warn("the run of refund {} did not claim it and is replaced", key);
             }
         } catch (WorkflowNotFoundException none) {

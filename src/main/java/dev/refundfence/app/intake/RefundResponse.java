@@ -51,8 +51,8 @@ import org.jspecify.annotations.Nullable;
  * @param updatedAt When it last changed.
  * @param closedAt When it ended.
  * @param replayed Whether this request repeated one that was already accepted.
- * @param workflowId The id that its workflow has in Temporal. A refund that waits in a queue, or for something such as an approval, may
- *     have no workflow yet.
+ * @param workflowId The id of its workflow in Temporal. It is absent until the first attempt, because a queued refund may have no
+ *     workflow. Temporal deletes a closed workflow when the namespace's retention has passed.
  */
 record RefundResponse(
         String operationKey,
@@ -84,7 +84,7 @@ record RefundResponse(
         Instant updatedAt,
         @Nullable Instant closedAt,
         boolean replayed,
-        String workflowId) {
+        @Nullable String workflowId) {
 
     static RefundResponse of(RefundQueries.RefundWithExtras stored, boolean replayed) {
         return of(stored, replayed, null);
@@ -125,7 +125,7 @@ record RefundResponse(
                 refund.updatedAt(),
                 refund.closedAt(),
                 replayed,
-                WorkflowIds.forRefund(refund.key()));
+                refund.attempt() > 0 ? WorkflowIds.forRefund(refund.key()) : null);
     }
 
     /** Builds the response from the values that were just stored, without reading the row. */
@@ -162,7 +162,7 @@ record RefundResponse(
                 accepted.at(),
                 null,
                 false,
-                WorkflowIds.forRefund(key));
+                null);
     }
 
     private static @Nullable Map<String, String> metadataOrNull(ValidRefundRequest.Extras extras) {

@@ -1,10 +1,12 @@
 package dev.refundfence.app.intake;
 
 import dev.refundfence.activity.PaymentActivityImpl;
+import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.activity.RefundServiceImpl;
 import dev.refundfence.activity.RequestVerifier;
 import dev.refundfence.activity.SignedRequestHandler;
 import dev.refundfence.activity.StatusActivityImpl;
+import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.Map;
@@ -31,6 +33,12 @@ class TemporalCallersConfiguration {
                                     null, Map.of(), found.extras().bulk()));
             return json.writeValueAsString(RefundResponse.of(shown, false));
         });
+    }
+
+    // A caller's name and an operation key have no character that a query would have to escape.
+    @Bean
+    RefundActivitiesImpl.DeskLinks deskLinks(RefundsProperties properties) {
+        return key -> properties.desk().url() + "/refund?caller=" + key.caller() + "&key=" + key.operationKey();
     }
 
     @Bean

@@ -79,7 +79,9 @@ class WorkflowRestartController {
         try {
             // Temporal's history cannot be erased, so it gets only the operator's name and not the reason, which may be
             // personal.
-            boolean ended = terminate(key, "replaced by " + operator.getName());
+            boolean ended = terminate(
+                    key,
+                    "The refund goes on in a new run with the same id. This one was replaced by " + operator.getName());
             RefundStarts.wakeOrStart(client, refund);
             LOG.info("The run of {} was replaced", key);
             return new RestartedWorkflow(operationKey, ended);

@@ -228,6 +228,7 @@ public record RefundsProperties(
      * @param sessionKey Required with operators or single sign-on. A random secret of at least 32 characters, the same on
      *     all instances, which encrypts the sessions. Changing it logs everybody out.
      * @param idleTimeout How long a session at the desk lasts without use.
+     * @param url The address at which operators open the desk, such as {@code https://refunds.example/desk}. Temporal's UI shows it beside each refund.
      * @param temporalUi The address of Temporal's UI. With it, the page of each refund that is no longer queued links to its workflow.
      * @param dashboards The address of a payment in the provider's dashboard, with {@code {payment}} for the provider's
      *     id of it. The default is that of the provider's type, if it has one.
@@ -237,6 +238,10 @@ public record RefundsProperties(
 
             @DefaultValue("60m") @DurationMin(minutes = 5, message = "must be at least 5m")
             Duration idleTimeout,
+
+            @DefaultValue("/desk")
+            @Pattern(regexp = "(https?://\\S+)?/desk", message = "must be like https://host/desk")
+            String url,
 
             @DefaultValue("") @Pattern(regexp = "|https?://\\S+", message = "must be like https://host")
             String temporalUi,

@@ -14,12 +14,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Links lead somewhere, and the README's Java is code that runs. */
 class DocumentationTest {
     private static final Path HOME = Folders.home();
     private static final Path DOCS = HOME.resolve("docs");
-    private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
+
     private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)(?:#([^)]*))?\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
     private static final Pattern PAGE_IN_COMMENT = Pattern.compile("\\bdocs/[a-z/-]+\\.md\\b");
@@ -89,12 +91,18 @@ class DocumentationTest {
                 .containsExactly(index);
     }
 
-    @Test
-    void java_in_the_readme_is_printed_from_sources_that_the_tests_run() throws IOException {
-        Matcher block = JAVA.matcher(Files.readString(HOME.resolve("README.md")));
-        String example =
-                Files.readString(HOME.resolve("examples/order-service/src/main/java/com/example/shop/Returns.java"));
-        List<String> blocks = block.results().map(found -> found.group(1)).toList();
-        assertThat(blocks).isNotEmpty().allSatisfy(code -> assertThat(example).contains(code));
+    @ParameterizedTest
+    @CsvSource({
+        "README.md, java, java/src/main/java/StartRefund.java",
+        "docs/how-to/start-a-workflow.md, java, java/src/main/java/StartRefund.java",
+        "docs/how-to/start-a-workflow.md, python, python/start_workflow.py"
+    })
+    void a_pages_first_code_is_printed_from_an_example_that_the_tests_run(String page, String language, String example)
+            throws IOException {
+        Matcher block = Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(HOME.resolve(page)));
+
+        assertThat(block.find()).isTrue();
+        assertThat(HOME.resolve("examples/" + example)).content().containsIgnoringWhitespaces(block.group(1));
     }
 }

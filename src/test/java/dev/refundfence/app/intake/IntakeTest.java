@@ -44,7 +44,9 @@ class IntakeTest {
 
         assertThat(first.brief()).isEqualTo("201 ready");
         assertThat(first.body().path("replayed").asBoolean()).isFalse();
-        assertThat(first.text("workflow_id")).isEqualTo("refund/web-shop/" + name);
+        assertThat(first.body().has("workflow_id"))
+                .as("a queued refund has no workflow")
+                .isFalse();
         assertThat(again.brief()).isEqualTo("200 ready");
         assertThat(again.body().path("replayed").asBoolean()).isTrue();
         assertThat(shop.get("/v1/payments/" + pay)

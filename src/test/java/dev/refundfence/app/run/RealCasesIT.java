@@ -1,6 +1,7 @@
 package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.app.intake.IntakeClient;
@@ -176,8 +177,9 @@ class RealCasesIT {
 
         stale.signal("wake");
 
-        assertThat(stale.getResult(1, TimeUnit.MINUTES, RefundResult.class).state())
-                .isEqualTo(RefundResult.NOT_FOUND);
+        assertThatThrownBy(() -> stale.getResult(1, TimeUnit.MINUTES, RefundResult.class))
+                .cause()
+                .hasFieldOrPropertyWithValue("type", "not_found");
     }
 
     @Test

@@ -112,6 +112,7 @@ final class SharedStack {
                                         "past",
                                         "retention",
                                         "mover",
+                                        "tickets",
                                         "thief"))
                         .with("REFUNDS_OPERATORS_2_NAME", VIEWER.name())
                         .with("REFUNDS_OPERATORS_2_PASSWORD", "{noop}" + VIEWER.secret())

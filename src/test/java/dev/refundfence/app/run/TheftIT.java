@@ -90,9 +90,10 @@ class TheftIT {
         assertThat(victim.refunds().register(payment("loot-1"))).isEqualTo(new Registration.Registered());
 
         var unsignedRequest = new RefundRequest("victim", "loot-1", "loot-1", 600, "TWD", null, null);
-        assertThat(unsigned("RefundWorkflow", "refund/victim/loot-1", unsignedRequest, RefundResult.class)
-                        .code())
-                .isEqualTo("signature_missing");
+        assertThatThrownBy(
+                        () -> unsigned("RefundWorkflow", "refund/victim/loot-1", unsignedRequest, RefundResult.class))
+                .cause()
+                .hasFieldOrPropertyWithValue("type", "signature_missing");
         assertThatThrownBy(() -> impostor.request(request)).isInstanceOf(CredentialsRefusedException.class);
         assertThat(victim.storedRefunds("loot-1")).isZero();
 

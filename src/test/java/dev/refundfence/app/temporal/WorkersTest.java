@@ -158,6 +158,7 @@ class WorkersTest {
                 claims,
                 scene.admissions,
                 scene.balances,
-                new WorkerSteps(calls, new FencedWrites(transactions, "last", provider -> LedgerContract.DEFAULT)));
+                new WorkerSteps(calls, new FencedWrites(transactions, "last", provider -> LedgerContract.DEFAULT)),
+                refund -> "/desk");
     }
 }

@@ -1,5 +1,8 @@
 package dev.refundfence.workflow;
 
+import dev.refundfence.client.Refund;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefundState;
@@ -9,8 +12,10 @@ import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Converts internal results to the plain records that clients read. */
@@ -27,6 +32,11 @@ public final class ClientResults {
             CancelAnswer.NotFound.class, CancelResult.NOT_FOUND,
             CancelAnswer.SignatureInvalid.class, CancelResult.SIGNATURE_INVALID);
 
+    private static final Pattern HTTP_FIELD_NAME =
+            Pattern.compile("\\b(operation_key|payment_id|amount_minor|captured_minor|provider_account"
+                    + "|provider_payment_id|provider_refund_id|earlier_refunds|refunded_at)\\b");
+    private static final Pattern NEXT_WORD = Pattern.compile("_([a-z])");
+
     private ClientResults() {}
 
     public static AcceptResult toClient(AcceptAnswer answer) {
@@ -35,10 +45,14 @@ public final class ClientResults {
                     AcceptResult.REFUSED,
                     stateAfterRefusal(refused.code()),
                     refused.code().word(),
-                    refused.message());
+                    withWorkflowFieldNames(refused.message()));
         }
         if (answer instanceof AcceptAnswer.Conflict) {
-            return new AcceptResult(AcceptResult.CONFLICT, null, KEY_CONFLICT_CODE, AcceptAnswer.Conflict.MESSAGE);
+            return new AcceptResult(
+                    AcceptResult.CONFLICT,
+                    null,
+                    KEY_CONFLICT_CODE,
+                    withWorkflowFieldNames(AcceptAnswer.Conflict.MESSAGE));
         }
         return new AcceptResult(
                 answer instanceof AcceptAnswer.Accepted ? AcceptResult.ACCEPTED : AcceptResult.ALREADY_ACCEPTED,
@@ -52,6 +66,7 @@ public final class ClientResults {
                 status.state().word(),
                 status.state().isClosed() ? null : status.nextAction().word(),
                 status.attempt().number(),
+                status.waitsFor(),
                 status.reason(),
                 status.providerRefundId());
     }
@@ -94,16 +109,6 @@ public final class ClientResults {
         return answer instanceof AcceptAnswer.AlreadyAccepted before ? before.refund() : null;
     }
 
-    /** The workflow's result if it ends right after accepting, usually because the request was refused or conflicts with another. */
-    static RefundResult resultWithoutProcessing(AcceptAnswer answer) {
-        if (answer instanceof AcceptAnswer.Refused refused) {
-            String state = Objects.requireNonNullElse(stateAfterRefusal(refused.code()), RefundResult.REFUSED);
-            return new RefundResult(state, null, refused.code().word());
-        }
-        RefundStatus refund = acceptedRefund(answer);
-        return refund == null ? new RefundResult(RefundResult.CONFLICT, null, KEY_CONFLICT_CODE) : toResult(refund);
-    }
-
     public static CancelResult toClient(CancelAnswer answer) {
         RefundStatus refund = statusOrNull(answer);
         return new CancelResult(
@@ -114,9 +119,45 @@ public final class ClientResults {
                         : 0);
     }
 
-    static RefundResult toResult(RefundStatus status) {
-        String code = status.state() == RefundState.SUCCEEDED ? null : status.reason();
-        return new RefundResult(status.state().word(), status.providerRefundId(), code);
+    /** The result of a closed refund. {@code refusal} is the message with which its request was refused; null if this run saw none. */
+    static RefundResult toResult(
+            RefundKey key, RefundStatus refund, @Nullable String refusal, @Nullable String deskUrl) {
+        boolean isPaid = refund.state() == RefundState.SUCCEEDED;
+        Money asked = refund.amount();
+        Money moved = Objects.requireNonNullElse(refund.moved(), asked);
+        return new RefundResult(
+                refund.state().word(),
+                isPaid
+                        ? moved + " was refunded at " + refund.provider()
+                        : Objects.requireNonNullElse(refusal, whyUnpaid(refund)),
+                key.operationKey().value(),
+                refund.paymentId(),
+                asked.minor(),
+                asked.currency(),
+                isPaid ? moved.minor() : null,
+                isPaid && !moved.currency().equals(asked.currency()) ? moved.currency() : null,
+                refund.providerRefundId(),
+                isPaid ? null : refund.reason(),
+                deskUrl);
+    }
+
+    private static String whyUnpaid(RefundStatus refund) {
+        if (Refund.State.PAID_ANOTHER_WAY.name().equalsIgnoreCase(refund.reason())) {
+            return "the customer got " + refund.amount() + " in another way, so do not ask again";
+        }
+        return refund.amount()
+                + (refund.state() == RefundState.RETURNED
+                        ? " came back from the customer's bank"
+                        : " was not refunded under this key");
+    }
+
+    /** Messages name fields as the HTTP API does, such as {@code amount_minor}. The workflow's field is {@code amountMinor}. */
+    private static String withWorkflowFieldNames(String message) {
+        return HTTP_FIELD_NAME
+                .matcher(message)
+                .replaceAll(name -> NEXT_WORD
+                        .matcher(name.group())
+                        .replaceAll(word -> word.group(1).toUpperCase(Locale.ROOT)));
     }
 
     private static String stateName(RefundStatus status) {

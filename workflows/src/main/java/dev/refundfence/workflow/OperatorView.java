@@ -1,6 +1,7 @@
 package dev.refundfence.workflow;
 
 import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.OperatorText;
@@ -12,8 +13,10 @@ import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.RefundView;
+import dev.refundfence.workflow.contract.StoredRefundInput;
 import io.temporal.common.SearchAttributeKey;
 import io.temporal.common.SearchAttributeUpdate;
+import io.temporal.workflow.SideEffectOptions;
 import io.temporal.workflow.Workflow;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,20 +24,24 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the Temporal UI and the query {@code status} show of a refund's workflow run. Temporal's "current details" add no history
- * events, but can be read only while a worker runs. Search attributes and the memo add history events, so they are
- * written only when the refund waits or ends.
+ * What Temporal's UI and the query {@code status} show of a refund's workflow run (docs/how-to/temporal-ui.md). The UI's first screen has
+ * only input, result and timeline, so all that an operator needs is in the timeline's labels. "Current details" can be read only while a
+ * worker runs. Search attributes and the memo are written only when the refund waits or ends.
  */
 final class OperatorView {
     private static final String NOTHING_YET = "nothing yet in this run";
 
-    private RefundView current = new RefundView(RefundView.UNACCEPTED, null, 0, null, null);
+    private final String caller;
+    private RefundView current = new RefundView(RefundView.UNACCEPTED, null, 0, null, null, null);
     private @Nullable RefundStatus refund;
     private @Nullable RefundView viewInSearchAttributes;
 
+    private @Nullable String deskUrl;
+    private @Nullable String storedRefusal;
     private String title;
     private boolean workflowCancelRefused;
     private String lastCall = NOTHING_YET;
@@ -43,6 +50,7 @@ final class OperatorView {
     private String nextStepText = "read the database";
 
     OperatorView(RefundRequest request) {
+        caller = request.caller();
         title = OperatorText.oneLine(RefundStarts.summary(request));
     }
 
@@ -50,7 +58,37 @@ final class OperatorView {
         return current;
     }
 
-    void showAccepted(AcceptAnswer answer) {
+    void linkToDesk(@Nullable String url) {
+        deskUrl = url;
+    }
+
+    /**
+     * Whether steps and waits get labels on the timeline. False only while a history of version 0.1.0 is replayed, whose claims have no link
+     * to the desk. Unlike with {@code Workflow.getVersion}, such a run gets its labels from its next claim on.
+     */
+    boolean labelsTimeline() {
+        return deskUrl != null;
+    }
+
+    // The timeline shows only the name of a local activity, but the whole summary of a side effect.
+    private void noteOnTimeline(String text) {
+        if (labelsTimeline()) {
+            var label = SideEffectOptions.newBuilder()
+                    .setSummary(OperatorText.oneLine(text))
+                    .build();
+            var unused = Workflow.sideEffect(String.class, () -> text, label);
+        }
+    }
+
+    StoredRefundInput inputOfNextRun(RefundKey key) {
+        return refund == null
+                ? StoredRefundInput.of(key)
+                : StoredRefundInput.of(key, refund.amount(), refund.paymentId());
+    }
+
+    /** Shows the answer to a request that is stored: as an open refund, or as one that has failed at once. */
+    void showStored(AcceptAnswer answer) {
+        storedRefusal = ClientResults.toClient(answer).message();
         RefundStatus accepted = ClientResults.acceptedRefund(answer);
         if (accepted != null && refund == null) {
             showStatus(accepted, "claim");
@@ -74,6 +112,10 @@ final class OperatorView {
     /** Shows the call's outcome, and returns the UI label of the step that writes the decision. */
     String showOutcome(CallReport report) {
         lastOutcome = report.outcome();
+        // Temporal Cloud bills each note. A refund that is paid at once needs none, because its result says it all.
+        if (current.attempt() > 1 || report.verdict() != CallReport.Verdict.COMPLETE) {
+            noteOnTimeline(lastCall + ": " + lastOutcome);
+        }
         setCurrentDetails();
         return "outcome of attempt " + current.attempt() + ": " + lastOutcome;
     }
@@ -85,46 +127,51 @@ final class OperatorView {
         }
     }
 
-    void showWait(RefundStatus status) {
+    /** Shows that the run waits, and returns the label of that wait: {@code WAITS (held_approval): it is sent when ...}. */
+    String showWait(RefundStatus status) {
+        showAndUpsertAttributes(status, OperatorText.oneLine(whatComesNext(status)));
+        noteOnTimeline("desk: " + deskUrl + " (" + status.amount() + " of " + status.paymentId() + ")");
+        return OperatorText.oneLine("WAITS (" + status.waitsFor() + "): " + nextStepText);
+    }
+
+    private static String whatComesNext(RefundStatus status) {
         Duration due = status.dueIn();
-        if (due == null) {
-            boolean held = status.state() == RefundState.READY;
-            showAndUpsertAttributes(
-                    status, held ? "send, when it is no longer held" : "a person's resolution, or new evidence");
-            return;
+        if (status.state() == RefundState.MANUAL_REVIEW) {
+            return "an operator must decide at the desk";
         }
-        String nextStep = status.state() == RefundState.RUNNING
-                ? "take over from the claim that holds it"
-                : status.nextAction().word()
-                        + (status.reason() == null ? "" : " (" + OperatorText.oneLine(status.reason()) + ")");
+        if (due == null) {
+            return Objects.requireNonNullElse(status.reason(), "held");
+        }
+        if (RefundStatus.QUEUE.equals(status.waitsFor())) {
+            return status.nextAction().word() + " when its turn comes in the queue for " + status.provider();
+        }
         Instant at =
                 Instant.ofEpochMilli(Workflow.currentTimeMillis()).plus(due).truncatedTo(ChronoUnit.SECONDS);
         String when = due.isZero()
-                ? "when the dispatcher admits it"
-                : "at " + at + " (in " + OperatorText.formatDuration(due) + ")";
-        showAndUpsertAttributes(status, nextStep + ", " + when);
+                ? " as soon as that is allowed"
+                : " at " + at + " (after " + OperatorText.formatDuration(due) + ")";
+        return status.state() == RefundState.RUNNING
+                ? "take over from the worker that has it" + when
+                : status.nextAction().word() + when + (status.reason() == null ? "" : "; " + status.reason());
     }
 
     private void showAndUpsertAttributes(RefundStatus status, String nextStep) {
         showStatus(status, nextStep);
+
         upsertAttributesAndMemo();
     }
 
-    /** Shows that the run ends, and returns its result. {@code status} is null if there is no such refund. */
-    RefundResult showEnd(@Nullable RefundStatus status) {
-        if (status == null) {
-            return showRefusal(new RefundResult(RefundResult.NOT_FOUND, null, RefundResult.NOT_FOUND));
-        }
+    /** Shows that the refund is closed, and returns the run's result. */
+    RefundResult showEnd(RefundKey key, RefundStatus status) {
         showAndUpsertAttributes(status, "nothing: it is closed");
-        return ClientResults.toResult(status);
+        return ClientResults.toResult(key, status, storedRefusal, deskUrl);
     }
 
-    RefundResult showRefusal(RefundResult result) {
-        current = new RefundView(result.state(), null, 0, result.code(), null);
-        nextStepText = "nothing: it was refused";
+    void showFailure(String code) {
+        current = new RefundView(RefundView.REFUSED, null, 0, null, code, null);
+        nextStepText = "nothing: this run has no refund";
         setCurrentDetails();
         upsertAttributesAndMemo();
-        return result;
     }
 
     void showWorkflowCancelRefused() {
@@ -161,19 +208,22 @@ final class OperatorView {
                 "- outcome: " + lastOutcome,
                 "- decision: " + lastDecision,
                 "- reason: " + (current.reason() == null ? "-" : OperatorText.oneLine(current.reason())),
-                "- next: " + nextStepText));
+                "- next: " + nextStepText,
+                "",
+                deskUrl == null ? "" : "[Open this refund at the desk](" + deskUrl + ")"));
     }
 
     private void upsertAttributesAndMemo() {
         if (!current.equals(viewInSearchAttributes)) {
             viewInSearchAttributes = current;
-            boolean inReview = current.state().equals(RefundState.MANUAL_REVIEW.word());
+
             List<SearchAttributeUpdate<?>> updates = new ArrayList<>(List.of(
                     RefundSearchAttributes.STATE.valueSet(current.state()),
                     RefundSearchAttributes.ATTEMPT.valueSet(current.attempt()),
                     setOrUnset(RefundSearchAttributes.NEXT_ACTION, current.nextAction()),
-                    setOrUnset(RefundSearchAttributes.REVIEW_REASON, inReview ? current.reason() : null)));
+                    setOrUnset(RefundSearchAttributes.WAITS_FOR, current.waitsFor())));
             if (refund != null) {
+                updates.add(RefundSearchAttributes.CALLER.valueSet(caller));
                 updates.add(RefundSearchAttributes.PROVIDER.valueSet(refund.provider()));
                 updates.add(RefundSearchAttributes.PAYMENT_ID.valueSet(refund.paymentId()));
                 updates.add(RefundSearchAttributes.AMOUNT_MINOR.valueSet(

@@ -44,7 +44,11 @@ final class RefundSteps {
     /** Like {@link #localStep}, with {@link #PAYMENT_READ_TIMEOUT}. A dead worker is noticed sooner, by the workflow task's time-out. */
     static RefundActivities acceptStep(String summary) {
         return Workflow.newLocalActivityStub(
-                RefundActivities.class, localOptions(summary, PAYMENT_READ_TIMEOUT, RETRY_FOREVER));
+                RefundActivities.class,
+                localOptions(summary, PAYMENT_READ_TIMEOUT, RETRY_FOREVER).toBuilder()
+                        // The request may hold the caller's reason and metadata in plain text.
+                        .setDoNotIncludeArgumentsIntoMarker(true)
+                        .build());
     }
 
     static LocalActivityOptions localStepOptions(String summary) {

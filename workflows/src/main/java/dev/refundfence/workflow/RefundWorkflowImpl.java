@@ -14,12 +14,12 @@ import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundRequest;
-import dev.refundfence.workflow.contract.RefundRequestValidator;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.RefundWorkflow;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
+import io.temporal.failure.ApplicationFailure;
 import io.temporal.workflow.CancellationScope;
 import io.temporal.workflow.CompletablePromise;
 import io.temporal.workflow.ContinueAsNewOptions;
@@ -62,7 +62,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
 
     private RefundResult processUntilClosed(RefundKey key) {
         while (true) {
-            continueAsNewIfLong();
+            continueAsNewIfLong(key);
             ClaimAnswer claim = claim(key);
             RefundStatus refund = claim.refund();
             if (refund != null && claim.fence() != null) {
@@ -71,7 +71,10 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
             if (refund != null && !refund.state().isClosed()) {
                 waitToBeWoken(refund);
             } else if (messages.awaitHandlersAndCheckNotWoken()) {
-                return view.showEnd(refund);
+                if (refund == null) {
+                    throw RunFailures.notFound(key);
+                }
+                return view.showEnd(key, refund);
             }
         }
     }
@@ -82,7 +85,9 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         RefundActivities steps = messages.resetForClaimAndTellIfCallerWaits()
                 ? nonLocalStep("claim, after answering the caller")
                 : localStep("claim");
-        return steps.claim(key, Workflow.randomUUID());
+        ClaimAnswer claim = steps.claim(key, Workflow.randomUUID());
+        view.linkToDesk(claim.deskUrl());
+        return claim;
     }
 
     private RefundStatus callProviderAndWriteResult(Fence fence, Permits permits, RefundStatus refund) {
@@ -111,18 +116,22 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     }
 
     private void waitToBeWoken(RefundStatus refund) {
-        if (!messages.isWoken()) {
-            view.showWait(refund);
-            if (recheckTimer.isCompleted()) {
-                recheckTimer = Workflow.newTimer(
-                        RECHECK_INTERVAL,
-                        TimerOptions.newBuilder()
-                                .setSummary("read the refund again in a day")
-                                .build());
-            }
-            // Also stop waiting if the history is long. Refused updates wake nothing, but they add events, and the
-            // server limits the updates of one run.
-            Workflow.await(() -> messages.isWoken() || recheckTimer.isCompleted() || isHistoryLong());
+        if (messages.isWoken()) {
+            return;
+        }
+        // Each wait has a timer of its own, which Temporal's timeline draws as a bar with this label.
+        TimerOptions label =
+                TimerOptions.newBuilder().setSummary(view.showWait(refund)).build();
+        CancellationScope wait =
+                Workflow.newCancellationScope(() -> recheckTimer = Workflow.newTimer(RECHECK_INTERVAL, label));
+        if (view.labelsTimeline() || recheckTimer.isCompleted()) {
+            wait.run();
+        }
+        // Also stop waiting if the history is long. Refused updates wake nothing, but they add events, and the
+        // server limits the updates of one run.
+        Workflow.await(() -> messages.isWoken() || recheckTimer.isCompleted() || isHistoryLong());
+        if (view.labelsTimeline()) {
+            wait.cancel();
         }
     }
 
@@ -144,11 +153,13 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     }
 
     private RefundResult acceptAndProcess() {
-        RefundResult refused = messages.acceptRunInput();
-        return refused == null
-                ? processUntilClosed(
-                        Objects.requireNonNull(RefundRequestValidator.keyIfKeyOnly(messages.keyOnlyRequest())))
-                : view.showRefusal(refused);
+        try {
+            return processUntilClosed(messages.acceptRunInput());
+        } catch (ApplicationFailure noRefund) {
+            view.showFailure(noRefund.getType());
+            awaitHandlersAndReplaceIfCancelled();
+            throw noRefund;
+        }
     }
 
     @Override
@@ -157,8 +168,8 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     }
 
     @Override
-    public CancelResult cancel(@Nullable String signature) {
-        return ClientResults.toClient(messages.cancel(signature));
+    public CancelResult cancel(@Nullable String signature, @Nullable String operationKey) {
+        return ClientResults.toClient(messages.cancel(signature, operationKey));
     }
 
     @Override
@@ -171,12 +182,12 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         return view.current();
     }
 
-    private void continueAsNewIfLong() {
+    private void continueAsNewIfLong(RefundKey key) {
         if (isHistoryLong()) {
             awaitHandlersAndReplaceIfCancelled();
             ContinueAsNewOptions options =
                     ContinueAsNewOptions.newBuilder().setMemo(view.memo()).build();
-            Workflow.newContinueAsNewStub(RefundWorkflow.class, options).run(messages.keyOnlyRequest());
+            Workflow.continueAsNew(options, view.inputOfNextRun(key));
         }
     }
 

@@ -3,12 +3,14 @@ package dev.refundfence.workflow;
 import static dev.refundfence.workflow.RefundSteps.acceptStep;
 import static dev.refundfence.workflow.RefundSteps.localStep;
 
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
-import dev.refundfence.workflow.contract.RefundResult;
+import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
+import dev.refundfence.workflow.contract.WorkflowIds;
 import io.temporal.workflow.CompletablePromise;
 import io.temporal.workflow.Workflow;
 import java.util.Objects;
@@ -22,6 +24,8 @@ final class RunMessages {
     private static final RefundRequest UNREADABLE_REQUEST = RefundRequest.keyOnly("", "");
 
     private final RefundRequest input;
+    // Null if the input has no valid key.
+    private final @Nullable RefundKey key;
     private final OperatorView view;
     // The result of storing the request that started this run. Null if the run got only the key of a stored refund.
     private final @Nullable CompletablePromise<AcceptAnswer> inputAcceptance;
@@ -34,6 +38,7 @@ final class RunMessages {
 
     RunMessages(RefundRequest input, OperatorView view) {
         this.input = input;
+        this.key = RefundRequestValidator.keyIfValid(input);
         this.view = view;
         this.inputAcceptance = RefundRequestValidator.keyIfKeyOnly(input) == null ? Workflow.newPromise() : null;
     }
@@ -45,25 +50,46 @@ final class RunMessages {
         return Objects.requireNonNullElse(request, UNREADABLE_REQUEST);
     }
 
-    RefundRequest keyOnlyRequest() {
-        return RefundRequest.keyOnly(input.caller(), input.operationKey());
-    }
-
-    /** Stores the request that started the run, if any. Returns the run's final result if there is no refund to process; else null. */
-    @Nullable
-    RefundResult acceptRunInput() {
+    /** Stores the request that started the run, if any, and returns the refund to process. Throws one of {@link RunFailures} if there is none. */
+    RefundKey acceptRunInput() {
+        if (key != null) {
+            RunFailures.requireRunOf(key);
+        }
         if (inputAcceptance == null) {
-            return null;
+            return Objects.requireNonNull(key);
         }
         inputAcceptance.complete(runAcceptActivity(input));
         // Storing a request under this key sets woken. So even if the run's own request was refused, the run goes on if
         // an update or an HTTP request has stored another one meanwhile.
-        return awaitHandlersAndCheckNotWoken() || RefundRequestValidator.keyIfKeyOnly(keyOnlyRequest()) == null
-                ? ClientResults.resultWithoutProcessing(inputAcceptance.get())
-                : null;
+        if (awaitHandlersAndCheckNotWoken() || key == null) {
+            AcceptResult refusal = ClientResults.toClient(inputAcceptance.get());
+            throw RunFailures.refusal(
+                    Objects.requireNonNull(refusal.code()), Objects.requireNonNull(refusal.message()));
+        }
+        return key;
+    }
+
+    /** Fails an update that has reached the wrong run. {@link WorkflowIds#forRefund} says why its key may differ from the run's in case. */
+    private void requireUpdateBelongsHere(@Nullable RefundKey updated) {
+        if (key != null) {
+            RunFailures.requireRunOf(key);
+        } else if (updated != null) {
+            throw RunFailures.refusal(
+                    RefusalCode.BODY_INVALID.word(), "input: give the workflow the same request as its update");
+        }
+        if (updated != null
+                && !WorkflowIds.forRefund(updated)
+                        .equalsIgnoreCase(Workflow.getInfo().getWorkflowId())) {
+            throw RunFailures.wrongId(updated);
+        }
+    }
+
+    private boolean isOfThisRun(RefundRequest request) {
+        return key != null && key.equals(RefundRequestValidator.keyIfValid(request));
     }
 
     AcceptAnswer accept(RefundRequest request) {
+        requireUpdateBelongsHere(RefundRequestValidator.keyIfValid(request));
         // An update that equals the run's input reuses the input's result, but only while that is still being stored.
         // Later, ask the database again: a failover may have lost the row.
         AcceptAnswer answer = inputAcceptance != null && !inputAcceptance.isCompleted() && request.equals(input)
@@ -85,27 +111,33 @@ final class RunMessages {
         if (request.equals(UNREADABLE_REQUEST)) {
             return new AcceptAnswer.Refused(
                     RefusalCode.BODY_INVALID,
-                    "the request must be a JSON object with the fields and types of RefundRequest");
+                    "the input must be one JSON object with the texts caller, operationKey, paymentId, currency and signature,"
+                            + " and with amountMinor as a whole number, such as 3000 for 30.00 EUR (docs/how-to/start-a-workflow.md)");
         }
         acceptsInProgress++;
         try {
             AcceptAnswer answer = acceptStep("accept " + RefundRequestValidator.describe(request))
                     .accept(request);
-            woken |= ClientResults.isRequestStoredAsRefund(answer);
-            view.showAccepted(answer);
+            if (isOfThisRun(request) && ClientResults.isRequestStoredAsRefund(answer)) {
+                woken = true;
+                view.showStored(answer);
+            }
             return answer;
         } finally {
             acceptsInProgress--;
         }
     }
 
-    CancelAnswer cancel(@Nullable String signature) {
+    CancelAnswer cancel(@Nullable String signature, @Nullable String operationKey) {
+        RefundRequest refund =
+                RefundRequest.keyOnly(input.caller(), operationKey == null ? input.operationKey() : operationKey);
+        requireUpdateBelongsHere(RefundRequestValidator.keyIfValid(refund));
         // Wait for requests that are still being stored. A cancel that overtook one would find no row, and the refund
         // would be sent.
         Workflow.await(() -> acceptsInProgress == 0 && (inputAcceptance == null || inputAcceptance.isCompleted()));
-        CancelAnswer answer = localStep("cancel " + RefundRequestValidator.describe(keyOnlyRequest()))
-                .cancel(keyOnlyRequest().signed(signature));
-        if (answer instanceof CancelAnswer.Cancelled done) {
+        CancelAnswer answer =
+                localStep("cancel " + RefundRequestValidator.describe(refund)).cancel(refund.signed(signature));
+        if (isOfThisRun(refund) && answer instanceof CancelAnswer.Cancelled done) {
             view.showStatus(done.status(), "claim");
             woken = true;
         }

@@ -16,7 +16,6 @@ import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.workflow.contract.RefundRequest;
-import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.client.WorkflowStub;
@@ -31,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The results that an order service gets, through its own client with Temporal's default converter. */
+/** The results that an order service gets, through its own client. */
 @Tag("service")
 @Timeout(60)
 class AcceptanceTest {
@@ -51,7 +50,7 @@ class AcceptanceTest {
         assertThat(script.steps()).containsExactly("accept", "claim", "send");
 
         script.release("send");
-        assertThat(fixture.result()).isEqualTo(new RefundResult("succeeded", "re_1", null));
+        assertThat(fixture.outcome()).isEqualTo("succeeded re_1");
         assertThat(fixture.request()).isEqualTo(new Acceptance.AlreadyAccepted());
         assertThat(script.steps()).containsOnlyOnce("send");
     }
@@ -59,13 +58,13 @@ class AcceptanceTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void a_repeated_request_stores_a_refund_that_the_database_has_lost(boolean runHasEnded) throws Exception {
-        script.on("claim", unclaimed(Result.PAUSED, due().withReason("paused: database_changed")));
+        script.on("claim", unclaimed(Result.PAUSED, due().waitingFor("paused", "paused: database_changed")));
         assertThat(fixture.request()).isEqualTo(new Acceptance.Accepted());
         fixture.awaitIdle();
         script.stored(null);
         if (runHasEnded) {
             fixture.wake();
-            assertThat(fixture.result().state()).isEqualTo("not_found");
+            assertThat(WorkflowFixture.failureOf(fixture.newest()).getType()).isEqualTo("not_found");
         }
 
         assertThat(fixture.request()).isEqualTo(new Acceptance.Accepted());
@@ -98,7 +97,8 @@ class AcceptanceTest {
         script.on("accept", refusal, refusal);
 
         assertThat(fixture.request()).isEqualTo(new Acceptance.Refused("exceeds_refundable", "refused by the script"));
-        assertThat(fixture.result()).isEqualTo(new RefundResult("failed", null, "exceeds_refundable"));
+        assertThat(fixture.outcome()).isEqualTo("failed exceeds_refundable");
+        assertThat(fixture.result().message()).isEqualTo("refused by the script");
     }
 
     @Test
@@ -115,7 +115,8 @@ class AcceptanceTest {
         assertThat(fixture.request()).isEqualTo(new Acceptance.Accepted());
 
         assertThat(fixture.refunds.request(fixture.refund(999)))
-                .isEqualTo(new Acceptance.Conflict(AcceptAnswer.Conflict.MESSAGE));
+                .isEqualTo(new Acceptance.Conflict(
+                        AcceptAnswer.Conflict.MESSAGE.replace("operation_key", "operationKey")));
         script.release("claim");
         assertThat(fixture.result().state()).isEqualTo("succeeded");
     }

@@ -56,7 +56,7 @@ final class ActivityResults {
 
     /** The claim of a new refund that has to wait for its turn. */
     static ClaimAnswer queued() {
-        return unclaimed(Result.QUEUED, due());
+        return unclaimed(Result.QUEUED, due().waitingFor(RefundStatus.QUEUE, null));
     }
 
     static CallReport report(Verdict verdict) {
@@ -117,7 +117,21 @@ final class ActivityResults {
     private static RefundStatus status(
             RefundState state, NextAction next, long attempt, Duration dueIn, String reason) {
         String id = state == RefundState.SUCCEEDED || state == RefundState.RETURNED ? "re_1" : null;
+        String waitsFor =
+                state == RefundState.MANUAL_REVIEW ? "review_" + reason : dueIn == null ? "held_approval" : "provider";
         return new RefundStatus(
-                JOB, "ledger", "pay-1001", AMOUNT, state, next, new Attempt(attempt), dueIn, reason, id, null);
+                JOB,
+                "ledger",
+                "pay-1001",
+                AMOUNT,
+                state,
+                next,
+                new Attempt(attempt),
+                dueIn,
+                state.isClosed() ? null : waitsFor,
+                reason,
+                id,
+                id == null ? null : AMOUNT,
+                null);
     }
 }

@@ -15,7 +15,6 @@ import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.workflow.contract.RefundRequest;
-import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
@@ -48,7 +47,7 @@ class CancelTest {
         script.stored(due());
 
         assertThat(fixture.cancel()).isEqualTo(Cancellation.CANCELLED);
-        assertThat(fixture.result()).isEqualTo(new RefundResult("cancelled", null, null));
+        assertThat(fixture.outcome()).isEqualTo("cancelled");
         assertThat(script.asked("cancel"))
                 .containsExactly(RefundRequest.keyOnly("shop", fixture.key)
                         .signed(ScriptedWorkers.SIGNER.signCancel(

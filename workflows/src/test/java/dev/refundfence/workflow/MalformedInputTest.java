@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.workflow.contract.RefundRequest;
-import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
 import io.temporal.client.WorkflowStub;
@@ -48,8 +47,9 @@ class MalformedInputTest {
 
     @ParameterizedTest(name = "{index}")
     @MethodSource("refundRequests")
-    void a_run_that_is_started_with_it_ends_as_refused(Object request) {
-        assertThat(fixture.start(request).getResult(RefundResult.class).state()).isEqualTo("refused");
+    void a_run_that_is_started_with_it_fails_with_a_code(Object request) {
+        assertThat(WorkflowFixture.failureOf(fixture.start(withOwnKey(request))).getType())
+                .isIn("body_invalid", "idempotency_key_invalid");
     }
 
     @Test
@@ -58,7 +58,7 @@ class MalformedInputTest {
         WorkflowStub run = fixture.start(fixture.request);
 
         refundRequests()
-                .forEach(request -> assertThat(run.update("accept", AcceptResult.class, request)
+                .forEach(request -> assertThat(run.update("accept", AcceptResult.class, withOwnKey(request))
                                 .answer())
                         .isEqualTo("refused"));
         assertThat(run.update("accept", AcceptResult.class).answer()).isEqualTo("refused");
@@ -69,6 +69,14 @@ class MalformedInputTest {
         script.stored(waiting(Duration.ZERO));
         run.signal("wake", Map.of("state", "failed"));
 
-        assertThat(fixture.result()).isEqualTo(new RefundResult("succeeded", "re_1", null));
+        assertThat(fixture.outcome()).isEqualTo("succeeded re_1");
+    }
+
+    /** Else the run would refuse the request for its id, and never look at the other fields. */
+    private Object withOwnKey(Object input) {
+        return input instanceof RefundRequest request
+                ? RefundRequest.of(
+                        request.caller(), fixture.key, request.paymentId(), request.amountMinor(), request.currency())
+                : input;
     }
 }

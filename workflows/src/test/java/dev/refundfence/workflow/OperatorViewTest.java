@@ -32,7 +32,7 @@ class OperatorViewTest {
         SearchAttributes found = runInReview().describe().getTypedSearchAttributes();
 
         assertThat(found.get(RefundSearchAttributes.STATE)).isEqualTo("manual_review");
-        assertThat(found.get(RefundSearchAttributes.REVIEW_REASON)).isEqualTo("outcome_unknown");
+        assertThat(found.get(RefundSearchAttributes.WAITS_FOR)).isEqualTo("review_outcome_unknown");
         assertThat(found.get(RefundSearchAttributes.PROVIDER)).isEqualTo("ledger");
         assertThat(found.get(RefundSearchAttributes.ATTEMPT)).isEqualTo(1);
         assertThat(found.get(RefundSearchAttributes.CALLER)).isEqualTo("shop");
@@ -48,7 +48,7 @@ class OperatorViewTest {
         assertThat(fixture.memo("now"))
                 .isEqualTo("manual_review, attempt 1; last call: send attempt 1 to ledger, 12.50 EUR; "
                         + "outcome: unknown: the connection was cut; decision: as the script says; "
-                        + "next: a person's resolution, or new evidence");
+                        + "next: an operator must decide at the desk");
     }
 
     @Test
@@ -56,21 +56,22 @@ class OperatorViewTest {
         script.on("claim", unclaimed(Result.HELD, held()), queued(), unclaimed(Result.NOT_DUE, waiting(DAY)));
         fixture.start(fixture.request);
         fixture.awaitIdle();
-        assertThat(fixture.memo("now")).endsWith("next: send, when it is no longer held");
+        assertThat(fixture.memo("now")).endsWith("next: it waits for an approval");
 
         fixture.wakeWhenIdle();
         fixture.awaitIdle();
-        assertThat(fixture.memo("now")).endsWith("next: send, when the dispatcher admits it");
+        assertThat(fixture.memo("now")).endsWith("next: send when its turn comes in the queue for ledger");
 
         fixture.wakeWhenIdle();
         fixture.awaitIdle();
-        assertThat(fixture.memo("now")).contains("next: reconcile, at ").endsWith("(in 24 h 0 min)");
+        assertThat(fixture.memo("now")).contains("next: reconcile at ").endsWith("(after 24 h 0 min)");
     }
 
     @Test
     void status_says_what_the_run_knows() {
         assertThat(runInReview().query("status", RefundView.class))
-                .isEqualTo(new RefundView("manual_review", "reconcile", 1, "outcome_unknown", null));
+                .isEqualTo(new RefundView(
+                        "manual_review", "reconcile", 1, "review_outcome_unknown", "outcome_unknown", null));
     }
 
     private WorkflowStub runInReview() {

@@ -86,7 +86,7 @@ enum RecordedScenario {
             case TAKEN_OVER -> script.on("claim", unclaimed(Result.BUSY, running(NextAction.SEND, 1)));
             case SUPERSEDED -> script.on("send", report(Verdict.SUPERSEDED)).on("complete", WriteAnswer.SUPERSEDED);
             case CANCELLED ->
-                script.on("claim", unclaimed(Result.PAUSED, due().withReason("paused: credentials_refused")));
+                script.on("claim", unclaimed(Result.PAUSED, due().waitingFor("paused", "paused: credentials_refused")));
             case UPDATED_BETWEEN_STEPS ->
                 script.block("claim")
                         .on("accept", accepted(), conflict())

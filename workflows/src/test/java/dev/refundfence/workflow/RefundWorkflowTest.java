@@ -24,7 +24,6 @@ import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.WriteAnswer;
-import dev.refundfence.workflow.contract.RefundResult;
 import io.temporal.api.history.v1.HistoryEvent;
 import java.time.Duration;
 import java.util.List;
@@ -74,7 +73,8 @@ class RefundWorkflowTest {
     void a_definite_refusal_fails_the_refund() {
         script.on("send", report(Verdict.FAIL));
 
-        assertThat(fixture.run()).isEqualTo(new RefundResult("failed", null, "no_such_debit"));
+        fixture.run();
+        assertThat(fixture.outcome()).isEqualTo("failed no_such_debit");
     }
 
     @Test
@@ -103,7 +103,8 @@ class RefundWorkflowTest {
     void a_waiting_run_whose_row_a_restore_has_lost_ends_without_a_wake_up() {
         script.on("claim", unclaimed(Result.NOT_DUE, waiting(DAY)), unclaimed(Result.NOT_FOUND, null));
 
-        assertThat(fixture.run().state()).isEqualTo(RefundResult.NOT_FOUND);
+        assertThat(WorkflowFixture.failureOf(fixture.start(fixture.request)).getType())
+                .isEqualTo("not_found");
     }
 
     @Test
@@ -217,7 +218,7 @@ class RefundWorkflowTest {
     }
 
     private void hasSucceededAfter(String... steps) {
-        assertThat(fixture.result()).isEqualTo(new RefundResult("succeeded", "re_1", null));
+        assertThat(fixture.outcome()).isEqualTo("succeeded re_1");
         assertThat(script.steps().stream().skip(1)).containsExactly(steps);
     }
 }

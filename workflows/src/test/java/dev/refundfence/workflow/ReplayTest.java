@@ -93,7 +93,13 @@ class ReplayTest {
     private static void replay(String name, Class<?>... implementations) throws Exception {
         Worker worker = ENVIRONMENT.newWorker(name + " " + implementations[0].getSimpleName());
         worker.registerWorkflowImplementationTypes(implementations);
-        worker.replayWorkflowExecution(WorkflowExecutionHistory.fromJson(Histories.read(name)));
+        String json = Histories.read(name);
+        String id = WorkflowExecutionHistory.fromJson(json)
+                .getEvents()
+                .getFirst()
+                .getWorkflowExecutionStartedEventAttributes()
+                .getWorkflowId();
+        worker.replayWorkflowExecution(WorkflowExecutionHistory.fromJson(json, id));
     }
 
     /** An incompatible workflow: it waits before it claims. */
@@ -102,7 +108,7 @@ class ReplayTest {
         @Override
         public RefundResult run(RefundRequest request) {
             Workflow.sleep(Duration.ofSeconds(1));
-            return new RefundResult("succeeded", null, null);
+            throw new UnsupportedOperationException("never reached in this test");
         }
 
         @Override
@@ -111,7 +117,7 @@ class ReplayTest {
         }
 
         @Override
-        public CancelResult cancel(@Nullable String signature) {
+        public CancelResult cancel(@Nullable String signature, @Nullable String operationKey) {
             throw new UnsupportedOperationException("never sent in this test");
         }
 

@@ -1,5 +1,6 @@
 package dev.refundfence.workflow;
 
+import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Permits;
 import dev.refundfence.workflow.contract.PaymentRequest;
@@ -58,7 +59,8 @@ final class ScriptedWorkers {
             }
             case "cancel" -> script().answer(step, arguments.get(0, RefundRequest.class));
             case "register" -> script().answer(step, arguments.get(0, PaymentRequest.class));
-            case "claim" -> script().answer(step, arguments.get(1, UUID.class));
+            case "claim" ->
+                ((ClaimAnswer) script().answer(step, arguments.get(1, UUID.class))).withDeskUrl("https://desk.example");
             case "send", "reconcile" ->
                 script().answer(step, List.of(arguments.get(0, Fence.class), arguments.get(1, Permits.class)));
             default -> script().answer(step, arguments.get(0, Fence.class));

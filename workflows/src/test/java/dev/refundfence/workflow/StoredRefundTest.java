@@ -13,7 +13,6 @@ import dev.refundfence.client.NoAnswerException;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.Refund.State;
 import dev.refundfence.refund.CancelAnswer;
-import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
 import io.temporal.client.WorkflowStub;
 import java.time.Duration;
@@ -122,8 +121,7 @@ class StoredRefundTest {
                 .isIn("longPollHistory");
         script.release("accept");
 
-        assertThat(run.getResult(RefundResult.class))
-                .isEqualTo(new RefundResult("conflict", null, "operation_key_conflict"));
+        assertThat(WorkflowFixture.failureOf(run).getType()).isEqualTo("operation_key_conflict");
         assertThat(caller.answer()).isEqualTo(State.SUCCEEDED);
     }
 }

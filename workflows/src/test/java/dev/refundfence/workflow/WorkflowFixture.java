@@ -2,6 +2,7 @@ package dev.refundfence.workflow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.client.Acceptance;
@@ -25,13 +26,17 @@ import io.temporal.activity.LocalActivityOptions;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
+import io.temporal.client.WorkflowFailedException;
 import io.temporal.client.WorkflowStub;
 import io.temporal.common.WorkflowExecutionHistory;
+import io.temporal.common.converter.ByteArrayPayloadConverter;
+import io.temporal.common.converter.DefaultDataConverter;
 import io.temporal.common.interceptors.WorkerInterceptorBase;
 import io.temporal.common.interceptors.WorkflowInboundCallsInterceptor;
 import io.temporal.common.interceptors.WorkflowInboundCallsInterceptorBase;
 import io.temporal.common.interceptors.WorkflowOutboundCallsInterceptor;
 import io.temporal.common.interceptors.WorkflowOutboundCallsInterceptorBase;
+import io.temporal.failure.ApplicationFailure;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import io.temporal.testing.TestEnvironmentOptions;
@@ -41,19 +46,22 @@ import io.temporal.worker.WorkerFactoryOptions;
 import io.temporal.workflow.Workflow;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One test's refund, on a server and workers that all tests share. Closing it replays the newest run, if that has completed. */
 final class WorkflowFixture implements AutoCloseable {
     private static final Duration LONG = Duration.ofSeconds(30);
 
     final WorkflowClient client;
-    /** An order service's own client, with Temporal's default converter. */
+    /** An order service's own client, with a converter that writes no JSON. */
     final RefundClient refunds;
 
     final String key;
@@ -71,6 +79,7 @@ final class WorkflowFixture implements AutoCloseable {
                 WorkflowClientOptions.newBuilder()
                         .setNamespace(client.getOptions().getNamespace())
                         .setIdentity("shop")
+                        .setDataConverter(new DefaultDataConverter(new ByteArrayPayloadConverter()))
                         .build()));
         key = UUID.randomUUID() + "-" + name;
         request = refundRequest(1250);
@@ -158,6 +167,20 @@ final class WorkflowFixture implements AutoCloseable {
     /** Of the newest run; unlike {@link #await}, starts none. */
     RefundResult result() {
         return newest().getResult(RefundResult.class);
+    }
+
+    /** The newest run's state, the provider's id and the code, as far as they are set: {@code succeeded re_1}. */
+    String outcome() {
+        RefundResult result = result();
+        return Stream.of(result.state(), result.providerRefundId(), result.code())
+                .filter(Objects::nonNull)
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Waits until the run has failed. */
+    static ApplicationFailure failureOf(WorkflowStub run) {
+        return (ApplicationFailure) assertThrows(WorkflowFailedException.class, () -> run.getResult(RefundResult.class))
+                .getCause();
     }
 
     Acceptance request() {

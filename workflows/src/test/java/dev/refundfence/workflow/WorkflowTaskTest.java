@@ -121,7 +121,9 @@ class WorkflowTaskTest {
                         "accept 12.50 EUR of pay-1001",
                         "claim",
                         "send attempt 1 to ledger, 12.50 EUR",
+                        "send attempt 1 to ledger, 12.50 EUR: unknown: the connection was cut",
                         "outcome of attempt 1: unknown: the connection was cut",
-                        "read the refund again in a day");
+                        "desk: https://desk.example (12.50 EUR of pay-1001)",
+                        "WAITS (provider): reconcile as soon as that is allowed");
     }
 }

@@ -7,15 +7,13 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
-import io.temporal.serviceclient.WorkflowServiceStubs;
-import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Clock;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -25,6 +23,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
@@ -32,6 +31,7 @@ import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.ClassUtils;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerResponse;
@@ -42,13 +42,22 @@ import org.springframework.web.servlet.function.ServerResponse;
 @EnableConfigurationProperties(RefundFenceProperties.class)
 public final class RefundFenceAutoConfiguration {
 
+    private static final String OR_USE_HTTP = "; or, for HTTP, set refund-fence.url and no refund-fence.transport";
+
     @Bean
     @ConditionalOnMissingBean
-    RefundClient refundFenceClient(RefundFenceProperties settings) {
-        if (settings.temporal().target() != null) {
-            throw new IllegalStateException(
-                    "refund-fence.temporal.target needs the dependency dev.refundfence:refund-fence-workflows");
+    RefundClient refundFenceClient(RefundFenceProperties settings, ApplicationContext application) {
+        if (!settings.usesTemporal()) {
+            return httpClient(settings);
         }
+        if (!ClassUtils.isPresent(
+                "dev.refundfence.workflow.contract.TemporalRefundClient", application.getClassLoader())) {
+            throw new IllegalStateException("add the dependency dev.refundfence:refund-fence-workflows" + OR_USE_HTTP);
+        }
+        return ThroughTemporal.client(application, settings);
+    }
+
+    private static RefundClient httpClient(RefundFenceProperties settings) {
         try {
             return new HttpRefundClient(
                     URI.create(requireSetting(settings.url(), "url")),
@@ -114,36 +123,25 @@ public final class RefundFenceAutoConfiguration {
         return new Refunds(outbox, relay);
     }
 
-    /** Spring reads nested classes first, so this client takes precedence over the outer class's HTTP client. */
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(TemporalRefundClient.class)
-    @ConditionalOnMissingBean(RefundClient.class)
-    static class TemporalClientConfiguration implements DisposableBean {
-        // Not a bean, because it would collide with the application's own connection to Temporal.
-        private @Nullable WorkflowServiceStubs connection;
+    /** A class of its own, so that an application without Temporal's SDK never loads it. */
+    private static final class ThroughTemporal {
 
-        // The property condition is on the method and not on the class, so that it is not evaluated if the application
-        // has its own RefundClient. An unresolved placeholder in that property then does no harm.
-        @Bean
-        @ConditionalOnProperty("refund-fence.temporal.target")
-        RefundClient refundFenceTemporalClient(RefundFenceProperties settings) {
-            connection = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
-                    .setTarget(settings.temporal().target())
-                    .build());
-            var options = WorkflowClientOptions.newBuilder()
-                    .setNamespace(settings.temporal().namespace());
+        static RefundClient client(BeanFactory beans, RefundFenceProperties settings) {
+            WorkflowClient own = beans.getBeanProvider(WorkflowClient.class).getIfAvailable();
+            if (own == null) {
+                throw new IllegalStateException(
+                        "provide a WorkflowClient bean, as io.temporal:temporal-spring-boot-starter does with spring.temporal.connection.target"
+                                + OR_USE_HTTP);
+            }
+            WorkflowClientOptions options = WorkflowClientOptions.newBuilder(own.getOptions())
+                    .setNamespace(Objects.requireNonNullElse(
+                            settings.temporal().namespace(), own.getOptions().getNamespace()))
+                    .build();
             return new TemporalRefundClient(
-                    WorkflowClient.newInstance(connection, options.build()),
+                    WorkflowClient.newInstance(own.getWorkflowServiceStubs(), options),
                     requireSetting(settings.caller(), "caller"),
                     requireSetting(settings.secret(), "secret"),
                     settings.timeout());
-        }
-
-        @Override
-        public void destroy() {
-            if (connection != null) {
-                connection.shutdownNow();
-            }
         }
     }
 

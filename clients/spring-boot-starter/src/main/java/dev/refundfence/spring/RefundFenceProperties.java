@@ -10,17 +10,20 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * there is a {@code RefundClient} bean.
  *
  * @param enabled Whether the starter is on. If false, it has no beans, creates no table and sends nothing.
- * @param url The address of the refund service, such as {@code https://refunds.example}.
+ * @param transport How requests reach Refund Fence: {@code temporal} starts their workflows through the application's own
+ *     {@code WorkflowClient} bean, and {@code http} uses {@code refund-fence.url}. By default it is {@code temporal}, unless that URL is set.
+ * @param url The HTTP address of the refund service, such as {@code https://refunds.example}.
  * @param caller Required. This application's caller name at the refund service.
  * @param secret Required. This caller's signing secret.
  * @param timeout How long one call may take, retries included.
- * @param temporal used in place of {@code url} if its target is set
+ * @param temporal not read if requests go over HTTP
  * @param eventsSecret The secret that signs the service's event webhooks. With it and Spring MVC, {@code POST /refund-fence/events}
  *     receives them. Exempt that path from your login and CSRF check.
  */
 @ConfigurationProperties("refund-fence")
 record RefundFenceProperties(
         @DefaultValue("true") boolean enabled,
+        @Nullable Transport transport,
         // A String and not a URI, so that an unresolved placeholder does not fail a test that has a fake client.
         @Nullable String url,
         @Nullable String caller,
@@ -30,16 +33,21 @@ record RefundFenceProperties(
         @Nullable String eventsSecret,
         @DefaultValue OutboxSettings outbox) {
 
+    enum Transport {
+        TEMPORAL,
+        HTTP
+    }
+
+    boolean usesTemporal() {
+        return transport == null ? url == null : transport == Transport.TEMPORAL;
+    }
+
     /**
      * The settings for reaching Refund Fence through Temporal.
      *
-     * @param target The Temporal server as {@code host:port}, without TLS. If it is set, requests go through Temporal
-     *     and not over HTTP.
-     * @param namespace The namespace of the refund workers.
+     * @param namespace The namespace of the refund workers. By default it is that of the application's {@code WorkflowClient}.
      */
-    record Temporal(
-            @Nullable String target,
-            @DefaultValue("default") String namespace) {}
+    record Temporal(@Nullable String namespace) {}
 
     /**
      * The outbox and its relay.

@@ -1,9 +1,18 @@
 package dev.refundfence.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.client.HttpRefundClient;
+import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.testkit.FakeRefundClient;
 import dev.refundfence.services.Folders;
+import dev.refundfence.workflow.contract.TemporalRefundClient;
+import io.grpc.Status;
+import io.temporal.client.WorkflowClient;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -39,10 +49,59 @@ class AutoConfigurationTest {
     @Test
     void an_address_is_needed_only_without_a_client_bean() {
         shop.withBean(FakeRefundClient.class)
-                .withPropertyValues("refund-fence.url=${UNSET}", "refund-fence.temporal.target=${UNSET}")
+                .withPropertyValues("refund-fence.url=${UNSET}", "refund-fence.transport=temporal")
                 .run(context -> assertThat(context).hasSingleBean(Refunds.class));
         shop.withPropertyValues("refund-fence.url=${UNSET}")
                 .run(context -> assertThat(context).getFailure().hasMessageContaining("refund-fence.url"));
+    }
+
+    @Test
+    void workflows_are_started_over_the_applications_own_connection() {
+
+        WorkflowServiceStubs connection = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                .setTarget("127.0.0.1:1")
+                .addApiKey(() -> {
+                    throw Status.UNAUTHENTICATED
+                            .withDescription("the shop's API key was asked for")
+                            .asRuntimeException();
+                })
+                .build());
+        ApplicationContextRunner withTemporal =
+                signing().withBean(WorkflowClient.class, () -> WorkflowClient.newInstance(connection));
+        try {
+            withTemporal.withPropertyValues("refund-fence.timeout=1m").run(context -> {
+                assertThatThrownBy(() -> context.getBean(RefundClient.class).status("r-1"))
+                        .isInstanceOf(NoAnswerException.class)
+                        .hasStackTraceContaining("the shop's API key was asked for");
+            });
+            withTemporal
+                    .withPropertyValues("refund-fence.url=http://127.0.0.1:1")
+                    .run(context ->
+                            assertThat(context).getBean(RefundClient.class).isInstanceOf(HttpRefundClient.class));
+            withTemporal
+                    .withPropertyValues("refund-fence.url=http://127.0.0.1:1", "refund-fence.transport=temporal")
+                    .run(context ->
+                            assertThat(context).getBean(RefundClient.class).isInstanceOf(TemporalRefundClient.class));
+        } finally {
+            connection.shutdownNow();
+        }
+    }
+
+    @Test
+    void without_a_way_to_refund_fence_the_start_names_both() {
+        signing()
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll("WorkflowClient bean", "refund-fence.url"));
+        signing()
+                .withClassLoader(new FilteredClassLoader(TemporalRefundClient.class))
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll("refund-fence-workflows", "refund-fence.url"));
+    }
+
+    private ApplicationContextRunner signing() {
+        return shop.withPropertyValues("refund-fence.caller=shop", "refund-fence.secret=" + "s".repeat(32));
     }
 
     @Test

@@ -82,7 +82,10 @@ final class ExampleShop implements AutoCloseable {
     }
 
     private HttpRequest put(Return taken) {
-        return at(taken, "?order=" + taken.order() + "&paid=10000&cents=" + taken.cents() + "&items=" + taken.items())
+        return at(
+                        taken,
+                        "?order=" + taken.order() + "&providerPaymentId=wallet-" + taken.order() + "/" + taken.order()
+                                + "&paid=10000&cents=" + taken.cents() + "&items=" + taken.items())
                 .PUT(HttpRequest.BodyPublishers.noBody())
                 .build();
     }

@@ -121,12 +121,7 @@ class FirstRefundIT {
                         payment + "-" + i, payment, 1L << i, i == REFUNDS_OF_A_PAYMENT - 1 ? 0 : 1));
             }
         }
-        List<String> settings = new ArrayList<>(List.of("--refund-fence.outbox.lease=10s"));
-        if (transport.equals("temporal")) {
-            settings.add("--refund-fence.temporal.target=" + addresses().get("temporal"));
-        }
-        project.run("rm -r examples/order-service/target; ./refunds mvn -q -f examples/order-service package"
-                + (transport.equals("temporal") ? " -Ptemporal" : ""));
+        List<String> settings = List.of("--refund-fence.outbox.lease=10s", "--refund-fence.transport=" + transport);
 
         try (ExampleShop shop = new ExampleShop(project, settings)) {
             shop.takeBackWhileKilled(returns, KILLS);

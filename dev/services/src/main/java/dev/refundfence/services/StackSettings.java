@@ -53,6 +53,7 @@ final class StackSettings {
         environment.put(
                 "REFUNDS_CALLERS_" + StackCaller.NAME.toUpperCase(Locale.ROOT) + "_BEARERKEYHASHES_0",
                 caller.bearerKeyHash());
+        environment.put("REFUNDS_DESK_URL", "http://127.0.0.1:" + plan.port(StackPort.APPLICATION) + "/desk");
         temporal.uiUrl().ifPresent(url -> environment.put("REFUNDS_DESK_TEMPORAL_UI", url));
         // By default the application looks for plugins beside its jar. Here it runs from a copy, so name the build's
         // plugin folder.

@@ -15,7 +15,7 @@ public final class TemporalServer implements AutoCloseable {
             "RefundProvider", "Keyword",
             "RefundCaller", "Keyword",
             "RefundPaymentId", "Keyword",
-            "RefundReviewReason", "Keyword",
+            "RefundWaitsFor", "Keyword",
             "RefundAttempt", "Int",
             "RefundBatch", "Int",
             "RefundAmountMinor", "Int")));

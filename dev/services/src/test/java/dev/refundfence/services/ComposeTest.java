@@ -88,7 +88,8 @@ class ComposeTest {
                 new TreeSet<>(settings.connectionVariables("t").keySet());
         application.addAll(StackOperators.generate().variables().keySet());
         application.addAll(StackPlan.persistent(Path.of("f")).settings().keySet());
-        application.addAll(List.of("REFUNDS_CALLERS_SHOP_BEARERKEYHASHES_0", "REFUNDS_DESK_TEMPORAL_UI"));
+        application.addAll(
+                List.of("REFUNDS_CALLERS_SHOP_BEARERKEYHASHES_0", "REFUNDS_DESK_URL", "REFUNDS_DESK_TEMPORAL_UI"));
         application.addAll(List.of("REFUNDS_REVIEW_ALLOW_PLAIN_HTTP", "REFUNDS_ALLOW_PLAIN_HTTP_BEARER_KEYS"));
         assertThat(variables("application")).isEqualTo(application);
         assertThat(variables("ledger")).isEqualTo(settings.ledgerVariables().keySet());

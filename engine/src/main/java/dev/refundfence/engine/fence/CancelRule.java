@@ -16,7 +16,7 @@ public final class CancelRule {
     public static boolean canCancel(LockedRefund refund) {
         return refund.state() == RefundState.READY
                 && refund.row.getFirstSentAt() == null
-                && !EvidenceApplier.hasUnevaluatedFinalOutcome(refund)
+                && !EvidenceApplier.hasUnevaluatedFinalOutcome(refund.history())
                 && refund.facts().trust().allowsCancel();
     }
 

@@ -4,9 +4,11 @@ import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
@@ -20,6 +22,7 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -96,7 +99,7 @@ public final class Claims {
         if (mustLeaveToConfiguredWorker(refund)) {
             // This process is not configured for the refund's merchant account. When the admission expires, the
             // dispatcher restarts the workflow, which may then reach a worker that is.
-            RefundStatus paused = refund.status().withReason("paused: " + StopReason.WRONG_ACCOUNT.word());
+            RefundStatus paused = paused(refund.status(), StopReason.WRONG_ACCOUNT, StopReason.WRONG_ACCOUNT.word());
             return TransactionResult.rollBack(new ClaimAnswer(Result.PAUSED, paused, null, null));
         }
         boolean wasAdmitted = refund.isAdmitted();
@@ -133,13 +136,45 @@ public final class Claims {
         if (status.dueIn().isPositive()) {
             return refused(refund.currentFence() == null ? Result.NOT_DUE : Result.BUSY, refund, status);
         }
-        if (history.lockOutLeft().isPositive() && !EvidenceApplier.hasUnevaluatedFinalOutcome(refund)) {
-            return refused(Result.PAUSED, refund, status.withReason("paused: " + StopReason.LOCKED_OUT.word()));
+        RefundStatus paused = findPause(history, status);
+        if (paused != null) {
+            return refused(Result.PAUSED, refund, paused);
         }
-        if (history.pauseReason() != null && nextAction(refund) == NextAction.SEND) {
-            return refused(Result.PAUSED, refund, status.withReason("paused: " + history.pauseReason()));
+        return hasAdmission
+                ? null
+                : refused(Result.QUEUED, refund, status.waitingFor(RefundStatus.QUEUE, status.reason()));
+    }
+
+    /** The status of a due refund whose provider or batch allows no call; null if they allow it. */
+    private static @Nullable RefundStatus findPause(RefundHistory history, RefundStatus status) {
+        if (history.lockOutLeft().isPositive() && !EvidenceApplier.hasUnevaluatedFinalOutcome(history)) {
+            return paused(status, StopReason.LOCKED_OUT, StopReason.LOCKED_OUT.word());
         }
-        return hasAdmission ? null : refused(Result.QUEUED, refund, status);
+        String why = history.pauseReason();
+        return why != null && nextAction(status) == NextAction.SEND ? paused(status, StopReason.PAUSED, why) : null;
+    }
+
+    private static RefundStatus paused(RefundStatus status, StopReason cause, String why) {
+        return status.waitingFor(cause.word(), "paused: " + why);
+    }
+
+    /**
+     * The status with which a claim would now be refused. Takes no lock, so it is only for display. Null if there is no such refund, or if
+     * a worker has it or is about to.
+     */
+    public @Nullable RefundStatus statusIfIdle(RefundKey key) {
+        return transactions.read(sql -> {
+            RefundJobsRecord row = Jobs.find(sql, key);
+            if (row == null || row.getState() == RefundState.RUNNING || row.getLane() == Lane.ADMITTED) {
+                return null;
+            }
+            RefundStatus status = Jobs.status(row, DatabaseClock.read(sql));
+            return Duration.ZERO.equals(status.dueIn())
+                    ? Objects.requireNonNullElse(
+                            findPause(RefundHistory.read(sql, row), status),
+                            status.waitingFor(RefundStatus.QUEUE, status.reason()))
+                    : status;
+        });
     }
 
     private static ClaimAnswer refused(Result result, LockedRefund refund, RefundStatus status) {
@@ -163,15 +198,15 @@ public final class Claims {
 
     // A refund that is not in the state READY may have been sent by a worker whose claim has expired, so first ask the
     // provider what happened (RECONCILE).
-    private static NextAction nextAction(LockedRefund refund) {
-        return refund.state() == RefundState.READY ? refund.row.getNextAction() : NextAction.RECONCILE;
+    private static NextAction nextAction(RefundStatus refund) {
+        return refund.state() == RefundState.READY ? refund.nextAction() : NextAction.RECONCILE;
     }
 
     private ClaimAnswer grant(LockedRefund refund, UUID claimId) {
         RefundJobsRecord row = refund.row;
         Fence expired = refund.currentFence();
         var granted = new Fence(row.getId(), new Attempt(row.getAttempt() + 1), claimId);
-        NextAction action = nextAction(refund);
+        NextAction action = nextAction(refund.status());
         if (action == NextAction.SEND) {
             KeyRenewal.renewIfUsedUp(refund);
         }

@@ -236,8 +236,8 @@ public final class EvidenceApplier {
     }
 
     /** Whether a report that no worker has evaluated yet proves the refund's success or failure, so that no provider call is needed. */
-    public static boolean hasUnevaluatedFinalOutcome(LockedRefund refund) {
-        return refund.history().unread().keySet().stream()
+    public static boolean hasUnevaluatedFinalOutcome(RefundHistory history) {
+        return history.unread().keySet().stream()
                 .filter(Observation::isProof)
                 .map(Observation::outcome)
                 .anyMatch(outcome -> outcome instanceof Succeeded || outcome instanceof Failed);
@@ -265,7 +265,7 @@ public final class EvidenceApplier {
 
     private static void makeLookUpDue(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
-        Instant due = hasUnevaluatedFinalOutcome(refund)
+        Instant due = hasUnevaluatedFinalOutcome(refund.history())
                 ? refund.now()
                 : refund.now().plus(DatabaseClock.timeLeft(refund.now(), row.getNotBefore()));
         if (row.getNextRunAt() == null || due.isBefore(row.getNextRunAt())) {

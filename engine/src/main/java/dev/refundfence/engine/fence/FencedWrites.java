@@ -192,7 +192,7 @@ public final class FencedWrites {
      * {@code not_before}, because a provider's report had proven its outcome, the next call also waits for that time.
      */
     private static Instant earliestNextCall(LockedRefund refund, Duration wait) {
-        Duration skipped = EvidenceApplier.hasUnevaluatedFinalOutcome(refund)
+        Duration skipped = EvidenceApplier.hasUnevaluatedFinalOutcome(refund.history())
                 ? DatabaseClock.timeLeft(refund.now(), refund.row.original(REFUND_JOBS.NOT_BEFORE))
                 : Duration.ZERO;
         Duration retryAfter = refund.history().claims().getLast().retryAfter();

@@ -117,8 +117,18 @@ public final class Jobs {
                 row.getNextAction(),
                 new Attempt(row.getAttempt()),
                 due == null ? null : DatabaseClock.timeLeft(now, due),
+                row.getState().isClosed() || row.getWaitsFor() == null
+                        ? null
+                        : row.getWaitsFor().word(),
                 row.getFailureCode() == null ? reason : row.getFailureCode(),
                 row.getProviderRefundId(),
+                moved(row),
                 row.getBatchId());
+    }
+
+    private static @Nullable Money moved(RefundJobsRecord row) {
+        return row.getMovedMinor() == null
+                ? null
+                : new Money(row.getMovedMinor(), Objects.requireNonNullElse(row.getMovedCurrency(), row.getCurrency()));
     }
 }

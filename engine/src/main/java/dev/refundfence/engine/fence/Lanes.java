@@ -10,7 +10,7 @@ final class Lanes {
 
     static Lane forNextStep(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
-        if (Jobs.dueAt(row) == null || EvidenceApplier.hasUnevaluatedFinalOutcome(refund)) {
+        if (Jobs.dueAt(row) == null || EvidenceApplier.hasUnevaluatedFinalOutcome(refund.history())) {
             return Lane.NO_CALL;
         }
         if (refund.currentFence() != null) {

@@ -57,7 +57,9 @@ final class SendFactsReader {
                         claim.claimedAt(),
                         claim.claimedAt().plus(beginWithin),
                         row.getLeaseUntil(),
-                        isSend ? !history.unread().isEmpty() : EvidenceApplier.hasUnevaluatedFinalOutcome(refund)),
+                        isSend
+                                ? !history.unread().isEmpty()
+                                : EvidenceApplier.hasUnevaluatedFinalOutcome(refund.history())),
                 new SendFacts.Refund(
                         row.getId(),
                         facts,

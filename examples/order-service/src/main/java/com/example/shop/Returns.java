@@ -33,9 +33,9 @@ class Returns implements RefundListener {
     @PutMapping
     @Transactional
     public void takeBack(
-            @PathVariable String id,
-            @RequestParam String order, @RequestParam long paid, @RequestParam long cents, @RequestParam int items) {
-        var payment = new NewPayment(order, "ledger", "wallet-" + order + "/" + order, new Money(paid, "EUR"));
+            @PathVariable String id, @RequestParam String order, @RequestParam String providerPaymentId,
+            @RequestParam long paid, @RequestParam long cents, @RequestParam int items) {
+        var payment = new NewPayment(order, "ledger", providerPaymentId, new Money(paid, "EUR"));
         refunds.request(new NewRefund(id, payment, new Money(cents, "EUR")));
         database.update("INSERT INTO returns VALUES (?, ?, ?) ON DUPLICATE KEY UPDATE id = id", id, order, items);
     }

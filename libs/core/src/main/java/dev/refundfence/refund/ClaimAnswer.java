@@ -9,12 +9,22 @@ import org.jspecify.annotations.Nullable;
  * @param refund the current status; null only for {@code NOT_FOUND}
  * @param fence the token that the provider call and the write of its result must present; null unless {@code CLAIMED}
  * @param permits the share of the rate limit that is reserved for the call; never null if {@code CLAIMED}
+ * @param deskUrl the refund's page at the desk, which the activity adds for Temporal's UI; null before that
  */
 public record ClaimAnswer(
         Result result,
         @Nullable RefundStatus refund,
         @Nullable Fence fence,
-        @Nullable Permits permits) {
+        @Nullable Permits permits,
+        @Nullable String deskUrl) {
+
+    public ClaimAnswer(Result result, @Nullable RefundStatus refund, @Nullable Fence fence, @Nullable Permits permits) {
+        this(result, refund, fence, permits, null);
+    }
+
+    public ClaimAnswer withDeskUrl(String url) {
+        return new ClaimAnswer(result, refund, fence, permits, url);
+    }
 
     public enum Result implements LowerCaseEnum {
         CLAIMED,

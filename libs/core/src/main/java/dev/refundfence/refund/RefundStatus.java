@@ -11,8 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param nextAction whether it is next sent or looked up; means nothing once it has ended
  * @param attempt how often workers have claimed it, each time for at most one provider call
  * @param dueIn how long until a worker may claim it, by the database's clock; zero when due; null in review, on hold, and when it is closed
+ * @param waitsFor the cause of an open refund's wait, such as {@code held_approval} (docs/how-to/temporal-ui.md); null once it is closed,
+ *     and in the histories of version 0.1.0
  * @param reason why it is pending, in review or failed; null if none
  * @param providerRefundId the provider's id; null while none is known
+ * @param moved what the provider has paid, which operators may have accepted although it is not {@code amount}; null until it is paid
  * @param batchId null unless it is a line of a batch
  */
 public record RefundStatus(
@@ -24,12 +27,30 @@ public record RefundStatus(
         NextAction nextAction,
         Attempt attempt,
         @Nullable Duration dueIn,
+        @Nullable String waitsFor,
         @Nullable String reason,
         @Nullable String providerRefundId,
+        @Nullable Money moved,
         @Nullable Long batchId) {
 
-    public RefundStatus withReason(String why) {
+    /** The value of {@code waitsFor} while a due refund waits for its share of the provider's rate limit. */
+    public static final String QUEUE = "queue";
+
+    /** A copy with a cause that the refund's own row does not record, such as a pause of its provider. */
+    public RefundStatus waitingFor(String cause, @Nullable String why) {
         return new RefundStatus(
-                jobId, provider, paymentId, amount, state, nextAction, attempt, dueIn, why, providerRefundId, batchId);
+                jobId,
+                provider,
+                paymentId,
+                amount,
+                state,
+                nextAction,
+                attempt,
+                dueIn,
+                cause,
+                why,
+                providerRefundId,
+                moved,
+                batchId);
     }
 }

@@ -1,6 +1,7 @@
 package dev.refundfence.workflow.contract;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.refundfence.core.EarlierRefund;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param signature see {@link RequestSigner}; {@link TemporalRefundClient} adds it; null if unsigned
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
+@JsonInclude(JsonInclude.Include.NON_NULL)
 public record PaymentRequest(
         String caller,
         String paymentId,

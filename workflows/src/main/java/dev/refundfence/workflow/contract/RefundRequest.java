@@ -1,12 +1,13 @@
 package dev.refundfence.workflow.contract;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A caller's refund request as it crosses Temporal, not yet validated. The activity that accepts it validates it, so a malformed request
- * gives a refusal and never a failed workflow. Everything but reason and metadata is readable in the Temporal UI.
+ * is refused and cannot block a run. Everything but {@code encryptedText} is readable in the Temporal UI.
  *
  * @param caller the caller's name; {@code a-z 0-9 -}, at most 64 characters
  * @param operationKey the idempotency key, created when the refund was decided and stored before the first request
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *     null if there are none
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
+@JsonInclude(JsonInclude.Include.NON_NULL)
 public record RefundRequest(
         String caller,
         String operationKey,
@@ -90,7 +92,7 @@ public record RefundRequest(
         return new RefundRequest(caller, operationKey, paymentId, amountMinor, currency, null, null);
     }
 
-    /** A request that has only the refund's key. It starts the workflow of a stored refund, or cancels that refund. */
+    /** A request that has only the refund's key. It names a stored refund, and asks for no money. */
     public static RefundRequest keyOnly(String caller, String operationKey) {
         return of(caller, operationKey, "", 0, "");
     }

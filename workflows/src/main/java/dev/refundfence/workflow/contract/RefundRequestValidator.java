@@ -10,6 +10,7 @@ import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.ValidRefundRequest.Extras;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Validates refund requests as they arrive, and converts them from and to their wire form. Thread-safe. */
@@ -70,25 +71,26 @@ public final class RefundRequestValidator {
                 null);
     }
 
-    /** The key of a request made by {@link RefundRequest#keyOnly}; null for a full request, and for a malformed key. */
+    /** The key of a request without payment, amount and currency; null for any other request, and for a malformed key. */
     public static @Nullable RefundKey keyIfKeyOnly(RefundRequest request) {
-        boolean isKeyOnly =
-                request.signed(null).equals(RefundRequest.keyOnly(request.caller(), request.operationKey()));
-        return isKeyOnly && checkKey(request) == null ? key(request) : null;
+        boolean isKeyOnly = isEmpty(request.paymentId()) && request.amountMinor() == 0 && isEmpty(request.currency());
+        return isKeyOnly ? keyIfValid(request) : null;
     }
 
-    /** Describes even a malformed request: {@code 12.50 EUR of pay-1001}, or its key if it has nothing else. */
+    /** The request's key; null if the caller's name or the operation key is malformed. */
+    public static @Nullable RefundKey keyIfValid(RefundRequest request) {
+        return checkKey(request) == null ? key(request) : null;
+    }
+
+    private static boolean isEmpty(@Nullable String field) {
+        return field == null || field.isEmpty();
+    }
+
+    /** {@code 12.50 EUR of pay-1001}, or the key if the request has nothing else. Quotes no malformed field, which may hold any text. */
     public static String describe(RefundRequest request) {
-        return keyIfKeyOnly(request) == null
-                ? describeAmount(request) + " of " + request.paymentId()
-                : request.caller() + "/" + request.operationKey();
-    }
-
-    /** The amount for display: {@code 12.50 EUR}, or minor units if the currency is unknown. */
-    public static String describeAmount(RefundRequest request) {
-        return isMissing(request.currency()) || !Money.isCurrency(request.currency())
-                ? request.amountMinor() + " minor units of " + request.currency()
-                : new Money(request.amountMinor(), request.currency()).toString();
+        return parse(request) instanceof Parsed parsed
+                ? parsed.request().amount() + " of " + request.paymentId()
+                : Objects.toString(keyIfKeyOnly(request), "a malformed request");
     }
 
     private static ValidRefundRequest toValidRequest(RefundRequest request, @Nullable ValidPaymentRequest payment) {

@@ -1,28 +1,33 @@
 package dev.refundfence.workflow.contract;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a workflow ended.
+ * How a refund has ended (docs/how-to/start-a-workflow.md). A run whose request was not stored has no result, and fails.
  *
- * @param state {@code succeeded}, {@code failed}, {@code returned} or {@code cancelled}; {@code refused} if nothing was
- *     stored; {@code conflict} if the key belongs to a different refund
- * @param providerRefundId the provider's id; null unless the money moved
+ * @param state {@code succeeded}, {@code failed}, {@code returned} or {@code cancelled}
+ * @param message the outcome in English; after a refusal, the field and the fix
+ * @param paymentId the id under which the payment is stored
+ * @param amountMinor the requested amount, in minor units of {@code currency}
+ * @param movedMinor what the customer got, in minor units; null unless the refund has succeeded
+ * @param movedCurrency the currency of {@code movedMinor}; null unless it differs from {@code currency}
+ * @param providerRefundId the provider's id; null if none is known
  * @param code why it did not succeed, as our code or the provider's; null if it succeeded, or if no reason is recorded
+ * @param deskUrl the refund's page at the desk, for operators
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
+@JsonInclude(JsonInclude.Include.NON_NULL)
 public record RefundResult(
         String state,
+        String message,
+        String operationKey,
+        String paymentId,
+        long amountMinor,
+        String currency,
+        @Nullable Long movedMinor,
+        @Nullable String movedCurrency,
         @Nullable String providerRefundId,
-        @Nullable String code) {
-
-    /** The state if this caller has no such refund. */
-    public static final String NOT_FOUND = "not_found";
-
-    /** The state of a request that was refused and not stored. */
-    public static final String REFUSED = "refused";
-
-    /** The state of a request whose key was already used for a different refund. */
-    public static final String CONFLICT = "conflict";
-}
+        @Nullable String code,
+        @Nullable String deskUrl) {}

@@ -53,21 +53,18 @@ final class RefundRuns {
         return sendUpdate(id -> {
             RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, options);
             return WorkflowClient.startUpdateWithStart(
-                    refund::accept, request, updateOptions(id), new WithStartWorkflowOperation<>(refund::run, request));
+                    refund::accept,
+                    request,
+                    updateOptions("accept", AcceptResult.class, id),
+                    new WithStartWorkflowOperation<>(refund::run, request));
         });
     }
 
     CancelResult cancel(RefundKey key, String signature) {
-        RefundRequest keyOnlyRequest = keyOnly(key);
-        return sendUpdate(id -> {
-            RefundWorkflow refund =
-                    client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, keyOnlyRequest));
-            return WorkflowClient.startUpdateWithStart(
-                    refund::cancel,
-                    signature,
-                    updateOptions(id),
-                    new WithStartWorkflowOperation<>(refund::run, keyOnlyRequest));
-        });
+        Object[] arguments = {signature, key.operationKey().value()};
+        Object[] input = {StoredRefundInput.of(key)};
+        return sendUpdate(id -> RefundStarts.stub(client, key)
+                .startUpdateWithStart(updateOptions("cancel", CancelResult.class, id), arguments, input));
     }
 
     /** Runs a {@link StatusWorkflow}, and returns the refund's encrypted JSON; null if the request's signature is wrong. */
@@ -85,11 +82,11 @@ final class RefundRuns {
 
     /** Waits until the refund's run has ended, or for {@code atMost}. Starts a run if none is open. */
     void startIfMissingAndAwaitEnd(RefundKey key, Duration atMost) {
-        RefundRequest keyOnlyRequest = keyOnly(key);
-        RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, keyOnlyRequest));
+
         Deadline deadline = Deadline.after(atMost);
         try {
-            var unused = startAndAwait(WorkflowStub.fromTyped(refund), keyOnlyRequest, RefundResult.class, deadline);
+            var unused = startAndAwait(
+                    RefundStarts.stub(client, key), StoredRefundInput.of(key), RefundResult.class, deadline);
         } catch (TimeoutException | WorkflowException | StatusRuntimeException notEnded) {
             // Not rethrown: the client asks for the refund's status next, which throws if the failure persists.
             deadline.pause(PAUSE_AFTER_FAILED_WAIT);
@@ -183,8 +180,9 @@ final class RefundRuns {
         return closedWhileWaiting || code == Status.Code.NOT_FOUND || code == Status.Code.FAILED_PRECONDITION;
     }
 
-    private static <R> UpdateOptions<R> updateOptions(String id) {
-        return UpdateOptions.<R>newBuilder()
+    private static <R> UpdateOptions<R> updateOptions(String name, Class<R> result, String id) {
+        return UpdateOptions.newBuilder(result)
+                .setUpdateName(name)
                 .setUpdateId(id)
                 // Wait only for ACCEPTED here: a wait for COMPLETED would not end while the database is unavailable.
                 .setWaitForStage(WorkflowUpdateStage.ACCEPTED)

@@ -21,8 +21,8 @@ public final class RefundSearchAttributes {
     /** The caller's own id of the payment. */
     public static final SearchAttributeKey<String> PAYMENT_ID = SearchAttributeKey.forKeyword("RefundPaymentId");
 
-    /** Why the refund is in review. */
-    public static final SearchAttributeKey<String> REVIEW_REASON = SearchAttributeKey.forKeyword("RefundReviewReason");
+    /** What an open refund waits for, such as {@code held_disputed} or {@code paused} (docs/how-to/temporal-ui.md). */
+    public static final SearchAttributeKey<String> WAITS_FOR = SearchAttributeKey.forKeyword("RefundWaitsFor");
 
     /** How often workers have claimed the refund for a provider call, as the workflow last read it. */
     public static final SearchAttributeKey<Long> ATTEMPT = SearchAttributeKey.forLong("RefundAttempt");
@@ -35,7 +35,7 @@ public final class RefundSearchAttributes {
 
     /** All of them, for registering them in a namespace. */
     public static final List<SearchAttributeKey<?>> ALL =
-            List.of(STATE, NEXT_ACTION, PROVIDER, CALLER, PAYMENT_ID, REVIEW_REASON, ATTEMPT, AMOUNT_MINOR, BATCH);
+            List.of(STATE, NEXT_ACTION, PROVIDER, CALLER, PAYMENT_ID, WAITS_FOR, ATTEMPT, AMOUNT_MINOR, BATCH);
 
     private RefundSearchAttributes() {}
 }

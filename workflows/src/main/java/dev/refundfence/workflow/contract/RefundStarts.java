@@ -4,10 +4,10 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.ValidRefundRequest;
 import io.temporal.api.enums.v1.WorkflowIdConflictPolicy;
 import io.temporal.api.enums.v1.WorkflowIdReusePolicy;
-import io.temporal.client.BatchRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import io.temporal.client.WorkflowOptions;
+import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowTargetOptions;
 import io.temporal.common.SearchAttributes;
 import java.util.Map;
@@ -41,10 +41,23 @@ public final class RefundStarts {
         return options(request.key(), RefundRequestValidator.toWireForm(request), attributes);
     }
 
-    /** Like {@link #options(ValidRefundRequest)}, for {@link RefundRequest#keyOnly}, whose payment and amount are not known yet. */
-    static WorkflowOptions options(RefundKey key, RefundRequest keyOnlyRequest) {
-        return options(
-                key, keyOnlyRequest, attributes(key, RefundView.UNACCEPTED).build());
+    /** A stub that joins or starts the run of a refund of which only the key is known. */
+    static WorkflowStub stub(WorkflowClient client, RefundKey key) {
+        return stub(
+                client,
+                options(
+                        key,
+                        RefundRuns.keyOnly(key),
+                        attributes(key, RefundView.UNACCEPTED).build()));
+    }
+
+    // Untyped, because its input is a StoredRefundInput.
+    private static WorkflowStub stub(WorkflowClient client, WorkflowOptions options) {
+        return client.newUntypedWorkflowStub(RefundWorkflow.class.getSimpleName(), options);
+    }
+
+    private static StoredRefundInput input(ValidRefundRequest stored) {
+        return StoredRefundInput.of(stored.key(), stored.amount(), stored.paymentId());
     }
 
     private static WorkflowOptions options(RefundKey key, RefundRequest request, SearchAttributes attributes) {
@@ -62,11 +75,8 @@ public final class RefundStarts {
 
     /** Signals the open run, or starts one, so that it reads the refund again, which may have changed or become due. */
     public static void wakeOrStart(WorkflowClient client, ValidRefundRequest request) {
-        RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, options(request, RefundView.STORED));
-        BatchRequest signalWithStart = client.newSignalWithStartRequest();
-        signalWithStart.add(refund::run, RefundRuns.keyOnly(request.key()));
-        signalWithStart.add(refund::wake);
-        var unused = client.signalWithStart(signalWithStart);
+        var unused = stub(client, options(request, RefundView.STORED))
+                .signalWithStart("wake", new Object[0], new Object[] {input(request)});
     }
 
     /**
@@ -90,8 +100,7 @@ public final class RefundStarts {
                 .setWorkflowIdConflictPolicy(WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_FAIL)
                 .build();
         try {
-            var unused = WorkflowClient.start(
-                    client.newWorkflowStub(RefundWorkflow.class, options)::run, RefundRuns.keyOnly(request.key()));
+            var unused = stub(client, options).start(input(request));
             return true;
         } catch (WorkflowExecutionAlreadyStarted runs) {
             return false;
@@ -105,10 +114,7 @@ public final class RefundStarts {
                         .setRunId(runId)
                         .build())
                 .terminate(CANCEL_REFUSED_MESSAGE);
-        RefundKey key = WorkflowIds.keyOf(workflowId);
-        RefundRequest keyOnlyRequest = RefundRuns.keyOnly(key);
-        var unused = WorkflowClient.start(
-                client.newWorkflowStub(RefundWorkflow.class, options(key, keyOnlyRequest))::run, keyOnlyRequest);
+        WorkflowIds.keyOf(workflowId).ifPresent(key -> stub(client, key).start(StoredRefundInput.of(key)));
     }
 
     /** The refund's label in the UI: {@code REFUND 15.00 TWD of pay-1001}. */

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param state the state; {@code unaccepted} until the request is stored or refused, {@code refused} if nothing was stored
  * @param nextAction {@code send} or {@code reconcile} (look up at the provider); null once the refund has ended
  * @param attempt how often workers have claimed the refund for a provider call
+ * @param waitsFor the cause of its wait, as in {@link RefundSearchAttributes#WAITS_FOR}; null unless the refund is open
  * @param reason why it waits, is in review or failed; null if none
  * @param providerRefundId the provider's id; null while none is known
  */
@@ -17,11 +18,15 @@ public record RefundView(
         String state,
         @Nullable String nextAction,
         long attempt,
+        @Nullable String waitsFor,
         @Nullable String reason,
         @Nullable String providerRefundId) {
 
     /** The state while the request is neither stored nor refused yet. */
     public static final String UNACCEPTED = "unaccepted";
+
+    /** The state of a run that has failed, because it has no refund to process. */
+    public static final String REFUSED = "refused";
 
     /** The state that a run shows at first if it was started for a refund that is already in the database. */
     public static final String STORED = "stored";

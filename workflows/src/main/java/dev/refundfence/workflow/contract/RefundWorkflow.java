@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 @WorkflowInterface
 public interface RefundWorkflow {
 
-    /** Processes the refund and returns how it ended. */
+    /**
+     * Stores the request, processes the refund and returns how it ended. If the request is not stored, the run fails with an
+     * {@code ApplicationFailure} whose type is the error code, and whose message names the field and the fix.
+     */
     @WorkflowMethod
     RefundResult run(RefundRequest request);
 
@@ -30,9 +33,10 @@ public interface RefundWorkflow {
      * Cancels the refund unless sending it to the provider has begun, exactly as the HTTP API does. May be sent as update-with-start.
      *
      * @param signature see {@link RequestSigner#signCancel}; null if unsigned
+     * @param operationKey the refund's key; null means that of the run's input
      */
     @UpdateMethod(name = "cancel", description = "Takes the refund back if no send of it was ever begun.")
-    CancelResult cancel(@Nullable String signature);
+    CancelResult cancel(@Nullable String signature, @Nullable String operationKey);
 
     /** Makes a waiting run read its refund from the database again, because the refund may have changed or become due. */
     @SignalMethod(name = "wake", description = "Stop waiting and look at the row. Harmless at any time.")

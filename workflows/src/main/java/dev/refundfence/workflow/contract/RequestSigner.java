@@ -79,7 +79,8 @@ public final class RequestSigner {
         return signedAnswer.substring(signedAnswer.indexOf(':') + 1);
     }
 
-    RefundRequest signAndEncrypt(RefundRequest request) {
+    /** The request as it is to be sent: signed, and with reason and metadata encrypted, so that Temporal's history does not show them. */
+    public RefundRequest signAndEncrypt(RefundRequest request) {
         String signature = signRefund(request);
         RefundRequest signed = request.signed(signature);
         return signed.hasReasonOrMetadata()

@@ -12,6 +12,8 @@ import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowClientOptions;
+import io.temporal.common.converter.DefaultDataConverter;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -32,7 +34,7 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p><b>During a call to the provider</b>, a cancel or a repeated request for that refund may wait until the call ends.
  *
- * <p>Thread-safe. Works with Temporal's default data converter.
+ * <p>Thread-safe. Uses the given client's connection and interceptors, but not its data converter, whose codec the refund workers lack.
  */
 public final class TemporalRefundClient implements RefundClient {
 
@@ -57,7 +59,14 @@ public final class TemporalRefundClient implements RefundClient {
      * @throws IllegalArgumentException if the caller's name is malformed, or the secret has fewer than 32 bytes
      */
     public TemporalRefundClient(WorkflowClient client, String caller, String secret, Duration timeout) {
-        this.runs = new RefundRuns(client, timeout);
+        WorkflowClientOptions given = client.getOptions();
+        WorkflowClientOptions plainJson = WorkflowClientOptions.newBuilder()
+                .setNamespace(given.getNamespace())
+                .setIdentity(given.getIdentity())
+                .setInterceptors(given.getInterceptors())
+                .setDataConverter(DefaultDataConverter.STANDARD_INSTANCE)
+                .build();
+        this.runs = new RefundRuns(WorkflowClient.newInstance(client.getWorkflowServiceStubs(), plainJson), timeout);
         this.requests = new CallerRequests(caller, secret);
     }
 

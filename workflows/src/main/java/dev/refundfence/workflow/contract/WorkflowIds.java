@@ -4,7 +4,7 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.ValidPaymentRequest;
-import java.math.BigInteger;
+import java.util.Optional;
 import java.util.UUID;
 
 /** Converts between refund keys and workflow ids. */
@@ -15,17 +15,13 @@ public final class WorkflowIds {
     private WorkflowIds() {}
 
     /**
-     * A refund's workflow id, {@code refund/<caller>/<operation key>}, where neither part can hold a slash. Temporal on MySQL ignores the
-     * case of ids, so a key with capitals is followed by {@code ~} and their positions as a hexadecimal bit mask. In
-     * {@code refund/shop/Order-7~1}, the 1 marks the first character.
+     * A refund's workflow id, such as {@code refund/shop/RMA-5}: the caller and the operation key, neither of which can hold a slash.
+     *
+     * <p>Temporal on MySQL may take two ids that differ only in case for one. The refunds {@code aB1} and {@code Ab1} then take turns at
+     * that id, because the dispatcher replaces a run that does not claim the due refund. So updates and results name their refund.
      */
     public static String forRefund(RefundKey key) {
-        String text = key.operationKey().value();
-        BigInteger capitals = BigInteger.ZERO;
-        for (int i = 0; i < text.length(); i++) {
-            capitals = Character.isUpperCase(text.charAt(i)) ? capitals.setBit(i) : capitals;
-        }
-        return REFUND_PREFIX + key.caller() + "/" + text + (capitals.signum() == 0 ? "" : "~" + capitals.toString(16));
+        return REFUND_PREFIX + key.caller() + "/" + key.operationKey();
     }
 
     /** A new id for a registration's workflow. Its last part is random, so that every repeat reaches the database. */
@@ -37,12 +33,14 @@ public final class WorkflowIds {
         return "status/" + key.caller() + "/" + key.operationKey() + "/" + nonce;
     }
 
-    /** The refund of a workflow id. Throws {@link IllegalArgumentException} for any other id. */
-    public static RefundKey keyOf(String workflowId) {
+    /** The refund of a workflow id; empty for any other id. */
+    public static Optional<RefundKey> keyOf(String workflowId) {
         String[] parts = workflowId.split("/", -1);
-        if (parts.length != 3 || !workflowId.startsWith(REFUND_PREFIX)) {
-            throw new IllegalArgumentException("not a refund's workflow id: " + workflowId);
-        }
-        return new RefundKey(new Caller(parts[1]), new OperationKey(parts[2].replaceFirst("~[0-9a-f]+$", "")));
+        return parts.length == 3
+                        && workflowId.startsWith(REFUND_PREFIX)
+                        && Caller.isValid(parts[1])
+                        && OperationKey.isValid(parts[2])
+                ? Optional.of(new RefundKey(new Caller(parts[1]), new OperationKey(parts[2])))
+                : Optional.empty();
     }
 }

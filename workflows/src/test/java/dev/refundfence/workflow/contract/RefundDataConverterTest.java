@@ -47,7 +47,8 @@ class RefundDataConverterTest {
     private static final Fence FENCE =
             new Fence(7, new Attempt(3), UUID.fromString("6fa459ea-ee8a-4ca4-894e-db77e160355e"));
     private static final RefundStatus BARE = status(null);
-    private static final RefundStatus STATUS = status(LONG_AND_FINE).withReason("\"quoted\", \u00e4 and \u20ac");
+    private static final RefundStatus STATUS =
+            status(LONG_AND_FINE).waitingFor("paused", "\"quoted\", \u00e4 and \u20ac");
 
     private static RefundStatus status(Duration dueIn) {
         Money amount = new Money(1250, "EUR");
@@ -62,6 +63,8 @@ class RefundDataConverterTest {
                 dueIn,
                 null,
                 null,
+                null,
+                amount,
                 3L);
     }
 
@@ -119,8 +122,10 @@ class RefundDataConverterTest {
         Payload newer = TEMPORALS
                 .toPayload(Map.of("state", "succeeded", "bookedAt", "2026-11-30T00:00:00Z"))
                 .orElseThrow();
-        assertThat(TEMPORALS.fromPayload(newer, RefundResult.class, RefundResult.class))
-                .isEqualTo(new RefundResult("succeeded", null, null));
+        assertThat(TEMPORALS
+                        .fromPayload(newer, RefundResult.class, RefundResult.class)
+                        .state())
+                .isEqualTo("succeeded");
     }
 
     @Test
@@ -151,8 +156,19 @@ class RefundDataConverterTest {
                                 null),
                         new AcceptResult(AcceptResult.ACCEPTED, "ready", null, null),
                         new StatusWorkflow.StatusRequest("shop", "order-1", "nonce", 0, "signature"),
-                        new RefundResult("succeeded", "re_1", null),
-                        new RefundView("ready", null, 3, null, "re_1"),
+                        new RefundResult(
+                                "succeeded",
+                                "paid",
+                                "order-1",
+                                "pay-1",
+                                1250,
+                                "EUR",
+                                1250L,
+                                null,
+                                "re_1",
+                                null,
+                                "/desk"),
+                        new RefundView("ready", null, 3, "queue", null, "re_1"),
                         new CancelResult(CancelResult.IN_PROGRESS, null, 1500),
                         new PaymentRequest("shop", "pay-1", "ledger", null, "wallet-1/debit-1", 5000, "EUR"),
                         RegisterResult.refused(RefusalCode.PAYMENT_CONFLICT, "another payment"))

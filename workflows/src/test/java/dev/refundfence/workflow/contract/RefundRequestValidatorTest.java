@@ -63,12 +63,10 @@ class RefundRequestValidatorTest {
     }
 
     @Test
-    void an_amount_can_be_said_whatever_stands_in_the_order() {
-        assertThat(RefundRequestValidator.describeAmount(GOOD)).isEqualTo("12.50 EUR");
-        assertThat(RefundRequestValidator.describeAmount(RefundRequest.of("s", "o", "p", 5, "???")))
-                .isEqualTo("5 minor units of ???");
-        assertThat(RefundRequestValidator.describeAmount(RefundRequest.of("s", "o", "p", 5, null)))
-                .isEqualTo("5 minor units of null");
+    void a_description_quotes_no_malformed_field() {
+        assertThat(RefundRequestValidator.describe(GOOD)).startsWith("12.50 EUR of ");
+        assertThat(RefundRequestValidator.describe(RefundRequest.of("s", "o", "Ann Miller", 5, "EUR")))
+                .isEqualTo("a malformed request");
     }
 
     @Test

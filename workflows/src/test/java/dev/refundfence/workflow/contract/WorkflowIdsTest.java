@@ -6,18 +6,16 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class WorkflowIdsTest {
 
-    @ParameterizedTest
-    @CsvSource({"order-7, order-7", "Order-7, Order-7~1", "oRder-7, oRder-7~2", "ORDER-7, ORDER-7~1f"})
-    void keys_that_differ_only_in_case_have_ids_that_differ_in_more(String operationKey, String end) {
-        var key = new RefundKey(new Caller("shop"), new OperationKey(operationKey));
+    @Test
+    void an_id_has_the_key_as_it_is() {
+        var key = new RefundKey(new Caller("shop"), new OperationKey("RMA-5"));
 
-        assertThat(WorkflowIds.forRefund(key)).isEqualTo("refund/shop/" + end);
-        assertThat(WorkflowIds.keyOf(WorkflowIds.forRefund(key))).isEqualTo(key);
+        assertThat(WorkflowIds.forRefund(key)).isEqualTo("refund/shop/RMA-5");
+        assertThat(WorkflowIds.keyOf("refund/shop/RMA-5")).contains(key);
+        assertThat(WorkflowIds.keyOf("refund/shop/RMA-5~7")).isEmpty();
     }
 
     @Test

@@ -1,0 +1,52 @@
+"""Starts a refund's workflow, and prints its outcome. It may be run again with the same key, and pays once.
+
+usage: python start_workflow.py KEY PAYMENT_ID CENTS      after: pip install -r requirements.txt
+It reads TEMPORAL_ADDRESS, REFUND_FENCE_CALLER and REFUND_FENCE_SECRET.
+"""
+import asyncio
+import hmac
+import json
+import os
+import sys
+
+from temporalio.client import Client, WithStartWorkflowOperation, WorkflowFailureError, WorkflowUpdateFailedError
+from temporalio.common import WorkflowIDConflictPolicy
+from temporalio.service import RPCError
+
+
+def signed(request):
+    text = json.dumps(request, sort_keys=True, separators=(",", ":"), ensure_ascii=False)
+    message = "refund-fence request v1\nrefund\n" + text
+    mac = hmac.new(os.environ["REFUND_FENCE_SECRET"].encode(), message.encode(), "sha256")
+    return request | {"signature": mac.hexdigest()}
+
+
+async def refund(key, payment_id, cents):
+    temporal = await Client.connect(os.environ["TEMPORAL_ADDRESS"])
+    caller = os.environ["REFUND_FENCE_CALLER"]
+    request = signed({
+        "caller": caller, "operationKey": key, "paymentId": payment_id,
+        "amountMinor": cents, "currency": "EUR", "bulk": False,
+    })
+    while True:
+        start = WithStartWorkflowOperation(
+            "RefundWorkflow", request, id=f"refund/{caller}/{key}", task_queue="refunds",
+            id_conflict_policy=WorkflowIDConflictPolicy.USE_EXISTING,
+        )
+        try:
+            answer = await temporal.execute_update_with_start_workflow("accept", request, start_workflow_operation=start)
+            if answer["code"]:
+                sys.exit(f"{answer['code']}: {answer['message']}")
+            # The refund is stored now, and goes on whether or not you wait for it.
+            result = await (await start.workflow_handle()).result()
+            if result["operationKey"] == key:
+                return result
+        except (RPCError, WorkflowFailureError, WorkflowUpdateFailedError) as error:
+            print("no outcome yet, so asking again:", error.cause or error, file=sys.stderr)
+            await asyncio.sleep(1)
+
+
+if len(sys.argv) != 4 or not sys.argv[3].isdigit():
+    sys.exit(__doc__)
+outcome = asyncio.run(refund(sys.argv[1], sys.argv[2], int(sys.argv[3])))
+print(outcome["operationKey"], outcome["state"], outcome.get("movedMinor") or outcome.get("code", ""))

@@ -1,0 +1,117 @@
+package dev.refundfence.app.dispatch;
+
+import com.google.protobuf.ByteString;
+import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.workflow.contract.RefundSearchAttributes;
+import dev.refundfence.workflow.contract.RefundStarts;
+import dev.refundfence.workflow.contract.WorkflowIds;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.temporal.api.workflowservice.v1.ListWorkflowExecutionsRequest;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowExecutionMetadata;
+import io.temporal.client.WorkflowNotFoundException;
+import io.temporal.client.WorkflowServiceException;
+import io.temporal.client.WorkflowStub;
+import io.temporal.client.WorkflowTargetOptions;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/**
+ * Wakes the runs that show another wait than their refund has now. For example, an operator approves a refund of 30.00 while sends are
+ * paused. The dispatcher wakes its run only after the pause, and until then Temporal's UI would say that it awaits its approval.
+ *
+ * <p>This affects only what the UI shows. Each pass checks the next page of runs, and instances need no coordination.
+ */
+@Component
+final class WaitingRuns {
+
+    private static final Logger LOG = LoggerFactory.getLogger(WaitingRuns.class);
+    private static final int PAGE_SIZE = 100;
+    private static final String WAITING =
+            "WorkflowType='RefundWorkflow' AND ExecutionStatus='Running' AND RefundState IN ('ready', 'running', 'manual_review')";
+
+    private final Claims claims;
+    private final WorkflowClient client;
+    private volatile ByteString nextPage = ByteString.EMPTY;
+
+    WaitingRuns(Claims claims, WorkflowClient client) {
+        this.claims = claims;
+        this.client = client;
+    }
+
+    // At a fixed rate, because all tasks with a fixed delay share one thread, which must not wait for Temporal.
+    @Scheduled(
+            fixedRateString = "${refunds.admission-timeout:15s}",
+            initialDelayString = "${refunds.admission-timeout:15s}")
+    void refreshNextPage() {
+        try {
+            listNextPage().forEach(this::refresh);
+        } catch (DatabaseFailedException | StatusRuntimeException e) {
+            // The embedded test server can list no runs, and has no UI that could show them.
+            boolean isEmbedded = Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED;
+            LOG.atLevel(isEmbedded ? Level.DEBUG : Level.WARN)
+                    .log("the waiting runs could not be checked, will retry: {}", e.getMessage());
+        }
+    }
+
+    private List<WorkflowExecutionMetadata> listNextPage() {
+        var request = ListWorkflowExecutionsRequest.newBuilder()
+                .setNamespace(client.getOptions().getNamespace())
+                .setQuery(WAITING)
+                .setPageSize(PAGE_SIZE)
+                .setNextPageToken(nextPage)
+                .build();
+        // If Temporal refuses the token, the next pass begins at the first page.
+        nextPage = ByteString.EMPTY;
+        var page = client.getWorkflowServiceStubs().blockingStub().listWorkflowExecutions(request);
+        nextPage = page.getNextPageToken();
+        return page.getExecutionsList().stream()
+                .map(run ->
+                        new WorkflowExecutionMetadata(run, client.getOptions().getDataConverter()))
+                .toList();
+    }
+
+    private void refresh(WorkflowExecutionMetadata listed) {
+        String id = listed.getExecution().getWorkflowId();
+        WorkflowStub run = client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
+                .setWorkflowExecution(listed.getExecution())
+                .build());
+        String shown = listed.getTypedSearchAttributes().get(RefundSearchAttributes.WAITS_FOR);
+        try {
+            if (shown == null) {
+                replaceRunOfFirstVersion(run, id);
+            } else if (WorkflowIds.keyOf(id)
+                    .map(claims::statusIfIdle)
+                    .filter(refund -> !shown.equals(refund.waitsFor()))
+                    .isPresent()) {
+                run.signal("wake");
+            }
+        } catch (WorkflowNotFoundException ended) {
+            LOG.debug("run {} has ended since it was listed", id, ended);
+        } catch (WorkflowServiceException e) {
+            LOG.warn("a waiting run could not be refreshed, will retry: {}", e.getMessage());
+        }
+    }
+
+    /** A run of version 0.1.0 shows no cause, and may have an id that the dispatcher does not wake, such as {@code refund/shop/RMA-5~7}. */
+    private void replaceRunOfFirstVersion(WorkflowStub run, String id) {
+        run.terminate("After an upgrade, the refund goes on in a new run with the id refund/<caller>/<operation key>.");
+        WorkflowIds.keyOf(id.replaceFirst("~[0-9a-f]+$", "")).ifPresent(key -> {
+            RefundStatus refund = claims.statusIfIdle(key);
+            if (refund != null) {
+                RefundStarts.wakeOrStart(
+                        client,
+                        new ValidRefundRequest(
+                                key, refund.paymentId(), refund.amount(), ValidRefundRequest.Extras.NONE));
+            }
+        });
+    }
+}
