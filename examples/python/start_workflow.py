@@ -15,6 +15,7 @@ from temporalio.service import RPCError
 
 
 def signed(request):
+    request = {name: value for name, value in request.items() if value is not None}
     text = json.dumps(request, sort_keys=True, separators=(",", ":"), ensure_ascii=False)
     message = "refund-fence request v1\nrefund\n" + text
     mac = hmac.new(os.environ["REFUND_FENCE_SECRET"].encode(), message.encode(), "sha256")
@@ -42,6 +43,8 @@ async def refund(key, payment_id, cents):
             if result["operationKey"] == key:
                 return result
         except (RPCError, WorkflowFailureError, WorkflowUpdateFailedError) as error:
+            if getattr(error.cause, "type", None) in ("workflow_id_invalid", "workflow_timeout_invalid", "body_invalid"):
+                sys.exit(str(error.cause))
             print("no outcome yet, so asking again:", error.cause or error, file=sys.stderr)
             await asyncio.sleep(1)
 

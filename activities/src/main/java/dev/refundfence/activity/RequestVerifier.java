@@ -49,7 +49,7 @@ public final class RequestVerifier {
                 ? null
                 : new Refused(
                         RefusalCode.SIGNATURE_INVALID,
-                        "signature: it does not match this request, as happens with a wrong secret or caller, or a misspelt or missing field such as bulk"
+                        "signature: it does not match this request, as happens with a wrong secret or caller, a misspelt or missing field such as bulk, a signed null, or a number in quotes"
                                 + fix);
     }
 

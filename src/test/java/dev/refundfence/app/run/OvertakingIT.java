@@ -8,9 +8,9 @@ import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
+import io.temporal.client.WorkflowExecutionDescription;
 import io.temporal.client.WorkflowNotFoundException;
 import java.net.URI;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +46,7 @@ class OvertakingIT {
             // The single refunds come last, but while the backlog stands still, so this thread's speed does not matter.
             ask(MASS, refund("single", "own-single"));
             ask(SMALL, refund("single", "other-single"));
-            assertThatThrownBy(() -> workflowStart(last)).isInstanceOf(WorkflowNotFoundException.class);
+            assertThatThrownBy(() -> workflow(last)).isInstanceOf(WorkflowNotFoundException.class);
 
             mass.allowSends(true);
             mass.awaitState("single", "succeeded");
@@ -61,7 +61,9 @@ class OvertakingIT {
                 .debitsInOrderOfRefunds(List.of("backlog", "own-single", "other-single"));
         assertThat(paid).hasSize(BACKLOG + 2);
         assertThat(paid.subList(0, BACKLOG / 2)).containsOnlyOnce("own-single", "other-single");
-        assertThat(workflowStart(last)).isAfter(workflowStart("bulk-1")).isAfter(workflowStart("single"));
+        assertThat(workflow(last).getStartTime())
+                .isAfter(workflow("bulk-1").getCloseTime())
+                .isAfter(workflow("single").getStartTime());
     }
 
     private static void limitTo(int requestsPerSecond) {
@@ -80,10 +82,9 @@ class OvertakingIT {
         assertThat(client.request(refund)).isInstanceOf(Acceptance.Accepted.class);
     }
 
-    private Instant workflowStart(String key) {
+    private WorkflowExecutionDescription workflow(String key) {
         return mass.temporal
                 .newUntypedWorkflowStub("refund/" + MASS + "/" + key)
-                .describe()
-                .getStartTime();
+                .describe();
     }
 }

@@ -36,13 +36,13 @@ final class RunFailures {
     }
 
     static ApplicationFailure wrongId(RefundKey key) {
-        return refusal(
-                "workflow_id_invalid", "workflow id: start this refund with the id " + WorkflowIds.forRefund(key));
+        return refusal("workflow_id_invalid", "workflow id: this refund needs the id " + WorkflowIds.forRefund(key));
     }
 
     static ApplicationFailure refusal(String code, String message) {
         return failure(
-                code, message + ". This run has stored no refund; one that was accepted earlier under its key stands.");
+                code,
+                message + ". This request has stored no refund; one that was accepted earlier under its key stands.");
     }
 
     static ApplicationFailure notFound(RefundKey key) {

@@ -38,7 +38,7 @@ public enum StandstillCause implements LowerCaseEnum {
     PROVIDER_UNREACHABLE,
     /** The dispatcher releases refunds, but no Temporal workflow picks them up. */
     WORKFLOWS_NOT_RUNNING,
-    /** A batch makes no progress, see {@link Report#stuckBatches}. This cause has no provider. */
+    /** A batch makes no progress, see {@code Standstills.Report}. This cause has no provider. */
     BATCH_STUCK,
     /** None of the above. */
     UNKNOWN

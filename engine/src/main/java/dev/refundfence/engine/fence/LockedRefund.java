@@ -302,7 +302,7 @@ public final class LockedRefund {
         return rows == 1;
     }
 
-    /** Selects the refund, unless this transaction has moved it through another object, which would be a bug. */
+    /** Selects the refund, unless this transaction has changed its state through another object, which would be a bug. */
     Condition isAsLoaded() {
         return REFUND_JOBS.ID.eq(row.getId()).and(REFUND_JOBS.STATE.eq(row.original(REFUND_JOBS.STATE)));
     }

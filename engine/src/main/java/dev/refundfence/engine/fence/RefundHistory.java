@@ -75,7 +75,10 @@ public record RefundHistory(
     /** {@code ofEarlierKeys}: the observations under an idempotency key (provider key) that {@link KeyRenewal} has since replaced. */
     record Evidence(List<Observation> all, List<Observation> ofEarlierKeys, Map<Observation, Instant> unread) {}
 
-    /** Reads the refund's history. Unless its payment is locked, use the history only for display, and decide nothing on it. */
+    /**
+     * Reads the refund's history. Unless its payment is locked, use the history only for display, and decide nothing on it. The reply to a
+     * call in flight may be stored during the read even then, unless the refund is locked too.
+     */
     public static RefundHistory read(DSLContext sql, RefundJobsRecord job) {
         PaymentsRecord payment =
                 sql.fetchSingle(PAYMENTS, PaymentTables.isPayment(job.getCaller(), job.getPaymentId()));

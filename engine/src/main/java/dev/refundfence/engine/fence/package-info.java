@@ -1,4 +1,4 @@
-/** Every change of a refund: claim, begin-call and the write that ends the claim. Start with {@code FenceStatements}. */
+/** Every change of a refund's state: claim, begin-call and the write that ends the claim. Start with {@code FenceStatements}. */
 @NullMarked
 package dev.refundfence.engine.fence;
 

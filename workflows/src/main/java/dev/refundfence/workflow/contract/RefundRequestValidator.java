@@ -111,7 +111,10 @@ public final class RefundRequestValidator {
         if (isMissing(request.caller()) || !Caller.isValid(request.caller())) {
             return keyInvalid("caller must be 1 to 64 characters of a-z 0-9 -");
         }
-        if (isMissing(request.operationKey()) || !OperationKey.isValid(request.operationKey())) {
+        if (isMissing(request.operationKey())) {
+            return keyInvalid("operation_key is missing; check the spelling of each field's name");
+        }
+        if (!OperationKey.isValid(request.operationKey())) {
             return keyInvalid("operation_key must be " + OperationKey.FORMAT_DESCRIPTION);
         }
         return null;

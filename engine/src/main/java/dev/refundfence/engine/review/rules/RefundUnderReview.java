@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The refund that an operator's decision is about.
  *
- * @param reviewReason the word of the {@link ReviewReason} that the refund is in review for; null if there is none
+ * @param reviewReason why the refund is in review; null if there is none
  * @param reviewReasonOfLastRefusal that of the provider's newest proven refusal or failure; null if none, or if it needs no operator
  * @param hasUnreadEvidence whether there is a report that no worker has evaluated yet
  * @param lastRefundedTotal null unless an attempt has stored one, which is done only for providers without idempotency keys
