@@ -46,11 +46,13 @@ class OvertakingIT {
             // The single refunds come last, but while the backlog stands still, so this thread's speed does not matter.
             ask(MASS, refund("single", "own-single"));
             ask(SMALL, refund("single", "other-single"));
-            assertThatThrownBy(() -> workflow(last)).isInstanceOf(WorkflowNotFoundException.class);
 
             mass.allowSends(true);
             mass.awaitState("single", "succeeded");
             small.awaitState("single", "succeeded");
+            // Before the limit is raised, because the whole backlog may then start at once.
+            mass.awaitState("bulk-1", "succeeded");
+            assertThatThrownBy(() -> workflow(last)).isInstanceOf(WorkflowNotFoundException.class);
         } finally {
             mass.allowSends(true);
             limitTo(100);
@@ -61,9 +63,7 @@ class OvertakingIT {
                 .debitsInOrderOfRefunds(List.of("backlog", "own-single", "other-single"));
         assertThat(paid).hasSize(BACKLOG + 2);
         assertThat(paid.subList(0, BACKLOG / 2)).containsOnlyOnce("own-single", "other-single");
-        assertThat(workflow(last).getStartTime())
-                .isAfter(workflow("bulk-1").getCloseTime())
-                .isAfter(workflow("single").getStartTime());
+        assertThat(workflow(last).getWorkflowType()).isEqualTo("RefundWorkflow");
     }
 
     private static void limitTo(int requestsPerSecond) {
