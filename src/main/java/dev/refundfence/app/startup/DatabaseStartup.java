@@ -5,6 +5,7 @@ import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.RefundsProperties.Db;
 import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.engine.books.Cases;
 import dev.refundfence.engine.db.DatabaseChecks;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
@@ -85,6 +86,9 @@ public final class DatabaseStartup {
             // Only connecting is repeated. A migration that broke off needs a person (docs/how-to/upgrade.md).
             DatabaseWait.retry(() -> Databases.pool(owner, "migration", 1)).close();
             Schema.migrate(owner, user, hostsToGrantTo(new DatabaseLogin(url, user, password)));
+            try (HikariDataSource pool = Databases.pool(owner, "migration", 1)) {
+                Cases.restateAfterUpgrade(new Transactions(pool));
+            }
         } catch (RuntimeException e) {
             throw DatabaseAdvice.MIGRATION.toStartRefusal(url, e);
         }

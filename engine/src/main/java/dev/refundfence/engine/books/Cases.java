@@ -12,6 +12,7 @@ import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jooq.DSLContext;
 import org.slf4j.Logger;
@@ -101,5 +102,38 @@ public final class Cases {
                             payment.getCaller(),
                             payment.getPaymentId()));
         });
+    }
+
+    /**
+     * Restates the stored cases by this version's rules, which may group or digest the same facts differently. A case keeps its age,
+     * and stays accepted if all that it replaces were. Idempotent; one transaction for each payment with a case.
+     */
+    public static void restateAfterUpgrade(Transactions transactions) {
+        transactions
+                .read(sql -> sql.selectDistinct(CASES.CALLER, CASES.PAYMENT_ID)
+                        .from(CASES)
+                        .fetch())
+                .forEach(payment -> transactions.writeHousekeeping(
+                        sql -> restate(LockedPayment.lockExisting(sql, payment.value1(), payment.value2()))));
+    }
+
+    private static List<CasesRecord> restate(LockedPayment payment) {
+        List<CasesRecord> before = findAll(payment.sql, payment.row);
+        replaceStoredCases(payment.sql, payment.row, payment.allBooks().cases());
+        List<CasesRecord> after = findAll(payment.sql, payment.row);
+        List<CasesRecord> gone =
+                before.stream().filter(old -> !after.contains(old)).toList();
+        for (CasesRecord restated : after) {
+            List<CasesRecord> replaced = gone.stream()
+                    .filter(old -> old.getReason() == restated.getReason()
+                            && Objects.equals(old.getJobId(), restated.getJobId()))
+                    .toList();
+            if (!before.contains(restated) && !replaced.isEmpty()) {
+                restated.setAccepted(replaced.stream().allMatch(CasesRecord::getAccepted));
+                restated.setOpenedAt(replaced.getFirst().getOpenedAt());
+                restated.update();
+            }
+        }
+        return after;
     }
 }

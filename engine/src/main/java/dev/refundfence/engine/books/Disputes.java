@@ -37,7 +37,7 @@ import org.jooq.impl.DSL;
  * Applies the reports of a payment's disputes to it, in whatever order the reports and the payment arrive (docs/explanation/disputes.md).
  * An open dispute sets {@code payments.dispute_open}. A lost one is an <em>outflow</em>: money that has left the payment, which lowers its
  * balance. To <em>read</em> a payment is to fetch its refunds and disputes from the provider; a requested read stops sends until it is
- * done. Runs in the current transaction, which must afterwards block or release the payment's waiting refunds ({@code Holds.setOrLift}).
+ * done. Runs in the current transaction.
  */
 public final class Disputes {
 

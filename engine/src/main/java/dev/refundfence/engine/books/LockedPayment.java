@@ -5,6 +5,7 @@ import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.READ_REQUESTS;
 
+import dev.refundfence.engine.books.PaymentListener.Change;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
@@ -16,11 +17,13 @@ import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.sql.DuplicateKeyException;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -49,6 +52,11 @@ public final class LockedPayment {
     // The errors of FOR UPDATE NOWAIT on a locked row: 3572 in MySQL, and a lock-wait time-out in MariaDB.
     private static final Set<Integer> LOCK_BUSY_ERRORS = Set.of(3572, Transactions.LOCK_WAIT_TIMEOUT);
 
+    private static final PaymentListener LISTENER = ServiceLoader.load(
+                    PaymentListener.class, PaymentListener.class.getClassLoader())
+            .findFirst()
+            .orElseThrow();
+
     public final DSLContext sql;
 
     /** The payment's row. Changes to it are written before the commit. */
@@ -57,12 +65,15 @@ public final class LockedPayment {
     /** The database's time just before the lock was taken. */
     public final Instant lockedAt;
 
+    private final StoredPayment asLocked;
+    private final Set<Change> changes = EnumSet.noneOf(Change.class);
     private boolean needsRecount;
 
     private LockedPayment(DSLContext sql, PaymentsRecord row, Instant lockedAt) {
         this.sql = sql;
         this.row = row;
         this.lockedAt = lockedAt;
+        this.asLocked = StoredPayment.of(row);
     }
 
     private static final class TransactionLocks {
@@ -173,7 +184,7 @@ public final class LockedPayment {
         Instant now = selected.get(DatabaseClock.NOW);
         return TransactionLocks.of(sql).held.computeIfAbsent(PaymentTables.providerRef(row), at -> {
             var payment = new LockedPayment(sql, row, now);
-            Transactions.beforeCommit(sql, payment::flush);
+            Transactions.beforeCommit(sql, payment::beforeCommit);
             return payment;
         });
     }
@@ -278,6 +289,7 @@ public final class LockedPayment {
             TransactionLocks.of(sql).held.put(payment.providerRef(), this);
         }
         copyRegistrationToRow(row, payment);
+        note(Change.REGISTRATION);
         markForRecount();
         flush();
         if (moves) {
@@ -406,6 +418,10 @@ public final class LockedPayment {
             PaymentBooks all = books();
             Cases.replaceStoredCases(sql, row, all.cases());
             storeRecountedBalance(all);
+            note(Change.RECORDS);
+            if (row.getRefundedMinor() + row.getOutsideMinor() != asLocked.refundedMinor() + asLocked.outsideMinor()) {
+                note(Change.PAID_OUT);
+            }
         }
         PaymentReads.pollWhileDisputed(this);
         if (row.touched()) {
@@ -414,6 +430,27 @@ public final class LockedPayment {
                     .where(PaymentTables.isPayment(row.getCaller(), row.getPaymentId()))
                     .execute();
             row.touched(false);
+        }
+    }
+
+    /** Has the payment's waiting refunds decided again before the commit. A recount and a change of "disputed" do that unasked. */
+    public void note(Change change) {
+        changes.add(change);
+    }
+
+    /** The provider has said that the customer's money has arrived, or will not. */
+    public void noteCaptureChanged() {
+        note(Change.CAPTURE);
+    }
+
+    private void beforeCommit() {
+        flush();
+        if (Disputes.isDisputed(row) != asLocked.disputed()) {
+            note(Change.RECORDS);
+        }
+        // Every open refund reserves its amount.
+        if (!changes.isEmpty() && row.getReservedMinor() > 0) {
+            LISTENER.paymentChanged(this, Set.copyOf(changes));
         }
     }
 }

@@ -1,6 +1,10 @@
 package dev.refundfence.engine.fence;
 
+import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
+
+import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.trust.rules.DatabaseTrust;
+import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.refund.RefundState;
 
 /**
@@ -12,18 +16,33 @@ public final class CancelRule {
 
     private CancelRule() {}
 
-    /** Whether the refund is in the state {@code ready}, and no request to pay it can have gone to the provider. */
+    /** Whether the refund is ready or in review, and no request to pay it can have gone to the provider. */
     public static boolean canCancel(LockedRefund refund) {
-        return refund.state() == RefundState.READY
+        return (refund.state() == RefundState.READY || isUnpaidInReview(refund))
                 && refund.row.getFirstSentAt() == null
                 && !EvidenceApplier.hasUnevaluatedFinalOutcome(refund.history())
                 && refund.facts().trust().allowsCancel();
+    }
+
+    /** An unsent refund in review may be paid all the same: by a bank transfer that awaits its approval, or by the caller's old system. */
+    private static boolean isUnpaidInReview(LockedRefund refund) {
+        return refund.state() == RefundState.MANUAL_REVIEW
+                && refund.outflows().stream().noneMatch(Outflow::lowersBalance);
     }
 
     /** Closes the refund as cancelled. Check {@link #canCancel} first. */
     public static void cancel(LockedRefund refund) {
         boolean isWithBatch = refund.history().pauses().batchGate() == BatchGate.CANCELLED;
         String actor = isWithBatch ? "batch " + refund.row.getBatchId() : "caller " + refund.row.getCaller();
+        if (refund.state() == RefundState.MANUAL_REVIEW) {
+            refund.sql
+                    .update(REVIEW_RESOLUTIONS)
+                    .set(REVIEW_RESOLUTIONS.STATUS, ProposalStatus.OUTDATED)
+                    .where(
+                            REVIEW_RESOLUTIONS.JOB_ID.eq(refund.row.getId()),
+                            REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING))
+                    .execute();
+        }
         new UnclaimedRefund(refund, actor, "no send was begun").cancel();
     }
 

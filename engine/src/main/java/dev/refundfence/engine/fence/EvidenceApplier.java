@@ -64,7 +64,7 @@ public final class EvidenceApplier {
      * Schedules a look-up for an open refund that no worker has claimed. A refund in manual review leaves it, and goes back there if the
      * look-up ends with the same problem.
      */
-    public static void scheduleReconcile(LockedRefund refund, String why) {
+    static void scheduleReconcile(LockedRefund refund, String why) {
         makeLookUpDue(refund);
         if (refund.state() == RefundState.MANUAL_REVIEW) {
             refund.row.setPendingReason(why);
@@ -95,7 +95,8 @@ public final class EvidenceApplier {
         saveOutflow(sql, refund, outflow, outcome instanceof Failed failed ? failed.code() : "failed");
         if (refund != null
                 && origin.source().isSettlementFileOrOperator()
-                && reported.status() == ReportedRefund.Status.FAILED) {
+                && reported.status() == ReportedRefund.Status.FAILED
+                && !isOneOfTwoSystemsPayouts(refund, outflow.outflow())) {
             reportOriginalOutflowAsFailed(refund, reported.providerRefundId(), origin);
         }
         if (origin.grade() == Origin.Grade.PROOF && origin.source() == ReportSource.EVENT) {
@@ -199,11 +200,7 @@ public final class EvidenceApplier {
                             : LockedRefund.lock(sql, paidRefundId),
                     code);
         }
-        // Refunds that wait for this dispute to end are re-evaluated, so that they fail if it is lost.
-        LockedPayment disputed = changed && outflow.outflow().kind() == OutflowKind.DISPUTE ? outflow.payment() : null;
-        if (disputed != null) {
-            Holds.setOrLift(disputed);
-        }
+
         return changed;
     }
 
@@ -291,5 +288,10 @@ public final class EvidenceApplier {
                 && (outcome.equals(ProviderEvent.CHANGED)
                         || !observation.isProof()
                         || !(outcome instanceof Unknown || outcome instanceof NotFound || outcome instanceof NotSent));
+    }
+
+    /** If the caller's old system and we have both paid one key, a line with the id of either payout says nothing about the other. */
+    private static boolean isOneOfTwoSystemsPayouts(LockedRefund refund, Outflow named) {
+        return named.confirmedAt() != null && refund.outflows().stream().anyMatch(Outflow::assigned);
     }
 }

@@ -9,6 +9,7 @@ import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.LockedOutflow;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
+import dev.refundfence.engine.books.PaymentListener.Change;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
@@ -16,6 +17,7 @@ import dev.refundfence.engine.fence.evidence.EvidenceFold;
 import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.RefundPolicy;
+import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
@@ -28,6 +30,7 @@ import dev.refundfence.provider.ProviderOutcome.Ambiguous;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.WriteAnswer;
@@ -110,9 +113,13 @@ public final class FencedWrites {
         if (RefundPolicy.areLostCommitsRuledOut(refund.facts(), contract)) {
             refund.markNoSendLost();
         }
+        List<Observation> news = refund.history().hintsSinceCallBegan();
         if (!apply(claimed, decision, contract)) {
             return TransactionResult.rollBack(answerForEndedClaim(sql, fence));
         }
+        // Example: the webhook "succeeded" overtakes the reply "pending". The reply is no answer to that webhook, so
+        // the webhook counts as if it had come just after this write.
+        news.forEach(hint -> EvidenceApplier.onNewObservation(refund, hint));
         return TransactionResult.commit(new WriteAnswer(WriteAnswer.Result.APPLIED, refund.status(), decision.text()));
     }
 
@@ -226,6 +233,11 @@ public final class FencedWrites {
                         new WaitsFor.Review(reason),
                         lacksFunds ? refund.history().lastSendClaimedAt() : refund.now());
                 setPendingReasonAndRefundId(row, why);
+                // The payment may have changed since the stop, while this claim kept the refund from being woken.
+                StopReason stop = refund.history().claims().getLast().call().stopReason();
+                if (stop != null && !SendRules.consequence(stop).effect().isTemporary()) {
+                    refund.payment.note(Change.RECORDS);
+                }
                 yield claimed.endClaim(TransitionCause.REVIEW, worker, why.text());
             }
         };

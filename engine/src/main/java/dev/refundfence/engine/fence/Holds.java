@@ -121,7 +121,7 @@ public final class Holds {
     }
 
     /** {@code allBooks}: null to read the books if they are needed. */
-    private static boolean setOrLift(LockedRefund refund, @Nullable PaymentBooks allBooks) {
+    static boolean setOrLift(LockedRefund refund, @Nullable PaymentBooks allBooks) {
         RefundJobsRecord row = refund.row;
         if (refund.state() != RefundState.READY) {
             return false;
@@ -181,26 +181,6 @@ public final class Holds {
         boolean hasOtherOpenRefund = refund.payment.row().getReservedMinor() > refund.row.getAmountMinor();
         return hasOtherOpenRefund
                 && PaymentTables.hasOtherUnsummedRefund(refund.sql, refund.payment.row(), refund.row.getId());
-    }
-
-    /**
-     * Sets or lifts the holds of the payment's ready refunds. Call it in the transaction that changes the payment's disputes, or that ends
-     * a send at a provider without idempotency keys, where a payment's refunds are sent one at a time.
-     */
-    public static void setOrLift(LockedPayment payment) {
-        DSLContext sql = payment.sql;
-        List<Long> ready = sql.select(REFUND_JOBS.ID)
-                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
-                .where(
-                        REFUND_JOBS.CALLER.eq(payment.row().getCaller()),
-                        REFUND_JOBS.PAYMENT_ID.eq(payment.row().getPaymentId()))
-                .and(REFUND_JOBS.STATE.eq(RefundState.READY))
-                .and(Disputes.isDisputed(payment.row()) ? DSL.noCondition() : REFUND_JOBS.NEXT_RUN_AT.isNull())
-                .orderBy(REFUND_JOBS.ID)
-                .fetch(REFUND_JOBS.ID);
-        // A hold changes no money, so books that must be read whole are read once for all refunds.
-        PaymentBooks allBooks = ready.isEmpty() || payment.canLoadRefundsAsSum() ? null : payment.allBooks();
-        ready.forEach(id -> setOrLift(LockedRefund.lock(sql, id), allBooks));
     }
 
     /**

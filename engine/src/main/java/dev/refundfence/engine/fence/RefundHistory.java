@@ -16,6 +16,7 @@ import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.trust.LostCommits;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.ReportSource;
+import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -289,5 +290,15 @@ public record RefundHistory(
                 .filter(outcome -> OutcomeKind.of(outcome) == call.outcome())
                 .findFirst()
                 .orElse(new ProviderOutcome.Unknown(why));
+    }
+
+    /** The webhooks and settlement lines that need a look-up, and that came too late for the newest claim's call to check them. */
+    List<Observation> hintsSinceCallBegan() {
+        Instant began = claims.getLast().call().begunAt();
+        return observations().stream()
+                .filter(seen -> unread().getOrDefault(seen, began).isAfter(began))
+                .filter(seen -> seen.kind() == ReportSource.EVENT || seen.kind() == ReportSource.SETTLEMENT)
+                .filter(seen -> !seen.isProof() || seen.outcome().equals(ProviderEvent.CHANGED))
+                .toList();
     }
 }

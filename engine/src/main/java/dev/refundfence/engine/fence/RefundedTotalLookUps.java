@@ -6,6 +6,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.rules.DifferenceRules;
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.books.rules.SameDebt.Verdict;
 import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.fence.rules.RefundFacts;
@@ -115,8 +116,8 @@ final class RefundedTotalLookUps {
             if (total.pending() || total.minor() != DifferenceRules.expectedTotal(books)) {
                 return new ProviderOutcome.Unknown("the payment's total is not that of our records");
             }
-            if (!books.suspects(books.refund(refund.row.getId()))
-                    .outflowsBlockingSend()
+            if (!books.sameDebt(books.refund(refund.row.getId()))
+                    .outflows(Verdict.LIKELY)
                     .isEmpty()) {
                 return DifferenceRules.UNCLEAR;
             }

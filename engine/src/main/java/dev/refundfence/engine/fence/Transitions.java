@@ -6,6 +6,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.PaymentListener.Change;
 import dev.refundfence.engine.books.PaymentReads;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.outbox.OutboxWriter;
@@ -90,6 +91,7 @@ public final class Transitions {
         if (to.isClosed() && (to != RefundState.SUCCEEDED || refund.row.getRefused())) {
             refund.row.setEndedUnpaid(true);
             refund.row.setRefused(false);
+            refund.payment.note(Change.RECORDS);
         }
         // The provider's replies and webhooks count as evaluated once the refund leaves RUNNING or closes. If one still
         // needs the provider's confirmation, the query for that stays scheduled in the table outflows.
@@ -118,7 +120,7 @@ public final class Transitions {
         if (history.wasSentWithoutIdempotencyKey()
                 && !from.isClosed()
                 && (transition.to().isClosed() || !history.maySendHavePaid())) {
-            Holds.setOrLift(refund.payment);
+            refund.payment.note(Change.RECORDS);
             // While this refund was open, a rise of the refunded total that the provider shows could have been its
             // send, and was not recorded as somebody else's refund. That send may also still be executed. So fetch the
             // payment again.

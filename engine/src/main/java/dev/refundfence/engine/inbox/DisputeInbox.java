@@ -14,7 +14,6 @@ import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.EvidenceApplier;
-import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.Dispute;
@@ -73,7 +72,7 @@ public final class DisputeInbox {
         return transactions.write(sql -> Optional.ofNullable(LockedPayment.lock(sql, caller.value(), paymentId))
                 .map(payment -> {
                     change.accept(payment);
-                    Holds.setOrLift(payment);
+
                     return payment.snapshot();
                 }));
     }
@@ -102,9 +101,7 @@ public final class DisputeInbox {
                     : List.<Dispute>of()) {
                 applied |= storeUnderEachPaymentId(sql, provider, account, kept);
             }
-            if (applied) {
-                LockedPayment.lock(sql, provider, account, ids).forEach(Holds::setOrLift);
-            }
+
             return applied;
         });
     }
@@ -130,8 +127,7 @@ public final class DisputeInbox {
                 applied |= !Disputes.readAgainIfOutdated(sql, at, shown, took)
                         && Disputes.storeAndApplyReport(sql, at, shown, true);
             }
-            LockedPayment.lock(sql, provider, account, shown.providerPaymentIds())
-                    .forEach(Holds::setOrLift);
+
             return applied;
         });
     }

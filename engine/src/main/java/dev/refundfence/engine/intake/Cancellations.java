@@ -26,7 +26,7 @@ public final class Cancellations {
         this.transactions = transactions;
     }
 
-    /** Cancels a refund in state READY whose send was never begun. Idempotent, also after a {@link CommitUnknownException}. */
+    /** Cancels a refund whose send was never begun, also in review. Idempotent, also after a {@link CommitUnknownException}. */
     public CancelAnswer cancel(RefundKey key) {
         return transactions.run(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, key);

@@ -6,6 +6,7 @@ import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.engine.books.KnownPayments;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.PaymentListener.Change;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
@@ -13,12 +14,9 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.EvidenceApplier;
-import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.intake.RegisterAnswer.RefusedException;
 import dev.refundfence.engine.types.ReportSource;
-import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
@@ -40,18 +38,6 @@ import org.jspecify.annotations.Nullable;
  * these is one transaction, and is idempotent, also after a {@link CommitUnknownException}. Thread-safe.
  */
 public final class PaymentIntake {
-
-    /**
-     * The review reasons for which an unsent refund is checked again when its payment changes. {@code captured_less} and
-     * {@code captured_more} are left out: a caller that gave the payment's amount in the wrong unit (euros for cents) has probably done so
-     * for the refund too.
-     */
-    private static final List<ReviewReason> RECHECKED_REVIEW_REASONS = List.of(
-            ReviewReason.REFUNDED_OUTSIDE,
-            ReviewReason.EXCEEDS_REFUNDABLE,
-            ReviewReason.REFUSED_FOR_NOW,
-            ReviewReason.NOT_CAPTURED,
-            ReviewReason.PAYMENT_UNSUPPORTED);
 
     private final Transactions transactions;
     private final Payments payments;
@@ -160,7 +146,7 @@ public final class PaymentIntake {
         }
         changed |= history != null && EarlierRefundImporter.importDeclared(locked, history);
         if (changed) {
-            recheckUnsentRefundsInReview(locked);
+            locked.note(Change.REGISTRATION);
         }
         return locked.snapshot();
     }
@@ -240,10 +226,7 @@ public final class PaymentIntake {
         if (!wrong.providerRef().equals(right.providerRef())) {
             lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(LockedRefund::unmarkNoSendLost);
         }
-        recheckUnsentRefundsInReview(locked);
-        // Approvals and disputes are tied to the provider's payment id, which may have changed, so decide again which
-        // refunds they block.
-        lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(Holds::setOrLift);
+
         OperatorActions.record(
                 locked.sql,
                 new OperatorActions.Action(
@@ -308,14 +291,6 @@ public final class PaymentIntake {
                     "the payment has an open refund at the old provider or in the old currency; cancel it, or have"
                             + " operators end its review, and repeat this correction");
         }
-    }
-
-    private static void recheckUnsentRefundsInReview(LockedPayment locked) {
-        locked.flush();
-        lockRefunds(
-                        locked,
-                        REFUND_JOBS.FIRST_SENT_AT.isNull().and(REFUND_JOBS.REVIEW_REASON.in(RECHECKED_REVIEW_REASONS)))
-                .forEach(refund -> EvidenceApplier.scheduleReconcile(refund, "its caller has changed the payment"));
     }
 
     private static Stream<LockedRefund> lockRefunds(LockedPayment locked, Condition which) {

@@ -14,9 +14,10 @@ import dev.refundfence.engine.books.PaymentReads;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.books.rules.SameDebt;
+import dev.refundfence.engine.books.rules.SameDebt.Verdict;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.fence.EvidenceApplier;
-import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.RefundHistory;
@@ -105,7 +106,6 @@ record ResolutionEffects(
         }
         Disputes.closeByOperatorDecision(payment, disputeId);
         Outflows.markCallerReportedChargebacksDoubtful(payment);
-        Holds.setOrLift(payment);
     }
 
     private void saveOutflowInDecidedState(LockedOutflow outflow, OutflowState state) {
@@ -196,12 +196,9 @@ record ResolutionEffects(
     }
 
     private void recordSuspectsAsNotDuplicates() {
-        PaymentBooks books = rules.facts().books();
-        PaymentBooks.Refund refund = rules.facts().refund();
-        books.suspects(refund)
-                .outflowsBlockingTransfer()
-                .forEach(outflow -> storeDuplicateVerdict(outflow.id(), null, false));
-        books.suspects(refund).possibleDuplicates().forEach(later -> storeDuplicateVerdict(null, later.id(), false));
+        SameDebt sameDebt = rules.facts().sameDebt();
+        sameDebt.outflows(Verdict.POSSIBLE).forEach(outflow -> storeDuplicateVerdict(outflow.id(), null, false));
+        sameDebt.refunds(Verdict.POSSIBLE).forEach(other -> storeDuplicateVerdict(null, other.id(), false));
     }
 
     private void storeDuplicateVerdict(@Nullable Long outflow, @Nullable Long otherRefund, boolean paid) {

@@ -5,6 +5,7 @@ import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.PaymentListener.Change;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions.Kind;
@@ -270,15 +271,21 @@ public final class Resolutions {
                         }
                     }
                     if (stored.isAwaitingApproval()) {
-                        stored.closeWithStatus(ProposalStatus.REJECTED);
+                        closeUnapplied(locked, stored, ProposalStatus.REJECTED);
                         stored.writeAuditLog(locked.rows(), locked.facts(), Kind.REJECT_RESOLUTION, operator, reason);
                     }
                     return TransactionResult.commit(new Rejected(id));
                 });
     }
 
+    private static void closeUnapplied(LockedSubject locked, ProposedResolution stored, ProposalStatus status) {
+        stored.closeWithStatus(status);
+        // The proposal has kept its refund in review, although the review's cause may be gone.
+        locked.rows().lockPayment().note(Change.RECORDS);
+    }
+
     private static TransactionResult<DecisionStep> closeAsOutdated(LockedSubject locked, ProposedResolution stored) {
-        stored.closeWithStatus(ProposalStatus.OUTDATED);
+        closeUnapplied(locked, stored, ProposalStatus.OUTDATED);
         if (stored.resolution() == Resolution.SEND) {
             // An open refund's request becomes outdated only if its row was edited by hand. Ask for approval of the new
             // values.

@@ -22,7 +22,7 @@ public enum TransitionCause implements LowerCaseEnum {
     REVIEW,
     /** The refund or its batch was cancelled, or an operator rejected it. No send had begun, or operators confirmed that none paid. */
     CANCELLED,
-    /** During a review the provider reported something new, or the payment's registration was changed, so the refund is looked up again. */
+    /** During a review the provider reported something new, or the payment changed so that the review's cause is gone. */
     REOPENED,
     LOOK_UP_AGAIN,
     /** An operator requested another send, by deciding a review or by reporting a top-up of the balance at the provider. */

@@ -204,7 +204,7 @@ class HoldsTest {
                 LockedPayment payment = LockedPayment.lockExisting(sql, StoreFixture.SHOP.value(), paymentId);
                 payment.setMarkedDisputed(true);
                 payment.markForRecount();
-                Holds.setOrLift(payment);
+
                 return payment;
             });
             return new Rows(session).rowsRead() - before;

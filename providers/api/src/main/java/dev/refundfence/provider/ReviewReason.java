@@ -60,8 +60,7 @@ public enum ReviewReason implements LowerCaseEnum {
     /** The provider has refused the refund, and its reason does not rule out that the customer has the money already. */
     REFUSAL_UNCLEAR,
     /**
-     * A failover or restore of our database has lost commits. They may have recorded that this refund was cancelled, decided or sent, or
-     * have shown that another refund is for the same debt.
+     * A failover or restore of our database has lost commits. They may have recorded that this refund was cancelled, decided or sent.
      */
     LOST_COMMITS,
     /** The provider request that we stored for the refund no longer matches it: somebody has modified the database. */

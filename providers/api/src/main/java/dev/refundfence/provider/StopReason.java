@@ -28,7 +28,7 @@ public enum StopReason implements LowerCaseEnum {
     DATABASE_IN_DOUBT,
     /**
      * A failover or restore may have lost the record of a send, a cancellation or an operator's decision, and neither a look-up nor the
-     * idempotency key makes it safe to send. Or the lost records may have shown that another refund is for the same debt.
+     * idempotency key makes it safe to send.
      */
     LOST_COMMITS,
     /** A database failover may have lost webhooks about the payment, and fetching the payment cannot make up for them. */

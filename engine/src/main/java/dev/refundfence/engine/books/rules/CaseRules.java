@@ -10,10 +10,13 @@ import dev.refundfence.engine.types.OutflowState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,8 +56,11 @@ record CaseRules(PaymentBooks books) {
                     new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, excess + " " + payoutsFingerprint(null)));
         } else {
             new Payouts(books)
-                    .findDoublePayments(payoutsToCheckForDoublePayment())
-                    .forEach(doublePayment -> cases.add(paidTwiceCase(doublePayment)));
+                    .findDoublePayments(payoutsToCheckForDoublePayment()).stream()
+                            .collect(Collectors.groupingBy(
+                                    CaseRules::newestRefundPaid, LinkedHashMap::new, Collectors.toList()))
+                            .forEach((refund, doublePayments) ->
+                                    cases.add(paidTwiceCase(refund.orElse(null), doublePayments)));
         }
         return cases;
     }
@@ -85,6 +91,8 @@ record CaseRules(PaymentBooks books) {
     private String reversalsFingerprint() {
         return books.outflows().stream()
                         .filter(outflow -> !outflow.lowersBalance() && outflow.kind() != OutflowKind.UNEXPLAINED)
+                        // Nobody can have counted on a report that was never confirmed, such as a file's false line.
+                        .filter(outflow -> outflow.confirmedAt() != null)
                         .map(outflow -> outflow.id() + " " + outflow.status().proven())
                         .toList()
                 + " "
@@ -114,23 +122,30 @@ record CaseRules(PaymentBooks books) {
                 .toList();
     }
 
-    /**
-     * The case names the newest refund that any of {@code doublePayment.others()} has paid. Its fingerprint lists those payouts, so a
-     * further payout opens the case again after operators have accepted it.
-     */
-    private Case paidTwiceCase(Payouts.DoublePayment doublePayment) {
-        Refund newest = doublePayment.others().stream()
+    private static Optional<Refund> newestRefundPaid(Payouts.DoublePayment doublePayment) {
+        return doublePayment.others().stream()
                 .flatMap(payout -> payout.refunds().stream())
-                .max(Comparator.comparingLong(Refund::id))
-                .orElse(null);
+                .max(Comparator.comparingLong(Refund::id));
+    }
+
+    /**
+     * One case for all payouts that may repeat one refund or, with null, each other. For example, 130 dashboard refunds beside our refund
+     * of 1.00 are one question. The case names the last of them. Its fingerprint lists all, so a further payout opens it again.
+     */
+    private Case paidTwiceCase(@Nullable Refund refund, List<Payouts.DoublePayment> doublePayments) {
+        Outflow last = doublePayments.getLast().outflow();
+        List<String> pairs = doublePayments.stream()
+                .map(each -> each.outflow().id() + " "
+                        + each.others().stream()
+                                .map(other -> other.outflow().id())
+                                .toList())
+                .toList();
         return new Case(
                 CaseReason.PAID_TWICE,
-                newest == null ? null : newest.id(),
-                doublePayment.outflow().id(),
-                newest == null ? books.countedMinor(doublePayment.outflow()) : newest.amountMinor(),
-                doublePayment.others().stream()
-                                .map(payout -> payout.outflow().id())
-                                .toList() + " " + payoutsFingerprint(newest));
+                refund == null ? null : refund.id(),
+                last.id(),
+                refund == null ? books.countedMinor(last) : refund.amountMinor(),
+                pairs + " " + payoutsFingerprint(refund));
     }
 
     @Nullable

@@ -343,7 +343,7 @@ public final class PaymentBooks {
     }
 
     /** Whether the outflow is exactly what we sent for a refund, which has no other outflow and cannot be replacing an unpaid request. */
-    private boolean isSoleExpectedPayoutOfItsRefund(Outflow outflow) {
+    boolean isSoleExpectedPayoutOfItsRefund(Outflow outflow) {
         Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null
                 && refund.matchesSendAndNeverEndedUnpaid(outflow, countedMinor(outflow))
@@ -582,8 +582,8 @@ public final class PaymentBooks {
     }
 
     /** The payment's other outflows and refunds that may have paid the customer what this refund asks for, or may be about to. Ignores database failovers. */
-    public Suspects suspects(Refund refund) {
-        return new Suspects(this, refund, null);
+    public SameDebt sameDebt(Refund refund) {
+        return new SameDebt(this, refund, null);
     }
 
     /** The payment's cases: all that operators must decide about it, except for refunds in manual review. */

@@ -2,8 +2,6 @@ package dev.refundfence.engine.books.rules;
 
 import dev.refundfence.engine.books.rules.PaymentBooks.Refund;
 import dev.refundfence.engine.types.OutflowKind;
-import dev.refundfence.provider.ReportedRefund;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -61,8 +59,7 @@ record Payouts(PaymentBooks books) {
             return true;
         }
         if (isExpectedPayoutOfOurSend(other)) {
-            return predatesRefundRequest(payout, other)
-                    || (wasMadeAfterSendSucceeded(payout, other) && looksDeliberate(payout, other));
+            return !books.sameDebt(refundOf(other)).mayHaveBeenPaidTwiceBy(payout, other);
         }
         OutflowKind kind = payout.outflow().kind();
         return kind == other.outflow().kind()
@@ -103,68 +100,5 @@ record Payouts(PaymentBooks books) {
                 && books.countedMinor(payout.outflow())
                         <= refunds.stream().mapToLong(Refund::amountMinor).sum()
                 && refunds.stream().allMatch(test);
-    }
-
-    /**
-     * Whether {@code payout} is older than any request for the money that we paid by {@code send}, so that the requester could know of it.
-     */
-    private boolean predatesRefundRequest(Payout payout, Payout send) {
-        Refund sent = refundOf(send);
-        Instant firstAsked = books.firstRequestedAt(sent);
-        Outflow outflow = payout.outflow();
-        // If we heard of the payout only after the request, still assume that the requester knew of it if the provider
-        // dates it before the request. The exception is a payout that would have stopped our refund as a possible
-        // duplicate, had we known.
-        boolean isKnown = outflow.learntAt().isBefore(firstAsked)
-                || (outflow.predates(firstAsked)
-                        && !books.suspects(sent).outflowsBlockingSend().contains(outflow)
-                        && !mayBeLostSendLearntAfterLoss(outflow));
-        return isKnown
-                && payout.refunds().stream()
-                        .filter(refund -> refund.mayBeRepeatedBy(sent))
-                        .map(Refund::booking)
-                        .allMatch(booking -> booking != null && booking.at().isBefore(sent.acceptedAt()));
-    }
-
-    // Example: a failover loses every record of a failed refund of 30.00. We send 25.00 in its place, and then learn
-    // that the provider has paid the 30.00 after all. A lost period that ends after we learnt of the outflow does
-    // not count, because recording a period does not recompute the stored cases.
-    private boolean mayBeLostSendLearntAfterLoss(Outflow outflow) {
-        return books.lostPeriodsThatMayExplain(outflow).stream()
-                .anyMatch(period -> outflow.learntAt().isAfter(period.until()));
-    }
-
-    /** Whether {@code payout} was made after our own refund ({@code send}) had succeeded, so that whoever made it could see that refund. */
-    private boolean wasMadeAfterSendSucceeded(Payout payout, Payout send) {
-        Outflow outflow = payout.outflow();
-        return send.outflow().status().proven() == ReportedRefund.Status.SUCCEEDED
-                && !outflow.wasPaidOrKnownBefore(
-                        Objects.requireNonNull(refundOf(send).booking()).at())
-                && !outflow.wasPaidOrKnownBefore(
-                        Objects.requireNonNull(send.outflow().confirmedAt()));
-    }
-
-    /**
-     * Whether a payout that followed our own refund ({@code send}) looks like a deliberate further payment: a dashboard refund of another
-     * amount, or a transfer for another request. Being later is not enough, because a dispute takes weeks, a transfer may be recorded late,
-     * and our refund may have gone back to pending without our noticing.
-     */
-    private boolean looksDeliberate(Payout payout, Payout send) {
-        Refund sent = refundOf(send);
-        Outflow outflow = payout.outflow();
-        // Support staff may know that an earlier refund request failed, but not that our refund has replaced it, and so
-        // pay again.
-        boolean mayLookUnpaid =
-                send.refunds().size() > 1 || books.followsUnpaidRequest(sent) || books.mayReplaceUnpaidRequest(sent);
-        boolean isDeliberate = outflow.kind() == OutflowKind.REFUND
-                ? !mayLookUnpaid && hasOtherAmount(outflow, sent)
-                : outflow.kind() == OutflowKind.TRANSFER && outflow.paysRefundId() != null;
-        return isDeliberate && payout.refunds().stream().noneMatch(refund -> refund.mayBeRepeatedBy(sent));
-    }
-
-    private boolean hasOtherAmount(Outflow outflow, Refund sent) {
-        return books.hasKnownAmount(outflow)
-                && books.countedMinor(outflow) != sent.amountMinor()
-                && !outflow.mayIncludeRefundOf(sent.amountMinor());
     }
 }

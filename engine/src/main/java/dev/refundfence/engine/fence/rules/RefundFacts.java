@@ -317,7 +317,8 @@ public record RefundFacts(
             return outcome == null || INCONCLUSIVE.contains(outcome);
         }
 
-        Instant begunAt() {
+        /** When its call began or, if none did, when it was claimed. */
+        public Instant begunAt() {
             return calledAt == null ? claimedAt : calledAt;
         }
     }

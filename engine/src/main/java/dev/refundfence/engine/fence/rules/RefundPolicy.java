@@ -23,6 +23,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -112,7 +113,23 @@ public final class RefundPolicy {
             return new ManualReview(ReviewReason.PENDING_TOO_LONG, why);
         }
         Duration age = Duration.between(facts.timeLimitsStart().orElse(now), now);
-        return new Reschedule(NextAction.RECONCILE, contract.timeLimits().pendingPollDelay(age), why);
+        return new Reschedule(
+                NextAction.RECONCILE, soonerIfUnanswered(contract.timeLimits().pendingPollDelay(age)), why);
+    }
+
+    /**
+     * A look-up that got no answer is repeated before the next poll, at doubling intervals. For example, a webhook says "succeeded", and
+     * the look-up that is to confirm it gets HTTP 503. The next poll may be a day away.
+     */
+    private Duration soonerIfUnanswered(Duration poll) {
+        List<RefundFacts.Call> unanswered = facts.latestInconclusiveLookUps();
+        if (unanswered.isEmpty() || contract.lookup().ways().isEmpty()) {
+            return poll;
+        }
+        return Backoff.shorter(
+                poll,
+                Backoff.longer(
+                        lookUpBackoff(), Duration.between(unanswered.getFirst().claimedAt(), now)));
     }
 
     private Decision onFailed(Failed failed) {

@@ -36,7 +36,8 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.rules.DifferenceRules;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.books.rules.Suspects;
+import dev.refundfence.engine.books.rules.SameDebt;
+import dev.refundfence.engine.books.rules.SameDebt.Verdict;
 import dev.refundfence.engine.trust.rules.DatabaseTrust;
 import dev.refundfence.engine.trust.rules.FailoverDoubt;
 import dev.refundfence.engine.types.BeginAnswer.Refused;
@@ -54,6 +55,7 @@ import dev.refundfence.provider.StopReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +86,7 @@ public final class SendRules {
     private static final int REQUESTS_AFTER_A_LONG_WAIT = 3;
 
     /**
-     * The first row that applies stops the call. {@code onAnyCall} rows apply to sends and look-ups, and {@code onSend} rows to sends.
+     * The first row that applies stops the call. {@code onAnyCall} rows apply to sends and look-ups, and {@code onSend} and {@code onBooks} rows to sends.
      * {@code onRead} rows apply once the payment has been read at its provider, and {@code onTotal} rows if that read has the refunded
      * total.
      */
@@ -117,13 +119,13 @@ public final class SendRules {
         onSend(NOT_APPROVED,              SendRules::lacksApproval,           "the refund awaits its approval"),
         onSend(DISPUTED,                  SendRules::isDisputed,              "the payment is disputed"),
         onSend(TRANSFER_UNAPPROVED,       SendRules::hasUnapprovedTransfer,   "it may have been paid another way"),
-        onSend(OTHER_MONEY_UNCONFIRMED,   SendRules::unconfirmedOutflowNote),
-        onSend(OTHER_MONEY_UNCONFIRMED,   SendRules::areRecordsContradicted,  "a report has put the payment's records in doubt"),
+        onBooks(OTHER_MONEY_UNCONFIRMED,  SendRules::unconfirmedOutflowNote),
+        onBooks(OTHER_MONEY_UNCONFIRMED,  SendRules::areRecordsContradicted,  "a report has put the payment's records in doubt"),
         onSend(OTHER_MONEY_UNCONFIRMED,   SendRules::awaitsUnmatchedRefund,   "a refund was reported whose payment is not known yet"),
         onSend(OTHER_MONEY_UNCONFIRMED,   SendRules::mayOtherSendArrive,      "another refund's unanswered send may still be paid"),
-        onSend(EXCEEDS_REFUNDABLE,        SendRules::exceedsRefundable,      "other money has left, and too little of the payment remains"),
-        onSend(REFUNDED_OUTSIDE,          SendRules::possibleDuplicateNote),
-        onSend(OTHER_MONEY_UNCONFIRMED,   SendRules::openReplacementNote),
+        onBooks(EXCEEDS_REFUNDABLE,       SendRules::exceedsRefundable,      "other money has left, and too little of the payment remains"),
+        onBooks(REFUNDED_OUTSIDE,         SendRules::possibleDuplicateNote),
+        onBooks(OTHER_MONEY_UNCONFIRMED,  SendRules::openReplacementNote),
         onSend(KEY_TOO_OLD,               SendRules::isKeyTooOld,             "the provider may have forgotten the key"),
 
         // The rest of what the read of the payment shows. If the read got no answer, the adapter names the reason.
@@ -225,7 +227,7 @@ public final class SendRules {
     private final DatabaseTrust trust;
     private final PaymentBooks books;
     private final PaymentBooks.Refund refund;
-    private final Suspects suspects;
+    private final SameDebt sameDebt;
 
     private SendRules(SendFacts facts) {
         this.facts = facts;
@@ -233,7 +235,7 @@ public final class SendRules {
         this.trust = history.trust();
         this.books = facts.payment().books();
         this.refund = books.refund(facts.refund().id());
-        this.suspects = new Suspects(books, refund, trust.loss());
+        this.sameDebt = new SameDebt(books, refund, trust.loss());
     }
 
     public static @Nullable Refused findReasonToStop(SendFacts facts) {
@@ -243,6 +245,16 @@ public final class SendRules {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** The reasons of all {@code onBooks} rows that would stop a send of this refund now. */
+    public static List<StopReason> stopsByBooks(SameDebt sameDebt) {
+        return TABLE.stream()
+                .filter(BooksRow.class::isInstance)
+                .map(BooksRow.class::cast)
+                .filter(row -> row.note().apply(sameDebt) != null)
+                .map(BooksRow::reason)
+                .toList();
     }
 
     /**
@@ -268,7 +280,7 @@ public final class SendRules {
         }
         if ((lacksApproval || disputed)
                 && history.sendsThatMayHaveArrived().isEmpty()
-                && !books.suspects(refund).hasLostDisputeSinceAcceptance()) {
+                && !books.sameDebt(refund).hasLostDisputeSinceAcceptance()) {
             return lacksApproval ? HoldReason.APPROVAL : HoldReason.DISPUTED;
         }
         return books.isBlockedByRefundInFlight(refund) ? HoldReason.TURN : null;
@@ -328,7 +340,7 @@ public final class SendRules {
     }
 
     private boolean isBlockedByWebhookGap() {
-        return suspects.mayBeHiddenByWebhookGap(trust, contract());
+        return sameDebt.mayBeHiddenByWebhookGap(trust, contract());
     }
 
     private boolean mustLookUpLostSend() {
@@ -343,13 +355,7 @@ public final class SendRules {
     }
 
     private @Nullable String lostCommitsNote() {
-        PaymentBooks.Refund other = suspects.possibleDuplicateAfterFailover();
-        // Skipped if the row possibleDuplicateNote will cause a review anyway, so that operators need to decide only
-        // once.
-        if (other != null && !isOverruledByOperators(LOST_COMMITS) && possibleDuplicateNote() == null) {
-            return "a refusal or a failure may be lost, so refund " + other.operationKey()
-                    + " may be for the same debt";
-        }
+
         if (trust.mayLostKeyHaveExpired(contract(), facts.now())) {
             return "the key of a lost send may have expired";
         }
@@ -390,7 +396,7 @@ public final class SendRules {
     // A dispute that was lost after we accepted the refund stops it even if the rest of the payment would cover it,
     // because a customer who waits for a refund often disputes that very amount.
     private boolean hasLostDispute() {
-        return suspects.hasLostDisputeSinceAcceptance();
+        return sameDebt.hasLostDisputeSinceAcceptance();
     }
 
     private boolean lacksApproval() {
@@ -409,15 +415,15 @@ public final class SendRules {
 
     // An unconfirmed report that money has left the payment may be false, or about one of our own refunds. So the send
     // waits for the provider to confirm it, instead of going to review.
-    private @Nullable String unconfirmedOutflowNote() {
-        List<Outflow> awaited = books.outflowsAwaitingConfirmation();
+    private static @Nullable String unconfirmedOutflowNote(SameDebt sameDebt) {
+        List<Outflow> awaited = sameDebt.books().outflowsAwaitingConfirmation();
         return awaited.isEmpty()
                 ? null
                 : awaited.getLast().describe() + " was reported for this payment, and is not confirmed yet";
     }
 
-    private boolean areRecordsContradicted() {
-        return books.readState() != PaymentBooks.ReadState.NOT_NEEDED;
+    private static boolean areRecordsContradicted(SameDebt sameDebt) {
+        return sameDebt.books().readState() != PaymentBooks.ReadState.NOT_NEEDED;
     }
 
     private boolean awaitsUnmatchedRefund() {
@@ -429,27 +435,27 @@ public final class SendRules {
                 refund, contract(), facts.claim().claimedAt());
     }
 
-    private boolean exceedsRefundable() {
-        return books.balance().excess() > 0;
+    private static boolean exceedsRefundable(SameDebt sameDebt) {
+        return sameDebt.books().balance().excess() > 0;
     }
 
-    // In short (Suspects has the exact rule): confirmed money that reached the customer in another way stops this
+    // In short (SameDebt has the exact rule): confirmed money that reached the customer in another way stops this
     // refund if it has the same amount, or if we learnt of it only after the request. Goodwill of 5.00 does not stop a
     // refund of 25.00 if we knew of it before, or if the provider dates it more than a day before the request. A lost
     // dispute stops the refund at any age, and so does all such money once a refund of the payment has ended unpaid, or
     // may have done so in lost commits.
-    private @Nullable String possibleDuplicateNote() {
+    private static @Nullable String possibleDuplicateNote(SameDebt sameDebt) {
         return Stream.concat(
-                        suspects.outflowsBlockingSend().reversed().stream().map(Outflow::describe),
-                        suspects.refundsBlockingSend().reversed().stream()
+                        sameDebt.outflows(Verdict.LIKELY).reversed().stream().map(Outflow::describe),
+                        sameDebt.refunds(Verdict.LIKELY).reversed().stream()
                                 .map(other -> "refund " + other.operationKey()))
                 .findFirst()
                 .map(name -> name + " may have paid the same debt")
                 .orElse(null);
     }
 
-    private @Nullable String openReplacementNote() {
-        return suspects.replacementsToWaitFor().stream()
+    private static @Nullable String openReplacementNote(SameDebt sameDebt) {
+        return sameDebt.replacementsToWaitFor().stream()
                 .findFirst()
                 .map(other ->
                         "an operator has asked for refund " + other.operationKey() + ", which may pay the same debt")
@@ -588,6 +594,14 @@ public final class SendRules {
         Refused stop(SendRules rules);
     }
 
+    /** A row for sends that needs nothing but the payment's books, and so can be asked again without a claim. */
+    private record BooksRow(StopReason reason, Function<SameDebt, @Nullable String> note) implements Row {
+        @Override
+        public @Nullable Refused stop(SendRules rules) {
+            return onSend(reason, send -> note.apply(send.sameDebt)).stop(rules);
+        }
+    }
+
     private interface NoteIfStopped {
         @Nullable
         String of(SendRules rules);
@@ -610,6 +624,14 @@ public final class SendRules {
 
     private static Row onSend(StopReason reason, Predicate<SendRules> applies, String note) {
         return onSend(reason, rules -> applies.test(rules) ? note : null);
+    }
+
+    private static Row onBooks(StopReason reason, Function<SameDebt, @Nullable String> note) {
+        return new BooksRow(reason, note);
+    }
+
+    private static Row onBooks(StopReason reason, Predicate<SameDebt> applies, String note) {
+        return onBooks(reason, sameDebt -> applies.test(sameDebt) ? note : null);
     }
 
     private static Row onRead(StopReason reason, NoteIfStopped note) {

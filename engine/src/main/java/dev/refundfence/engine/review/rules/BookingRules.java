@@ -59,7 +59,7 @@ public record BookingRules(DecisionFacts facts) {
         }
         return Stream.concat(
                         facts.outflowsPayingRefund(OutflowKind.REFUND).stream(),
-                        facts.suspects().outflowsThatMayHavePaid().stream()
+                        facts.sameDebt().outflowsThatMayHavePaid().stream()
                                 .filter(outflow ->
                                         outflow.kind() == OutflowKind.REFUND && outflow.paysRefundId() == null))
                 .findFirst()

@@ -4,7 +4,8 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.books.rules.Suspects;
+import dev.refundfence.engine.books.rules.SameDebt;
+import dev.refundfence.engine.books.rules.SameDebt.Verdict;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ProposalStatus;
@@ -96,8 +97,8 @@ public record DecisionFacts(
         return books.refund(reviewed().id());
     }
 
-    Suspects suspects() {
-        return new Suspects(books, refund(), history().facts().trust().loss());
+    public SameDebt sameDebt() {
+        return new SameDebt(books, refund(), history().facts().trust().loss());
     }
 
     /** Null unless the payment has an outflow with this id. */
@@ -162,8 +163,8 @@ public record DecisionFacts(
                 ? List.of()
                 : Stream.concat(
                                 Stream.concat(
-                                        suspects().outflowsThatMayHavePaid().stream(),
-                                        suspects().dismissedOutflowsShownAsPaid().stream()),
+                                        sameDebt().outflowsThatMayHavePaid().stream(),
+                                        sameDebt().dismissedOutflowsShownAsPaid().stream()),
                                 books.outflowsAwaitingConfirmation().stream()
                                         .filter(outflow -> !Objects.equals(job.id(), outflow.paysRefundId())))
                         .toList();
@@ -172,7 +173,7 @@ public record DecisionFacts(
     private List<String> possibleDuplicateKeys() {
         return job == null
                 ? List.of()
-                : suspects().possibleDuplicates().stream()
+                : sameDebt().refunds(Verdict.POSSIBLE).stream()
                         .map(PaymentBooks.Refund::operationKey)
                         .toList();
     }

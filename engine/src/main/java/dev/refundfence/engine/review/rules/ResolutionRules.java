@@ -3,6 +3,7 @@ package dev.refundfence.engine.review.rules;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.books.rules.SameDebt.Verdict;
 import dev.refundfence.engine.review.rules.DecisionFacts.Case;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.RefundUnderReview.Report;
@@ -101,7 +102,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
                                 && !facts.outflowsPayingRefund(OutflowKind.TRANSFER)
                                         .isEmpty());
             case ALREADY_PAID ->
-                mayStillBeOwed() && !facts.suspects().outflowsThatMayHavePaid().isEmpty();
+                mayStillBeOwed() && !facts.sameDebt().outflowsThatMayHavePaid().isEmpty();
             case BOTH_OWED -> mayStillBeOwed() && hasPossibleDuplicates();
             case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
                 facts.books().outflows().stream().anyMatch(outflow -> wouldChangeOutflow(resolution, outflow));
@@ -117,7 +118,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
         return switch (resolution) {
             case CONFIRM_SUCCEEDED -> bookingRules().refusal(loaded);
             case ALREADY_PAID ->
-                facts.suspects().outflowsThatMayHavePaid().contains(outflow)
+                facts.sameDebt().outflowsThatMayHavePaid().contains(outflow)
                         ? null
                         : new Refused(
                                 Obstacle.NOT_APPLICABLE,
@@ -164,11 +165,8 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
                         this::refusalIfCancelled,
                         () -> refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund())),
                         () -> refusalIfPossibleDuplicates(
-                                facts.suspects().outflowsBlockingSend(),
-                                facts.suspects().possibleDuplicates().stream()
-                                        .filter(other -> other.byOperator()
-                                                || facts.refund().byOperator())
-                                        .toList()),
+                                facts.sameDebt().outflows(Verdict.LIKELY),
+                                facts.sameDebt().refundsToAnswerBeforeLeavingReview()),
                         () -> sendRules().refusalToResend());
             case PAID_ANOTHER_WAY ->
                 firstRefusal(
@@ -256,7 +254,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
     }
 
     private @Nullable Refused refusalIfWebhookGap() {
-        return facts.suspects().mayBeHiddenByWebhookGap(facts.history().facts().trust(), contract)
+        return facts.sameDebt().mayBeHiddenByWebhookGap(facts.history().facts().trust(), contract)
                 ? new Refused(
                         Obstacle.WEBHOOK_GAP,
                         "a failover may have lost webhooks about this payment: close that gap first, see ./refunds webhook-gap")
@@ -276,8 +274,8 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
                 .toList();
         return awaited.isEmpty()
                 ? refusalIfPossibleDuplicates(
-                        facts.suspects().outflowsBlockingTransfer(),
-                        facts.suspects().possibleDuplicates())
+                        facts.sameDebt().outflows(Verdict.POSSIBLE),
+                        facts.sameDebt().refunds(Verdict.POSSIBLE))
                 : refusalForUnconfirmed(awaited.getLast());
     }
 
@@ -306,13 +304,13 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
      */
     private @Nullable Refused refusalIfLaterRefundMayReplaceIt() {
         return facts.refund().paidAnotherWay()
-                ? refusalIfPossibleDuplicates(List.of(), facts.suspects().possibleDuplicates())
+                ? refusalIfPossibleDuplicates(List.of(), facts.sameDebt().refunds(Verdict.POSSIBLE))
                 : null;
     }
 
     /** Refuses {@code already_paid} if the named outflow may have bounced or, while none is named, if every candidate outflow may have. */
     private @Nullable Refused refusalIfMayHaveBounced(@Nullable Outflow named) {
-        List<Outflow> suspects = named == null ? facts.suspects().outflowsThatMayHavePaid() : List.of(named);
+        List<Outflow> suspects = named == null ? facts.sameDebt().outflowsThatMayHavePaid() : List.of(named);
         return suspects.stream().allMatch(Outflow::mayHaveComeBack)
                 ? new Refused(
                         Obstacle.MAY_BE_PAID,
@@ -430,9 +428,9 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
     }
 
     private boolean hasPossibleDuplicates() {
-        return !facts.suspects().outflowsThatMayHavePaid().isEmpty()
-                || !facts.suspects().dismissedOutflowsShownAsPaid().isEmpty()
-                || !facts.suspects().possibleDuplicates().isEmpty();
+        return !facts.sameDebt().outflowsThatMayHavePaid().isEmpty()
+                || !facts.sameDebt().dismissedOutflowsShownAsPaid().isEmpty()
+                || !facts.sameDebt().refunds(Verdict.POSSIBLE).isEmpty();
     }
 
     private @Nullable CaseReason closedRefundMismatch() {

@@ -3,6 +3,7 @@ package dev.refundfence.engine.books.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.rules.SameDebt.Verdict;
 import dev.refundfence.engine.fence.rules.ClaimFacts;
 import dev.refundfence.engine.trust.rules.DatabaseTrust;
 import dev.refundfence.engine.trust.rules.LostPeriod;
@@ -75,7 +76,7 @@ class SuspectsAfterFailoverTest {
                 hour(heardAt),
                 hour(heardAt));
 
-        assertThat(suspects(List.of(REFUND), List.of(outside)).outflowsBlockingSend())
+        assertThat(suspects(List.of(REFUND), List.of(outside)).outflows(Verdict.LIKELY))
                 .hasSize(isSuspect ? 1 : 0);
     }
 
@@ -107,7 +108,7 @@ class SuspectsAfterFailoverTest {
     }
 
     /** The suspects of the last of these refunds. */
-    private static Suspects suspects(List<PaymentBooks.Refund> refunds, List<Outflow> outflows) {
+    private static SameDebt suspects(List<PaymentBooks.Refund> refunds, List<Outflow> outflows) {
         var books = new PaymentBooks(
                 new Money(100, "EUR"),
                 null,
@@ -117,7 +118,7 @@ class SuspectsAfterFailoverTest {
                 List.of(new LostPeriod(LOSS.from(), LOSS.until())),
                 PaymentBooks.SummedRefunds.NONE,
                 PaymentBooks.ReadState.NOT_NEEDED);
-        return new Suspects(books, refunds.getLast(), LOSS);
+        return new SameDebt(books, refunds.getLast(), LOSS);
     }
 
     private static Instant hour(int hours) {

@@ -1,0 +1,326 @@
+package dev.refundfence.engine.books.rules;
+
+import dev.refundfence.engine.books.rules.PaymentBooks.Refund;
+import dev.refundfence.engine.books.rules.Payouts.Payout;
+import dev.refundfence.engine.trust.rules.DatabaseTrust;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ReportedRefund;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one answer to "may this other money be for the same debt as this refund?" (docs/explanation/outflows.md). A debt is one thing that
+ * the customer is owed, such as one returned item. Pure and immutable.
+ *
+ * <p>For example, a caller asks for 30.00. Yesterday's dashboard refund of 30.00 is {@link Verdict#LIKELY}, last month's goodwill of 5.00
+ * is {@link Verdict#POSSIBLE}, and the caller's own earlier refund is {@link Verdict#NO}. Sends, bank transfers and the operators' choices
+ * differ only in the verdict from which they act. Once both are paid, {@link #mayHaveBeenPaidTwiceBy} says whether a case opens.
+ *
+ * @param loss the commits that the latest database failover may have lost; null if there are none to consider
+ */
+public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullable Loss loss) {
+
+    /** How strongly the records connect other money with this refund's debt, the weakest first. */
+    public enum Verdict {
+        /** The caller or two operators have said that these are two debts, or the other money has not left. */
+        NO,
+        /**
+         * Nothing connects the two, and nothing separates them. A send goes on. Before a bank transfer, which no provider checks,
+         * operators must answer the question.
+         */
+        POSSIBLE,
+        /** Nothing is paid in any way until operators have answered the question. */
+        LIKELY
+    }
+
+    /** The payment's outflows with this verdict or a stronger one, the oldest first. What we sent is listed by {@link #refunds}. */
+    public List<Outflow> outflows(Verdict atLeast) {
+        return books.outflows().stream()
+                .filter(outflow -> verdictOn(outflow).compareTo(atLeast) >= 0)
+                .toList();
+    }
+
+    /** The payment's other refunds with this verdict or a stronger one, the oldest first. */
+    public List<Refund> refunds(Verdict atLeast) {
+        return books.refunds().stream()
+                .filter(other -> verdictOn(other).compareTo(atLeast) >= 0)
+                .toList();
+    }
+
+    private Verdict verdictOn(Outflow outflow) {
+        boolean isOtherMoney = outflow.isDismissedButShownPaid()
+                || (outflow.isConfirmed() && !outflow.isHistory() && !books.isSoleExpectedPayoutOfItsRefund(outflow));
+        if (!isOtherMoney || isOwedInAdditionTo(outflow)) {
+            return Verdict.NO;
+        }
+        // A dismissed outflow of this very refund may have been paid after all. But a resend keeps the idempotency key,
+        // so the provider would not pay again.
+        boolean isOwnAndDismissed = !outflow.lowersBalance() && Objects.equals(outflow.paysRefundId(), refund.id());
+        return !isOwnAndDismissed && !paysOtherLineOfSameBatch(outflow) && isConnectedWith(outflow)
+                ? Verdict.LIKELY
+                : Verdict.POSSIBLE;
+    }
+
+    private Verdict verdictOn(Refund other) {
+        if (other.id() == refund.id() || isOwedInAdditionTo(other)) {
+            return Verdict.NO;
+        }
+        if (!refund.isOfSameBatchAs(other) && mayFailoverHideRepeatOf(other)) {
+            return Verdict.LIKELY;
+        }
+        if (!refund.mayBeRepeatedBy(other) || (other.state().isClosed() && !other.isReportedToCallerAsPaid())) {
+            return Verdict.NO;
+        }
+        return !refund.isOfSameBatchAs(other) && mayBeUnknownToRequester(other) ? Verdict.LIKELY : Verdict.POSSIBLE;
+    }
+
+    private boolean isConnectedWith(Outflow outflow) {
+        // After a refund of the payment has ended unpaid, this one may be its retry, even with another amount.
+        return books.refunds().stream().anyMatch(Refund::endedUnpaid)
+                || (loss != null && !books.lostPeriodsThatMayExplain(outflow).isEmpty())
+                // A bank may convert the amount of a dispute, or take back only a part.
+                || outflow.kind() == OutflowKind.DISPUTE
+                || (books.isPayoutReportedToCaller(outflow) && outflow.isPending())
+                || mayHaveSameAmount(outflow)
+                || books.unreversedOutflowsOf(refund).stream()
+                        .anyMatch(own -> books.countedMinor(own) == books.countedMinor(outflow))
+                || !outflow.predates(books.firstRequestedAt(refund));
+    }
+
+    private boolean mayHaveSameAmount(Outflow outflow) {
+        return books.countedMinor(outflow) == refund.amountMinor() || outflow.mayIncludeRefundOf(refund.amountMinor());
+    }
+
+    /**
+     * The refunds about which operators must answer before this refund leaves its review to be sent. For example, 30.00 are stuck in
+     * review, and an operator asks for 30.00 in their place. That request's approver has seen the stuck refund, so nothing else would
+     * stop either send.
+     */
+    public List<Refund> refundsToAnswerBeforeLeavingReview() {
+        return refunds(Verdict.POSSIBLE).stream()
+                .filter(other -> other.byOperator() || refund.byOperator() || verdictOn(other) == Verdict.LIKELY)
+                .toList();
+    }
+
+    private boolean paysOtherLineOfSameBatch(Outflow outflow) {
+        Refund other = outflow.paysRefundId() == null ? null : books.findRefund(outflow.paysRefundId());
+        return other != null
+                && other.id() != refund.id()
+                && refund.isOfSameBatchAs(other)
+                && outflow.lowersBalance()
+                && other.matchesSendAndNeverEndedUnpaid(outflow, books.countedMinor(outflow))
+                && books.unreversedOutflowsOf(other).size() == 1;
+    }
+
+    /**
+     * Whether the caller has told us that another system refunded this amount, but gave no operation key, so this refund may repeat that.
+     */
+    boolean mayRepeatDeclaredRefund() {
+        return books.outflows().stream()
+                .anyMatch(outflow -> outflow.isHistory()
+                        && outflow.paysRefundId() == null
+                        && books.countedMinor(outflow) == refund.amountMinor());
+    }
+
+    /**
+     * Whether this refund may be meant to replace an older one, whose failure a database failover has lost. Needs all refunds loaded.
+     *
+     * <p>For example, a refund of 30.00 comes back, and the caller is told. The failover loses that, and the provider pays the 30.00 after
+     * all. The caller then asks for 25.00 in their place. Only the caller and the provider's webhooks can show the failure again.
+     */
+    boolean mayReplaceRefundWhoseFailureIsLost() {
+        return loss != null
+                && !refund.requestedAt().isBefore(loss.from())
+                && books.refunds().stream()
+                        .filter(other -> other.id() < refund.id() && !refund.isOfSameBatchAs(other))
+                        .anyMatch(other ->
+                                other.acceptedAt().isBefore(loss.until()) && !other.endedUnpaid() && !other.refused());
+    }
+
+    /** Whether a dispute was lost after the refund was accepted. */
+    public boolean hasLostDisputeSinceAcceptance() {
+        return books.outflows().stream()
+                .anyMatch(outflow -> outflow.kind() == OutflowKind.DISPUTE
+                        && outflow.isConfirmed()
+                        && !outflow.isPending()
+                        && !Outflow.isBefore(outflow.confirmedAt(), refund.acceptedAt()));
+    }
+
+    public List<Outflow> dismissedOutflowsShownAsPaid() {
+        return outflows(Verdict.POSSIBLE).stream()
+                .filter(Outflow::isDismissedButShownPaid)
+                .toList();
+    }
+
+    /** The confirmed outflows that operators may name when they decide that this refund was already paid. */
+    public List<Outflow> outflowsThatMayHavePaid() {
+        return Stream.concat(
+                        outflows(Verdict.POSSIBLE).stream(),
+                        refunds(Verdict.POSSIBLE).stream().flatMap(later -> books.unreversedOutflowsOf(later).stream()))
+                .filter(outflow -> outflow.isConfirmed() && !Objects.equals(outflow.paysRefundId(), refund.id()))
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * The open, unpaid refunds that operators may have requested in place of a refused or failed one. This refund may be the caller's own
+     * retry of the same, so it waits for them. If an operator requested this refund as a replacement too, it waits only for older ones.
+     */
+    public List<Refund> replacementsToWaitFor() {
+
+        return books.refunds().stream()
+                .filter(other -> !other.state().isClosed())
+                .filter(other -> other.id() != refund.id()
+                        && books.mayReplaceUnpaidRequest(other)
+                        && books.unreversedOutflowsOf(other).isEmpty())
+                .filter(other -> other.id() < refund.id() || !books.mayReplaceUnpaidRequest(refund))
+                .filter(other -> !refund.isOfSameBatchAs(other))
+                .filter(other -> !isOwedInAdditionTo(other))
+                .toList();
+    }
+
+    /**
+     * Whether a database failover may have lost the refusal or the failure of one of the two refunds. Needs all refunds loaded.
+     *
+     * <p>For example, a request for 30.00 is refused, and the caller asks again under a new key. A failover loses both, and the caller
+     * repeats both. Nothing shows that the first was refused. So of two refunds of the same amount, only one is paid without a review:
+     * the one that is already sent, or else the later one. A refund that a lost send has paid counts whatever its amount.
+     */
+    private boolean mayFailoverHideRepeatOf(Refund other) {
+        if (loss == null
+                || !loss.mayIncludeThisRequest()
+                || refund.sent()
+                || refund.byOperator()
+                || books.unreversedOutflowsOf(other).stream().anyMatch(this::isOwedInAdditionTo)) {
+            return false;
+        }
+        boolean isPaid = other.isReportedToCallerAsPaid()
+                || !books.unreversedOutflowsOf(other).isEmpty();
+        boolean goesFirst = !other.state().isClosed() && (other.sent() || other.id() > refund.id());
+        return other.amountMinor() == refund.amountMinor()
+                ? isPaid || goesFirst
+                : isPaid && !other.sent() && !other.acceptedAt().isBefore(loss.from());
+    }
+
+    private boolean mayBeUnknownToRequester(Refund other) {
+        boolean mayBePaid = other.sent()
+                || other.isReportedToCallerAsPaid()
+                || !books.unreversedOutflowsOf(other).isEmpty();
+        if (!refund.byOperator()) {
+            // The caller requested this refund. An operator's refund that may be paid stops it if that is newer, has
+            // the same amount, or had not succeeded when the caller asked, so that the caller cannot have known of it.
+            return other.byOperator()
+                    && mayBePaid
+                    && (other.id() > refund.id()
+                            || other.amountMinor() == refund.amountMinor()
+                            || wasUnfinishedWhenThisWasRequested(other));
+        }
+        Long newestIdShown = refund.newestIdShownToApprover();
+        // A line of an uploaded file gets its refund id only after the file's approval. So a refund that the approver
+        // was not shown can have a lower id than the line.
+        boolean isUnseenByApprover = refund.batch() != null && newestIdShown != null && newestIdShown < other.id();
+        if (other.id() < refund.id() && !isUnseenByApprover) {
+            return mayBePaid
+                    && !books.mayReplaceUnpaidRequest(other)
+                    && (refund.newestIdShownToApprover() == null || books.followsUnpaidRequest(other));
+        }
+        // An operator requested this refund. If its approver was not shown the other refund, that stops this send even
+        // while it is unsent, because both sends could begin at once. The exception is an unsent other refund that
+        // waits for this one, because it is an operator's too or this refund stops it. Otherwise each would wait for
+        // the other.
+        boolean otherGivesWay = other.byOperator() || books.mayReplaceUnpaidRequest(refund) || refund.sent();
+        return newestIdShown != null && newestIdShown < other.id() && (mayBePaid || !otherGivesWay);
+    }
+
+    private boolean wasUnfinishedWhenThisWasRequested(Refund other) {
+        PaymentBooks.Booking booking = other.booking();
+        return !other.state().isClosed() || (booking != null && booking.at().isAfter(books.firstRequestedAt(refund)));
+    }
+
+    private boolean isOwedInAdditionTo(Outflow outflow) {
+        return books.operatorsSaidAlsoOwed(refund, answer -> answer.isCurrentForOutflow(outflow));
+    }
+
+    private boolean isOwedInAdditionTo(Refund other) {
+        return books.operatorsSaidAlsoOwed(refund, answer -> answer.isAboutRefund(other));
+    }
+
+    /**
+     * Whether a send or a bank transfer must wait, because a lost report may have shown something that fetching the payment would not.
+     * Every refund waits at providers that cannot be asked for a payment, and at those without idempotency keys, which show refunds but no
+     * chargebacks. No provider shows the key of a declared refund, or that a paid refund had failed in between.
+     */
+    public boolean mayBeHiddenByWebhookGap(DatabaseTrust trust, ProviderContract contract) {
+        return trust.hasWebhookGap()
+                && (!contract.capabilities().readsPayment()
+                        || contract.looksUpByDifference()
+                        || mayRepeatDeclaredRefund()
+                        || mayReplaceRefundWhoseFailureIsLost());
+    }
+
+    /** The same question once both are paid: this refund by our {@code send}, and {@code payout} in another way. */
+    boolean mayHaveBeenPaidTwiceBy(Payout payout, Payout send) {
+        return !predatesRefundRequest(payout)
+                && !(wasMadeAfterSendSucceeded(payout, send) && looksDeliberate(payout, send));
+    }
+
+    /**
+     * Whether {@code payout} is older than any request for this refund's money, so that the requester could know of it.
+     */
+    private boolean predatesRefundRequest(Payout payout) {
+        Instant firstAsked = books.firstRequestedAt(refund);
+        Outflow outflow = payout.outflow();
+        // If we heard of the payout only after the request, still assume that the requester knew of it if the provider
+        // dates it before the request. The exception is a payout that would have stopped our refund as a possible
+        // duplicate, had we known.
+        boolean isKnown = outflow.learntAt().isBefore(firstAsked)
+                || (outflow.predates(firstAsked)
+                        && verdictOn(outflow) != Verdict.LIKELY
+                        && !mayBeLostSendLearntAfterLoss(outflow));
+        return isKnown
+                && payout.refunds().stream()
+                        .filter(other -> other.mayBeRepeatedBy(refund))
+                        .map(Refund::booking)
+                        .allMatch(booking -> booking != null && booking.at().isBefore(refund.acceptedAt()));
+    }
+
+    // Example: a failover loses every record of a failed refund of 30.00. We send 25.00 in its place, and then learn
+    // that the provider has paid the 30.00 after all. A lost period that ends after we learnt of the outflow does
+    // not count, because recording a period does not recompute the stored cases.
+    private boolean mayBeLostSendLearntAfterLoss(Outflow outflow) {
+        return books.lostPeriodsThatMayExplain(outflow).stream()
+                .anyMatch(period -> outflow.learntAt().isAfter(period.until()));
+    }
+
+    /** Whether {@code payout} was made after our own refund ({@code send}) had succeeded, so that whoever made it could see that refund. */
+    private boolean wasMadeAfterSendSucceeded(Payout payout, Payout send) {
+        Outflow outflow = payout.outflow();
+        return send.outflow().status().proven() == ReportedRefund.Status.SUCCEEDED
+                && !outflow.wasPaidOrKnownBefore(
+                        Objects.requireNonNull(refund.booking()).at())
+                && !outflow.wasPaidOrKnownBefore(
+                        Objects.requireNonNull(send.outflow().confirmedAt()));
+    }
+
+    /**
+     * Whether a payout that followed our own refund ({@code send}) looks like a deliberate further payment: a dashboard refund of another
+     * amount, or a transfer for another request. Being later is not enough, because a dispute takes weeks, a transfer may be recorded late,
+     * and our refund may have gone back to pending without our noticing.
+     */
+    private boolean looksDeliberate(Payout payout, Payout send) {
+        Outflow outflow = payout.outflow();
+        // Support staff may know that an earlier refund request failed, but not that our refund has replaced it, and so
+        // pay again.
+        boolean mayLookUnpaid = send.refunds().size() > 1
+                || books.followsUnpaidRequest(refund)
+                || books.mayReplaceUnpaidRequest(refund);
+        boolean isDeliberate = outflow.kind() == OutflowKind.REFUND
+                ? !mayLookUnpaid && books.hasKnownAmount(outflow) && !mayHaveSameAmount(outflow)
+                : outflow.kind() == OutflowKind.TRANSFER && outflow.paysRefundId() != null;
+        return isDeliberate && payout.refunds().stream().noneMatch(other -> other.mayBeRepeatedBy(refund));
+    }
+}
