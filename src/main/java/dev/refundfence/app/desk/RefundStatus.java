@@ -40,6 +40,7 @@ enum RefundStatus implements LowerCaseEnum {
 
     // This refund has not paid the customer, but a dispute, a transfer or another refund may have.
     DISPUTED("warn", "next.dispute"),
+    ENDED_AND_DISPUTED("warn", "next.dispute_then_ask"),
     CHARGED_BACK("warn", "next.check_other_money"),
     MAYBE_PAID_OTHERWISE("warn", "next.check_other_money"),
     TRANSFER_UNCONFIRMED("warn", "advice.transfer_unapproved"),
@@ -115,7 +116,11 @@ enum RefundStatus implements LowerCaseEnum {
         if (view.waitsForTopUp() && !view.mayHaveLostSend()) {
             return unlessMaybePaidOtherwise(view, AWAITING_FUNDS);
         }
-        if (view.isPending() && view.isInReview()) {
+        // Example: Adyen has received 30.00, and then refused them for the dispute. That send has paid nothing.
+if (HoldReason.DISPUTED.word().equals(view.details().hold()) && view.refusal() != null && !view.mayHaveLostSend() && !view.hasUnreversedOutflow(OutflowKind.REFUND)) {
+return DISPUTED;
+}
+if (view.isPending() && view.isInReview()) {
             return IN_REVIEW_PENDING;
         }
         if (view.isPending()) {
@@ -159,7 +164,7 @@ enum RefundStatus implements LowerCaseEnum {
 
     private static RefundStatus unlessMaybePaidOtherwise(RefundView view, RefundStatus unpaid) {
         if (view.standing().disputed()) {
-            return DISPUTED;
+return view.state().isClosed() ? ENDED_AND_DISPUTED : DISPUTED;
         }
         if (view.confirmedSuspects().stream().anyMatch(other -> other.outflow().kind() == OutflowKind.DISPUTE)) {
             return CHARGED_BACK;

@@ -63,7 +63,8 @@ enum IntakeProblem implements ProblemCode {
      */
     AMOUNT_INVALID(422, "Amount invalid"),
     /**
-     * The payment is disputed. Every repeat with this idempotency key is refused too. If money is still owed after the dispute, ask with a
+     * Version 0.1.0 has refused this request during a dispute.
+     * Every repeat with this idempotency key is refused too. If money is still owed after the dispute, ask with a
      * new key.
      */
     PAYMENT_DISPUTED(422, "Payment disputed"),

@@ -197,7 +197,7 @@ class PaymentsController {
 
     /**
      * Sets or clears your mark that a payment is disputed, or reports a dispute as lost (see docs/explanation/disputes.md).
-     * A disputed payment cannot be refunded.
+     * The refunds of a disputed payment are accepted and held.
      */
     @PostMapping("/dispute")
     @Operation(operationId = "reportDispute", summary = "Set or clear a payment's dispute, or report one as lost")

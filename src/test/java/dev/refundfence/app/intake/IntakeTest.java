@@ -126,15 +126,15 @@ class IntakeTest {
     }
 
     @Test
-    void disputed_payment_accepts_nothing_until_the_dispute_is_over() {
+    void disputed_payment_holds_its_refunds_until_the_dispute_is_over() {
         shop.pay(pay, 100);
         shop.post("/v1/payments/" + pay + "/dispute", null, "{\"disputed\":true}");
-        assertThat(shop.refund(name + "-a", pay, 60).brief()).isEqualTo("422 payment_disputed");
+        assertThat(shop.refund(name + "-a", pay, 60).text("pending_reason")).startsWith("held: the payment is disputed");
 
         Response over = shop.post("/v1/payments/" + pay + "/dispute", null, "{\"disputed\":false}");
 
         assertThat(over.body().path("disputed").asBoolean()).isFalse();
-        assertThat(shop.refund(name + "-b", pay, 60).brief()).isEqualTo("201 ready");
+assertThat(shop.refund(name + "-a", pay, 60).text("pending_reason")).isEmpty();
     }
 
     @Test

@@ -32,7 +32,7 @@ class DisputesIT {
         long orphans = SHOP.observationsOfNoRefund();
 
         tell("created", "fraud", "needs_response", 10_000);
-        assertThat(refund("fraud-1", "fraud").text("code")).isEqualTo("payment_disputed");
+        assertThat(refund("fraud-1", "fraud").text("pending_reason")).startsWith("held: the payment is disputed");
 
         tell("closed", "fraud", "lost", 10_000);
         caller.post("/v1/payments/fraud/dispute", null, "{\"disputed\":false}");

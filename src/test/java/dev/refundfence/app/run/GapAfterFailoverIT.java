@@ -104,7 +104,9 @@ class GapAfterFailoverIT {
         Purchase purchase = Purchase.at("adyen");
         Runnable restore = purchase.rows().backUp();
         purchase.markDisputed(true);
-        assertThat(purchase.request("refused", 3_000).text("code")).isEqualTo("payment_disputed");
+        purchase.ask("mistake", 10_000);
+assertThat(purchase.request("refused", 3_000).text("code")).isEqualTo("exceeds_refundable");
+purchase.cancel("mistake");
         purchase.markDisputed(false);
         String webhook = refund(purchase, "replacement");
         failOver(restore, purchase);

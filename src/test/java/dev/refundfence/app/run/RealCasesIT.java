@@ -209,13 +209,13 @@ class RealCasesIT {
     }
 
     @Test
-    void payment_takes_no_refund_after_stripe_told_of_its_dispute() {
+    void payment_holds_its_refund_after_stripe_told_of_its_dispute() {
         takes("charged_back");
         tell(
                 "{\"type\":\"charge.dispute.created\",\"data\":{\"object\":{\"id\":\"dp_1\",\"payment_intent\":\"pi_charged_back\"}}}");
         assertThat(caller.post("/v1/refunds", "late", IntakeClient.refundBody("charged_back", 100, "EUR"))
-                        .text("code"))
-                .isEqualTo("payment_disputed");
+                        .text("pending_reason")).startsWith("held: the payment is disputed");
+caller.post("/v1/refunds/late/cancel", null, "");
     }
 
     private static void takes(String payment) {

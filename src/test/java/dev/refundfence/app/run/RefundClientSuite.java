@@ -194,10 +194,11 @@ abstract class RefundClientSuite {
     }
 
     @Test
-    void a_disputed_payment_accepts_no_refund() {
+    void a_disputed_payment_holds_its_refund() {
         dispute();
 
-        assertThat(refusal(new NewRefund(id, id, euros(30)))).isEqualTo("payment_disputed");
+        assertThat(refunds.request(new NewRefund(id, id, euros(30)))).isEqualTo(new Acceptance.Accepted());
+assertThat(refunds.cancel(id)).isEqualTo(Cancellation.CANCELLED);
     }
 
     @Test

@@ -33,7 +33,6 @@ class RefusalReasonsIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         refunded | Already fully refunded, no balance available for new requested refund | failed charge_already_refunded
-        disputed | Already fully disputed, no balance available for new requested refund | failed charge_disputed
         reworded | <b>Nothing</b> remains                                                | manual_review refusal_unclear
         """)
     void no_transfer_is_offered_or_accepted_when_adyen_may_mean_that_the_customer_has_the_money(

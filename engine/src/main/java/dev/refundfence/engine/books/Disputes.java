@@ -8,6 +8,7 @@ import static dev.refundfence.engine.books.DisputeReports.reportedOrReceivedAt;
 import static dev.refundfence.engine.schema.Tables.DISPUTE_REPORTS;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 
+import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
@@ -46,6 +47,18 @@ public final class Disputes {
     /** The one definition of "disputed": the caller has marked the payment, or the provider reports a dispute as open. */
     public static boolean isDisputed(PaymentsRecord payment) {
         return payment.getMarkedDisputed() || payment.getDisputeOpen();
+    }
+
+    /** The sum of the confirmed chargebacks whose disputes are open, or open again after a loss, so that the money may come back. */
+    public static long openChargebacksMinor(DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
+        if (!payment.getDisputeOpen()) {
+            return 0;
+        }
+        List<String> openIds = DisputeReports.openReports(sql, payment).stream().map(DisputeReportsRecord::getDisputeId).toList();
+        return books.outflows().stream()
+                .filter(outflow -> outflow.kind() == OutflowKind.DISPUTE && outflow.isConfirmed())
+                .filter(chargeback -> openIds.contains(chargeback.reference()))
+                .mapToLong(books::countedMinor).sum();
     }
 
     /**

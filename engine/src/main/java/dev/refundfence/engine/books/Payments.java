@@ -28,7 +28,7 @@ public final class Payments implements KnownPayments {
      * @param refundedMinor refunded and not returned
      * @param outsideMinor all other money that lowers the balance, such as chargebacks and refunds made in the provider's dashboard
      * @param excessMinor by how much the sum of these three exceeds the captured amount
-     * @param disputed as {@link Disputes#isDisputed}; if true, the payment accepts no refund
+     * @param disputed as {@link Disputes#isDisputed}; if true, the payment's refunds are held
      */
     public record StoredPayment(
             Payment payment,

@@ -80,7 +80,12 @@ public final class Holds {
     public static void requireApproval(RefundJobsRecord row, @Nullable String requestedBy) {
         row.setApprovalRequired(true);
         row.setRequestedBy(requestedBy);
-        setHold(row, HoldReason.APPROVAL, row.getCreatedAt());
+        holdNewRefund(row, HoldReason.APPROVAL);
+    }
+
+    /** Holds a new refund before its row is inserted. */
+    public static void holdNewRefund(RefundJobsRecord row, HoldReason hold) {
+        setHold(row, hold, row.getCreatedAt());
         // Start a workflow although no call is due, so that the refund shows in Temporal's UI.
         row.setLane(Lane.NO_CALL);
         row.setWakeAt(row.getCreatedAt());

@@ -1,5 +1,7 @@
 package dev.refundfence.engine.intake;
 
+import dev.refundfence.engine.types.HoldReason;
+import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.core.Money;
@@ -90,8 +92,8 @@ public final class RefundIntake {
     }
 
     /**
-     * Stores the refund, or returns what is stored under its key. An invalid request is not stored. A refusal for a dispute or for too
-     * little balance is stored as a failed refund that reserves nothing, unless the amount would fit without the deductions that await an
+     * Stores the refund, or returns what is stored under its key. An invalid request is not stored. A refund of a disputed payment is accepted and held.
+     * A refusal for too little balance is stored as a failed refund that reserves nothing, unless the amount would fit without the deductions that await an
      * approval or the provider's confirmation. Idempotent, also after a {@link CommitUnknownException}.
      */
     public AcceptAnswer accept(ValidRefundRequest request) {
@@ -284,11 +286,7 @@ public final class RefundIntake {
         if (invalid != null || payment == null) {
             return invalid;
         }
-        RefusalCode refusal = balanceOrDisputeRefusal(
-                payment,
-                earlierMinor + request.amount().minor(),
-                () -> transactions.read(
-                        sql -> provisionallyDeductedMinor(sql, payment, PaymentTables.readBooks(sql, payment))));
+        RefusalCode refusal = balanceRefusal(payment, earlierMinor + request.amount().minor(), () -> transactions.read(sql -> provisionalDeductions(sql, payment, PaymentTables.readBooks(sql, payment))));
         return refusal == null
                 ? limits.refuseIfAloneOverLimit(request)
                 : batchLineRefusal(refusal, payment, earlierMinor);
@@ -307,7 +305,7 @@ public final class RefundIntake {
         var left = new Money(
                 Math.max(0, StoredPayment.of(payment).refundableMinor() - earlierMinor), payment.getCurrency());
         String message = switch (code) {
-            case PAYMENT_DISPUTED -> "payment_id: the payment is disputed; upload the line again if the dispute is won";
+            
             case BALANCE_UNDECIDED ->
                 "amount: only " + left + " is left for now, because another refund awaits its approval or is reported"
                         + " and not confirmed; upload the line again when that is decided";
@@ -368,31 +366,35 @@ public final class RefundIntake {
     }
 
     /**
-     * Why the payment cannot take the amount; null if it can. A refusal is final only if the amount would not fit even without the money
-     * that awaits an approval, or that a webhook, file or operator reported as gone and the provider has not confirmed.
+     * Why the payment cannot take the amount; null if it can. A refusal is final only if the amount would not fit even without the
+     * provisional deductions.
      */
-    private static @Nullable RefusalCode balanceOrDisputeRefusal(
-            PaymentsRecord row, long amountMinor, LongSupplier provisionalMinor) {
-        if (Disputes.isDisputed(row)) {
-            return RefusalCode.PAYMENT_DISPUTED;
-        }
+    private static @Nullable RefusalCode balanceRefusal(PaymentsRecord row, long amountMinor, Supplier<ProvisionalDeductions> deductions) {
         if (amountMinor <= StoredPayment.of(row).refundableMinor()) {
             return null;
         }
+        ProvisionalDeductions provisional = deductions.get();
         long taken = row.getReservedMinor() + row.getRefundedMinor() + row.getOutsideMinor();
-        return taken - provisionalMinor.getAsLong() + amountMinor <= row.getCapturedMinor()
-                ? RefusalCode.BALANCE_UNDECIDED
-                : RefusalCode.EXCEEDS_REFUNDABLE;
+        long missing = taken - provisional.outflowsMinor() + amountMinor - row.getCapturedMinor();
+        // Example: the bank has taken all 100.00 for an open dispute. A refund of 30.00 is accepted and held, because
+        // a win brings the 100.00 back. The check before its send still stops a refund that does not fit.
+        if (missing <= 0 && Disputes.isDisputed(row)) {
+            return null;
+        }
+        return missing <= provisional.awaitingApprovalMinor() ? RefusalCode.BALANCE_UNDECIDED : RefusalCode.EXCEEDS_REFUNDABLE;
     }
 
-    private static long provisionallyDeductedMinor(DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
-        return PaymentTables.sumAwaitingApprovalMinor(sql, payment)
-                + books.balance().reported();
+    /** What lowers the balance and may be freed again. {@code outflowsMinor}: unconfirmed reports, and chargebacks of open disputes. */
+    private record ProvisionalDeductions(long awaitingApprovalMinor, long outflowsMinor) {}
+
+    private static ProvisionalDeductions provisionalDeductions(DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
+        return new ProvisionalDeductions(PaymentTables.sumAwaitingApprovalMinor(sql, payment),
+                books.balance().reported() + Disputes.openChargebacksMinor(sql, payment, books));
     }
 
     /**
-     * Whether a request that would be refused for the balance or a dispute may repeat one that a database failover has lost. The lost
-     * refund may have been paid, and now lower the balance as somebody else's refund, or its payment may be disputed since. Refusing would
+     * Whether a request that would be refused for the balance may repeat one that a database failover has lost. The lost
+     * refund may have been paid, and now lower the balance as somebody else's refund. Refusing would
      * tell the caller that it is unpaid, so it is accepted. The check before each send still stops a refund that does not fit.
      */
     private static boolean mayRepeatRequestLostInFailover(
@@ -425,14 +427,16 @@ public final class RefundIntake {
                     "payment_id: its registration was corrected after the batch's check; upload the line again";
             return refuseWithoutStoring(sql, request, new Refused(RefusalCode.PAYMENT_CONFLICT, message));
         }
-        RefusalCode refusal = balanceOrDisputeRefusal(
+        RefusalCode refusal = balanceRefusal(
                 payment.row(),
                 request.amount().minor(),
-                () -> provisionallyDeductedMinor(sql, payment.row(), payment.books()));
+                () -> provisionalDeductions(sql, payment.row(), payment.books()));
         boolean mayBeLost = refusal != null
                 && mayRepeatRequestLostInFailover(payment, request.amount().minor(), operator, batch);
         if (mayBeLost) {
             refusal = null;
+        }
+        if (refusal == null && request.amount().minor() > StoredPayment.of(payment.row()).refundableMinor()) {
             payment.markForRecount();
         }
         if (refusal != null && batch != null) {
@@ -478,7 +482,9 @@ public final class RefundIntake {
         }
         if (awaitsApproval) {
             Holds.requireApproval(row, operator);
-        } else if (batch == null) {
+        } else if (Disputes.isDisputed(payment.row())) {
+Holds.holdNewRefund(row, HoldReason.DISPUTED);
+} else if (batch == null) {
             queueOrStartWorkflow(sql, row, payment.row());
         }
         Transitions.insert(payment, row, TransitionCause.ACCEPTED);
@@ -574,7 +580,8 @@ public final class RefundIntake {
     /** Names no amounts, because a repeated request must get the same message whatever the balance is by then. */
     private static Refused replayableRefusal(RefusalCode code) {
         String message = switch (code) {
-            case PAYMENT_DISPUTED ->
+            // Only version 0.1.0 has stored this refusal.
+case PAYMENT_DISPUTED ->
                 "payment_id: the payment was disputed when this refund was asked for, and a disputed payment accepts none;"
                         + " a later refund needs a new key";
             case BALANCE_UNDECIDED ->

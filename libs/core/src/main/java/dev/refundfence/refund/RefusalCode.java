@@ -3,7 +3,7 @@ package dev.refundfence.refund;
 import dev.refundfence.core.LowerCaseEnum;
 import java.util.Locale;
 
-/** Why a request for a refund, or the registration of a payment, is refused. Only two refusals are {@linkplain #isStoredAsFailedRefund stored}. */
+/** Why a request for a refund, or the registration of a payment, is refused. Only one refusal is {@linkplain #isStoredAsFailedRefund stored}. */
 public enum RefusalCode implements LowerCaseEnum {
     /** The caller's name or the operation key is malformed. */
     IDEMPOTENCY_KEY_INVALID,
@@ -29,7 +29,7 @@ public enum RefusalCode implements LowerCaseEnum {
     PROVIDER_UNAVAILABLE,
     /** The amount is not positive, too large, or not expressible at the payment's provider. */
     AMOUNT_INVALID,
-    /** The payment is disputed. */
+    /** The payment was disputed. Only the repeat of a request that version 0.1.0 has refused gets this code. */
     PAYMENT_DISPUTED,
     /** The amount is more than is left to refund of the payment. */
     EXCEEDS_REFUNDABLE,
@@ -45,6 +45,6 @@ public enum RefusalCode implements LowerCaseEnum {
 
     /** Whether the refusal is stored as a failed refund, so that a repeat is refused even if the payment changes. */
     public boolean isStoredAsFailedRefund() {
-        return this == PAYMENT_DISPUTED || this == EXCEEDS_REFUNDABLE;
+        return  this == EXCEEDS_REFUNDABLE;
     }
 }

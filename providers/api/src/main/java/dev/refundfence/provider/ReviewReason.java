@@ -33,7 +33,7 @@ public enum ReviewReason implements LowerCaseEnum {
     PROVIDER_UNREACHABLE,
     /** Something on our side has kept the refund from being sent for {@code unknown-for}, such as stalled workers or a wrong setting. */
     INTERNAL_ERROR,
-    /** The payment is disputed, so no send may begin. */
+    /** The payment is disputed, or the provider has declined the refund for a dispute. */
     PAYMENT_DISPUTED,
     /** While the refund waited, the customer got money back in another way, and too little of the payment is left for the refund. */
     EXCEEDS_REFUNDABLE,

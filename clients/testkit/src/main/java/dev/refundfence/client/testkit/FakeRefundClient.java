@@ -96,10 +96,27 @@ public final class FakeRefundClient implements RefundClient {
                 new Outcome(State.PAID_ANOTHER_WAY, "paid_another_way"));
     }
 
-    /** The customer disputes this payment, so that it accepts no further refund. */
+    /** The customer disputes this payment, so that its refunds stay {@code READY} until the dispute ends. */
     public synchronized void dispute(String paymentId) {
         disputedPaymentIds.add(paymentId);
     }
+
+/** The merchant wins this payment's dispute, and its held refunds are sent. */
+public synchronized void winDispute(String paymentId) {
+disputedPaymentIds.remove(paymentId);
+List.copyOf(refunds.values()).forEach(this::sendIfReady);
+}
+
+/** The merchant loses this whole payment in its dispute, and its held refunds fail with {@code dispute_lost}. */
+public synchronized void loseDispute(String paymentId) {
+disputedPaymentIds.remove(paymentId);
+payments.computeIfPresent(paymentId, (id, lost) -> new Payment(lost.registered(), lost.captured(), lost.captured().minor()));
+for (Refund refund : List.copyOf(refunds.values())) {
+if (refund.state() == State.READY && refund.request().paymentId().equals(paymentId)) {
+setOutcome(refund, new Outcome(State.FAILED, "dispute_lost"));
+}
+}
+}
 
     /** While sends are paused, accepted refunds stay {@code READY} and can be cancelled. */
     public synchronized void pauseSends(boolean paused) {
@@ -288,9 +305,7 @@ public final class FakeRefundClient implements RefundClient {
                     "currency_mismatch",
                     "currency: the payment is in " + payment.captured().currency());
         }
-        if (disputedPaymentIds.contains(request.paymentId())) {
-            return storeRefusal(request, "payment_disputed", "payment_id: the payment is disputed");
-        }
+        
         Money captured = larger(
                 payment.captured(),
                 capturedAtProvider.getOrDefault(payment.registered().providerPaymentId(), payment.captured()));
@@ -321,7 +336,7 @@ public final class FakeRefundClient implements RefundClient {
     }
 
     private void sendIfReady(Refund refund) {
-        if (!sendsPaused && refund.state() == State.READY) {
+        if (!sendsPaused && refund.state() == State.READY && !disputedPaymentIds.contains(refund.request().paymentId())) {
             setOutcome(refund, plannedOutcomes.getOrDefault(refund.key(), SUCCESS));
         }
     }

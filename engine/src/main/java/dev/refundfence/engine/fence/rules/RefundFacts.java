@@ -166,6 +166,14 @@ public record RefundFacts(
                 .toList();
     }
 
+    /** Whether the refund was sent exactly once, under its first idempotency key, and no further send was tried. */
+    boolean isFirstSendTheLatest() {
+        List<Call> sends = sendsThatMayHaveArrived();
+        return sends.size() == 1
+                && calls.getFirst().attempt().number() == 1
+                && calls.stream().filter(call -> call.kind() == NextAction.SEND).toList().getLast().equals(sends.getFirst());
+    }
+
     public boolean hasDeclinedSend() {
         return begunSends().anyMatch(Call::isDeclined);
     }

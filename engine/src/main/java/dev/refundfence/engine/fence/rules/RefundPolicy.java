@@ -165,7 +165,18 @@ public final class RefundPolicy {
             return lookUpAfter(
                     Backoff.longer(timeLeftForSendToArrive(), lookUpBackoff()), text + ", but a send may still arrive");
         }
-        return review(reason, text + "; our request paid nothing");
+        return onRefusalThatMayPass(reason, text);
+    }
+
+    /**
+     * Decides for a refund that the provider has not paid, for a cause that may end. For example, Stripe declines 30.00 for a dispute whose
+     * webhook has not come yet. The checks before the next send find that dispute, and hold the refund. If they find none and the provider
+     * declines again, an operator must look.
+     */
+    private Decision onRefusalThatMayPass(ReviewReason reason, String text) {
+        return reason == ReviewReason.PAYMENT_DISPUTED && facts.isFirstSendTheLatest()
+                ? new Reschedule(NextAction.SEND, Backoff.MIN_WAIT, Explanation.because(text + "; the payment's disputes are checked"))
+                : review(reason, text + "; our request paid nothing");
     }
 
     private Decision onDeclined(Declined declined) {
@@ -212,7 +223,7 @@ public final class RefundPolicy {
                     Backoff.delayAfterTries(facts.sendsThatMayHaveArrived().size() - 1),
                     Explanation.because(text + "; that is the provider's stored reply, so it is sent under a new key"));
         }
-        return review(reason, text + "; our request paid nothing");
+        return onRefusalThatMayPass(reason, text);
     }
 
     /**

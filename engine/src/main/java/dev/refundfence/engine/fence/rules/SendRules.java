@@ -269,7 +269,7 @@ public final class SendRules {
 
     /**
      * Why the refund must be held, which means that it has no due time and nothing polls it; null if it is not held. An
-     * approval or a dispute can take weeks, so neither holds a refund whose send may have reached the provider: its
+     * approval or a dispute can take weeks, so neither holds a refund whose send may have paid: its
      * time limits must keep running.
      */
     public static @Nullable HoldReason findHold(
@@ -279,7 +279,7 @@ public final class SendRules {
             return null;
         }
         if ((lacksApproval || disputed)
-                && history.sendsThatMayHaveArrived().isEmpty()
+                && history.undeclinedSendsThatMayHaveArrived().isEmpty()
                 && !books.sameDebt(refund).hasLostDisputeSinceAcceptance()) {
             return lacksApproval ? HoldReason.APPROVAL : HoldReason.DISPUTED;
         }

@@ -113,6 +113,12 @@ enum PolicyRow {
             the only send | send 0 declined | for_now | usual | 1 | review refused_for_now
             without keys  | send 0 declined | for_now | total | 1 | review refused_for_now
             """),
+    DECLINED_FOR_A_DISPUTE("Declined", "the first send was refused for a dispute: the checks before the next send hold the refund", "reschedule send", """
+            the only send | send 0 declined | for_dispute | usual | 1 | reschedule send 1.0s
+            """),
+    DECLINED_FOR_A_DISPUTE_AGAIN("Declined", "a later send was refused for a dispute", "review payment_disputed", """
+            the second send | send 0 declined, send 5 declined | for_dispute | usual | 6 | review payment_disputed
+            """),
     DECLINED_UNCLEAR(
             "Declined",
             "every send was refused, for a reason that may mean that the customer has the money",

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * the sentences.
  */
 enum AdyenRefusal {
-    CHARGE_DISPUTED("disputed", null),
+    CHARGE_DISPUTED("disputed", ReviewReason.PAYMENT_DISPUTED),
     CHARGE_ALREADY_REFUNDED("already (fully|partially) refunded", null),
     /** The "balance on payment" is what is left of the payment, not the merchant's money. */
     AMOUNT_TOO_LARGE("amount too high|balance on (the )?payment", null),

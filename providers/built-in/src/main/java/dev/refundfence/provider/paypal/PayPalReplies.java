@@ -44,9 +44,7 @@ final class PayPalReplies {
                     + "|MISSING_REQUIRED_PARAMETER|INVALID_PARAMETER_SYNTAX|INVALID_STRING_LENGTH|PERMISSION_DENIED"
                     + "|INVALID_RESOURCE_ID");
 
-    /** Refusals after which the customer may have the money anyway, from a dispute or a reversal of the capture. */
-    private static final Pattern UNCLEAR_REFUSAL_ISSUES =
-            Pattern.compile("REFUND_NOT_ALLOWED|TRANSACTION_DISPUTED|CAPTURE_DISPUTED_PARTIAL_REFUND_NOT_ALLOWED");
+    private static final Pattern DISPUTED_ISSUES = Pattern.compile("TRANSACTION_DISPUTED|CAPTURE_DISPUTED_PARTIAL_REFUND_NOT_ALLOWED");
 
     private PayPalReplies() {}
 
@@ -195,7 +193,11 @@ final class PayPalReplies {
         if (issue.equals("PENDING_CAPTURE")) {
             return new Declined(code, ReviewReason.NOT_CAPTURED, false);
         }
-        if (UNCLEAR_REFUSAL_ISSUES.matcher(issue).matches()) {
+        if (DISPUTED_ISSUES.matcher(issue).matches()) {
+return new Declined(code, ReviewReason.PAYMENT_DISPUTED, false);
+}
+// The customer may have the money anyway, from a reversal of the capture.
+if (issue.equals("REFUND_NOT_ALLOWED")) {
             return new Declined(code, ReviewReason.REFUSAL_UNCLEAR, false);
         }
         if (FIXABLE_REFUSAL_ISSUES.matcher(issue).matches()) {

@@ -47,7 +47,6 @@ record StripeBody(Json json, String text) {
 
     /** The documented values of {@code failure_reason} for which a refund simply fails. An unknown value sends it to manual review. */
     private static final Set<String> KNOWN_FAILURE_REASONS = Set.of(
-            "charge_for_pending_refund_disputed",
             "declined",
             "expired_or_canceled_card",
             "lost_or_stolen_card",
@@ -375,7 +374,10 @@ record StripeBody(Json json, String text) {
             if (reason.equals("insufficient_funds")) {
                 return ReviewReason.INSUFFICIENT_BALANCE;
             }
-            boolean isKnown = reason.equals(status) || KNOWN_FAILURE_REASONS.contains(reason);
+            if (reason.equals("charge_for_pending_refund_disputed")) {
+return ReviewReason.PAYMENT_DISPUTED;
+}
+boolean isKnown = reason.equals(status) || KNOWN_FAILURE_REASONS.contains(reason);
             return mappedStatus() == ReportedRefund.Status.FAILED && !isKnown ? ReviewReason.REFUSAL_UNCLEAR : null;
         }
     }

@@ -126,8 +126,7 @@ class StripeRepliesTest {
     @ParameterizedTest
     @CsvSource({
         "charge_already_refunded, charge, charge_already_refunded",
-        "charge_disputed, charge, charge_disputed",
-        "refund_disputed_payment, charge, refund_disputed_payment",
+        
         "amount_too_large, amount, amount_too_large"
     })
     void a_refusal_of_the_payment_or_the_amount_declines_this_request(String code, String param, String declined) {
@@ -237,4 +236,15 @@ class StripeRepliesTest {
         assertThat(sent(status, body)).isEqualTo(new Declined(code, review, false));
         assertThat(lookedUp(status, body)).isInstanceOf(Unknown.class);
     }
+
+@ParameterizedTest
+@CsvSource({"charge_disputed", "refund_disputed_payment"})
+void a_refusal_for_a_dispute_is_not_final(String code) {
+assertThat(sent(400, error("invalid_request_error", code, "charge"))).isEqualTo(new Declined(code, ReviewReason.PAYMENT_DISPUTED, false));
+}
+
+@Test
+void a_failure_for_a_dispute_is_not_final() {
+assertThat(lookedUp(200, StripeSends.failed("charge_for_pending_refund_disputed"))).hasFieldOrPropertyWithValue("reviewReason", ReviewReason.PAYMENT_DISPUTED);
+}
 }
