@@ -46,7 +46,7 @@ final class BulkForms {
     static final String UNMATCHED_REPORTS = "orphans";
     static final String UNDELIVERED_EVENTS = "events";
 
-    static final String RETURNED_REFUNDS = WaitsFor.Simple.RETURNED.word();
+    static final List<String> FOLLOW_UPS = WaitsFor.followUps().stream().map(WaitsFor::word).toList();
 
     static final int MAX_ROWS = 100;
     // The limit for the HTML of all rows together, which keeps the page under 150 KB.
@@ -152,7 +152,7 @@ final class BulkForms {
         if (cause.equals(OpenReview.PROPOSED)) {
             return user.hasRole("approver");
         }
-        if (List.of(RETURNED_REFUNDS, UNMATCHED_REPORTS, UNDELIVERED_EVENTS).contains(cause)) {
+        if (FOLLOW_UPS.contains(cause) || List.of( UNMATCHED_REPORTS, UNDELIVERED_EVENTS).contains(cause)) {
             return user.hasRole("reviewer") || user.hasRole("approver");
         }
         return user.hasRole("reviewer") && canBeDecidedInBulk(cause);
@@ -160,8 +160,8 @@ final class BulkForms {
 
     /** Builds the form for a cause. {@code batch} limits refunds in manual review to those of one batch; null for no such limit. */
     BulkForm forCause(String cause, @Nullable Long batch, CurrentUser user) {
-        if (cause.equals(RETURNED_REFUNDS)) {
-            return new BulkForm(cause, returnedRefundRows(user), List.of());
+        if (FOLLOW_UPS.contains(cause)) {
+            return new BulkForm(cause, followUpRows(cause, user), List.of());
         }
         return switch (cause) {
             case OpenReview.PROPOSED -> new BulkForm("approve", awaitingApprovalRows(user), List.of());
@@ -171,8 +171,8 @@ final class BulkForms {
         };
     }
 
-    private List<Row> returnedRefundRows(CurrentUser user) {
-        return inboxEntries(RETURNED_REFUNDS).stream()
+    private List<Row> followUpRows(String cause, CurrentUser user) {
+        return inboxEntries(cause).stream()
                 .map(item ->
                         row("" + item.id(), item, item.caller() + " · " + Labels.provider(item.provider()), "", user))
                 .toList();

@@ -180,7 +180,7 @@ class DecideTogetherController {
         });
     }
 
-    @PostMapping("/desk/many/clear/{cause:returned|orphans|events}")
+    @PostMapping("/desk/many/clear/{cause:returned|unpaid|orphans|events}")
     ModelAndView clearFromInbox(
             @PathVariable String cause,
             @RequestParam MultiValueMap<String, String> fields,
@@ -191,8 +191,8 @@ class DecideTogetherController {
             String reason = ResolutionBody.requireText("reason", form.reason());
             int done = switch (cause) {
                 case String word
-                when word.equals(BulkForms.RETURNED_REFUNDS) ->
-                    workList.markReturnsHandled(selectedIds(form), user.name(), reason);
+                when BulkForms.FOLLOW_UPS.contains(word) ->
+                    workList.markHandled(selectedIds(form), user.name(), reason);
                 case BulkForms.UNMATCHED_REPORTS -> reviews.dismissOrphans(selectedIds(form), user.name(), reason);
                 default ->
                     events.retryDeadEvents(

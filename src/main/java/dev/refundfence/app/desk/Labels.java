@@ -64,7 +64,7 @@ final class Labels {
     public static String nextStep(String cause) {
         return switch (cause) {
             case "proposed", "held_approval" -> "approve";
-            case "returned" -> "contact";
+            case "returned", "unpaid" -> "contact";
             case "paid_twice", "booking_differs", "not_paid_after_all", "exceeds_captured", "hint_unproven" -> "check";
             case "request_altered" -> "escalate";
             case "held_disputed" -> "held";

@@ -29,9 +29,9 @@ record RefundSummary(RefundStatus status, String where, String when, String next
                         .replace(' ', '\u00a0'),
                 Labels.failureReason(refund.failureCode()));
         String cause = view.cause();
-        // The message advice.returned tells staff to pay again, which is wrong if the customer was paid in another way.
-        // Only the status takes that into account, so a returned refund shows the status's next step instead.
-        boolean hasAdvice = cause != null && !cause.equals(WaitsFor.Simple.RETURNED.word());
+        // The advice for a returned or failed refund is to pay again, which is wrong if the customer was paid in another
+        // way. Only the status takes that into account, so such a refund shows the status's next step instead.
+        boolean hasAdvice = cause != null && !(view.needsFollowUp() && view.isUnpaid());
         String nextStep = message(hasAdvice ? "advice." + cause : status.nextStep);
         // A review reason's advice, such as "end the refund as failed", ignores that this refund may be paid, so a
         // warning is added.

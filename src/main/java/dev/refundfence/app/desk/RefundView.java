@@ -67,7 +67,7 @@ record RefundView(
      *
      * @param reason the requester's free text; null if none
      * @param providerPaymentId the provider's id of the payment; null if the payment is not registered
-     * @param handled the audit entry in which an operator says what was done after the refund's money came back; null if there is none
+     * @param handled the audit entry in which an operator says what was done after the refund ended unpaid; null if there is none
      */
     public record Background(
             @Nullable String reason, @Nullable String providerPaymentId, AuditLog.@Nullable Entry handled) {}
@@ -97,7 +97,12 @@ record RefundView(
         return details.hold() == null ? null : WaitsFor.Held.PREFIX + details.hold();
     }
 
-    public boolean waitsForTopUp() {
+    /** Whether the refund has closed unpaid, and stays in the inbox until an operator marks it as handled. */
+public boolean needsFollowUp() {
+return inboxItem != null && BulkForms.FOLLOW_UPS.contains(inboxItem.reason());
+}
+
+public boolean waitsForTopUp() {
         return inboxItem != null && inboxItem.reason().equals(WorkList.LOW_BALANCE);
     }
 

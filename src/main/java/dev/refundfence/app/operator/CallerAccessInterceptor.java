@@ -54,7 +54,7 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
             "/desk/many/decide",
             "/desk/many/approve",
             "/desk/many/results",
-            "/desk/many/clear/{cause:returned|orphans|events}",
+            "/desk/many/clear/{cause:returned|unpaid|orphans|events}",
             "/desk/batches",
             "/desk/batches/new",
             "/desk/batches/upload",

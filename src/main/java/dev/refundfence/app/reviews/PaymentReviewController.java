@@ -143,7 +143,7 @@ class PaymentReviewController {
             case ErasureResult.InUse() ->
                 throw new ProblemException(
                         OperatorProblem.PAYMENT_IN_USE,
-                        "nothing was erased: the payment has an open refund, case, dispute or proposal, a returned refund that"
+                        "nothing was erased: the payment has an open refund, case, dispute or proposal, an unpaid refund that"
                                 + " nobody has handled, or a line that waits in a batch; finish that, and erase again");
         };
     }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads {@code refund_jobs} without a lock and converts rows to domain types. Changes go through {@link LockedRefund};
- * {@link #markReturnHandled} is the one write here.
+ * {@link #markHandled} is the one write here.
  */
 public final class Jobs {
     private static final ObjectReader METADATA = new ObjectMapper().readerForMapOf(String.class);
@@ -51,11 +51,11 @@ public final class Jobs {
                 .fetchMap(REFUND_JOBS.OPERATION_KEY);
     }
 
-    /** Removes a refund whose money came back to the merchant from the operators' to-do list. Returns whether it was on that list. */
-    public static boolean markReturnHandled(DSLContext sql, long id) {
+    /** Removes a returned or unpaid refund from the operators' to-do list. Returns whether it was on that list. */
+    public static boolean markHandled(DSLContext sql, long id) {
         return sql.update(REFUND_JOBS)
                         .setNull(REFUND_JOBS.WAITS_FOR)
-                        .where(REFUND_JOBS.ID.eq(id), REFUND_JOBS.WAITS_FOR.eq(WaitsFor.Simple.RETURNED))
+                        .where(REFUND_JOBS.ID.eq(id), REFUND_JOBS.WAITS_FOR.in(WaitsFor.followUps()))
                         .execute()
                 == 1;
     }

@@ -3,6 +3,8 @@ package dev.refundfence.engine.fence;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
 
+import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.LockedPayment;
@@ -88,6 +90,9 @@ public final class Transitions {
             Waits.setWaitingForProvider(refund.row);
         }
         setStateAndDependentColumns(refund.row, to, refund.now());
+if (to.isClosed()) {
+Waits.set(refund.row, followUp(refund, cause), refund.now());
+}
         if (to.isClosed() && (to != RefundState.SUCCEEDED || refund.row.getRefused())) {
             refund.row.setEndedUnpaid(true);
             refund.row.setRefused(false);
@@ -130,6 +135,23 @@ public final class Transitions {
         }
     }
 
+    /**
+     * Why a refund that has just closed stays in the operators' inbox; null if it does not. For example, support asks for 30.00 at the desk,
+     * and the provider declines them an hour later. Operators need no reminder of their own rejection, decision or cancel of a batch.
+     */
+    private static @Nullable WaitsFor followUp(LockedRefund refund, TransitionCause cause) {
+        String code = refund.row.getFailureCode();
+        if (refund.state() == RefundState.RETURNED) {
+            return TransitionCause.PAID_ANOTHER_WAY.word().equals(code) ? null : WaitsFor.Simple.RETURNED;
+        }
+        boolean isNewsToOperators = switch (cause) {
+            case FAILED -> !StopReason.BATCH_CANCELLED.word().equals(code);
+            case CANCELLED -> !ProposalStatus.REJECTED.word().equals(code) && refund.history().pauses().batchGate() != BatchGate.CANCELLED;
+            default -> false;
+        };
+        return isNewsToOperators && refund.row.getRequestedBy() != null ? WaitsFor.Simple.UNPAID : null;
+    }
+
     private static void setStateAndDependentColumns(RefundJobsRecord row, RefundState state, Instant now) {
         // A returned refund keeps the time of its success, and a refund that another system has paid keeps the time
         // that the calling service gave for it.
@@ -146,9 +168,7 @@ public final class Transitions {
             row.setNotBefore(null);
             row.setPendingReason(null);
             row.setClosedAt(keepsTime ? row.getClosedAt() : now);
-            boolean isCustomerStillOwed = state == RefundState.RETURNED
-                    && !TransitionCause.PAID_ANOTHER_WAY.word().equals(row.getFailureCode());
-            Waits.set(row, isCustomerStillOwed ? WaitsFor.Simple.RETURNED : null, now);
+            Waits.set(row, null, now);
         }
     }
 

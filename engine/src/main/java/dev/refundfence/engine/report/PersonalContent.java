@@ -63,7 +63,7 @@ public final class PersonalContent {
                     List.of(REFUND.forceIndex("ix_refund_jobs_payment")),
                     paymentMatches(REFUND.CALLER, REFUND.PAYMENT_ID),
                     REFUND.SUMMED.eq(false),
-                    REFUND.WAITS_FOR.eq(WaitsFor.Simple.RETURNED)),
+                    REFUND.WAITS_FOR.in(WaitsFor.followUps())),
             // An operator's proposed decision that awaits a second operator. One made before the refund's latest
             // attempt is ignored, because it can never be approved.
             exists(

@@ -31,8 +31,8 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operators' inbox: refunds in manual review, questions about a payment's money, decisions that await approval, and refunds that
- * bounced or wait for an approval, a dispute or funds. It has the {@link WaitingRefunds#MAX_PER_GROUP} oldest entries of each cause and
+ * The operators' inbox: refunds in manual review, questions about a payment's money, decisions that await approval, operators' refunds that ended unpaid,
+ * and refunds that bounced or wait for an approval, a dispute or funds. It has the {@link WaitingRefunds#MAX_PER_GROUP} oldest entries of each cause and
  * provider; later ones appear as these are dealt with. Thread-safe.
  */
 public record WorkList(Transactions transactions) {
@@ -40,7 +40,7 @@ public record WorkList(Transactions transactions) {
     public static final String LOW_BALANCE = ReviewReason.INSUFFICIENT_BALANCE.word();
 
     private static final Set<WaitsFor> LISTED_WAIT_REASONS = Set.of(
-            WaitsFor.Simple.RETURNED,
+            WaitsFor.Simple.RETURNED, WaitsFor.Simple.UNPAID,
             new WaitsFor.Held(HoldReason.APPROVAL),
             new WaitsFor.Held(HoldReason.DISPUTED),
             WaitsFor.Simple.TOP_UP);
@@ -117,17 +117,17 @@ public record WorkList(Transactions transactions) {
                 .fetch(Records.mapping(Total::new)));
     }
 
-    /** Takes bounced refunds off the list, and writes the audit log. Ignores ids of other refunds. Returns how many it took off. */
-    public int markReturnsHandled(List<Long> ids, String operator, String reason) {
+    /** Takes returned and unpaid refunds off the list, and writes the audit log. Ignores ids of other refunds. Returns how many it took off. */
+    public int markHandled(List<Long> ids, String operator, String reason) {
         return transactions.write(sql -> {
             List<RefundJobsRecord> open = sql.selectFrom(REFUND_JOBS)
-                    .where(REFUND_JOBS.ID.in(ids), REFUND_JOBS.WAITS_FOR.eq(WaitsFor.Simple.RETURNED))
+                    .where(REFUND_JOBS.ID.in(ids), REFUND_JOBS.WAITS_FOR.in(WaitsFor.followUps()))
                     .and(VisibleCallers.condition(REFUND_JOBS.CALLER))
                     .orderBy(REFUND_JOBS.ID)
                     .fetch();
             int handled = 0;
             for (RefundJobsRecord row : open) {
-                if (Jobs.markReturnHandled(sql, row.getId())) {
+                if (Jobs.markHandled(sql, row.getId())) {
                     OperatorActions.record(
                             sql, new Action(operator, Kind.HANDLE_RETURN, ActionTarget.refund(row), null, reason));
                     handled++;

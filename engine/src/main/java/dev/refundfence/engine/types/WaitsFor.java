@@ -1,5 +1,6 @@
 package dev.refundfence.engine.types;
 
+import java.util.List;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -10,6 +11,11 @@ public sealed interface WaitsFor {
     /** The value in the column, in responses and in messages' keys, such as {@code held_disputed}. */
     String word();
 
+    /** The waits of closed refunds whose customer may still be owed the money. They end when an operator marks the refund as handled. */
+    static List<WaitsFor> followUps() {
+        return List.of(Simple.RETURNED, Simple.UNPAID);
+    }
+
     /** A wait that has no further reason. */
     enum Simple implements WaitsFor {
         /** The normal case of an open refund: it waits only for its provider. */
@@ -17,7 +23,9 @@ public sealed interface WaitsFor {
         /** The provider has queued the refund until the balance is topped up. */
         TOP_UP,
         /** The money came back, and no operator has dealt with that yet. */
-        RETURNED;
+        RETURNED,
+        /** An operator's refund has ended unpaid, and no operator has dealt with that yet. Unlike a caller, a person gets no event. */
+        UNPAID;
 
         @Override
         public String word() {

@@ -55,7 +55,7 @@ class AuditLogTest {
         dismissOrphans();
         redriveTwice(review.jobId());
         new WorkList(store.transactions)
-                .markReturnsHandled(
+                .markHandled(
                         List.of(store.returned(store.closedAsSucceeded().jobId())), "cy", "told her");
         new OperatorActions(store.transactions)
                 .record(new OperatorActions.Action("bob", OperatorActions.Kind.LOG_IN, null, null, null));

@@ -151,7 +151,7 @@ class PersonalContentTest {
 
         assertIsKept(refund.paymentId());
 
-        new WorkList(store.transactions).markReturnsHandled(List.of(job), "ann", NAME);
+        new WorkList(store.transactions).markHandled(List.of(job), "ann", NAME);
         content.eraseNextExpired();
         assertThat(columnsWithTheName()).isEmpty();
     }
