@@ -46,7 +46,8 @@ final class BulkForms {
     static final String UNMATCHED_REPORTS = "orphans";
     static final String UNDELIVERED_EVENTS = "events";
 
-    static final List<String> FOLLOW_UPS = WaitsFor.followUps().stream().map(WaitsFor::word).toList();
+    static final List<String> FOLLOW_UPS =
+            WaitsFor.followUps().stream().map(WaitsFor::word).toList();
 
     static final int MAX_ROWS = 100;
     // The limit for the HTML of all rows together, which keeps the page under 150 KB.
@@ -152,7 +153,8 @@ final class BulkForms {
         if (cause.equals(OpenReview.PROPOSED)) {
             return user.hasRole("approver");
         }
-        if (FOLLOW_UPS.contains(cause) || List.of( UNMATCHED_REPORTS, UNDELIVERED_EVENTS).contains(cause)) {
+        if (FOLLOW_UPS.contains(cause)
+                || List.of(UNMATCHED_REPORTS, UNDELIVERED_EVENTS).contains(cause)) {
             return user.hasRole("reviewer") || user.hasRole("approver");
         }
         return user.hasRole("reviewer") && canBeDecidedInBulk(cause);

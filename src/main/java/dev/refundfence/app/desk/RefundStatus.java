@@ -117,10 +117,13 @@ enum RefundStatus implements LowerCaseEnum {
             return unlessMaybePaidOtherwise(view, AWAITING_FUNDS);
         }
         // Example: Adyen has received 30.00, and then refused them for the dispute. That send has paid nothing.
-if (HoldReason.DISPUTED.word().equals(view.details().hold()) && view.refusal() != null && !view.mayHaveLostSend() && !view.hasUnreversedOutflow(OutflowKind.REFUND)) {
-return DISPUTED;
-}
-if (view.isPending() && view.isInReview()) {
+        if (HoldReason.DISPUTED.word().equals(view.details().hold())
+                && view.refusal() != null
+                && !view.mayHaveLostSend()
+                && !view.hasUnreversedOutflow(OutflowKind.REFUND)) {
+            return DISPUTED;
+        }
+        if (view.isPending() && view.isInReview()) {
             return IN_REVIEW_PENDING;
         }
         if (view.isPending()) {
@@ -164,7 +167,7 @@ if (view.isPending() && view.isInReview()) {
 
     private static RefundStatus unlessMaybePaidOtherwise(RefundView view, RefundStatus unpaid) {
         if (view.standing().disputed()) {
-return view.state().isClosed() ? ENDED_AND_DISPUTED : DISPUTED;
+            return view.state().isClosed() ? ENDED_AND_DISPUTED : DISPUTED;
         }
         if (view.confirmedSuspects().stream().anyMatch(other -> other.outflow().kind() == OutflowKind.DISPUTE)) {
             return CHARGED_BACK;

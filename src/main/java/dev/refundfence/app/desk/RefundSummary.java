@@ -4,7 +4,6 @@ import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.report.RefundDetails.Refund;
-import dev.refundfence.engine.types.WaitsFor;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -29,7 +28,8 @@ record RefundSummary(RefundStatus status, String where, String when, String next
                         .replace(' ', '\u00a0'),
                 Labels.failureReason(refund.failureCode()));
         String cause = view.cause();
-        // The advice for a returned or failed refund is to pay again, which is wrong if the customer was paid in another
+        // The advice for a returned or failed refund is to pay again, which is wrong if the customer was paid in
+        // another
         // way. Only the status takes that into account, so such a refund shows the status's next step instead.
         boolean hasAdvice = cause != null && !(view.needsFollowUp() && view.isUnpaid());
         String nextStep = message(hasAdvice ? "advice." + cause : status.nextStep);

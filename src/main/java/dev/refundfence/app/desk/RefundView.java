@@ -98,11 +98,11 @@ record RefundView(
     }
 
     /** Whether the refund has closed unpaid, and stays in the inbox until an operator marks it as handled. */
-public boolean needsFollowUp() {
-return inboxItem != null && BulkForms.FOLLOW_UPS.contains(inboxItem.reason());
-}
+    public boolean needsFollowUp() {
+        return inboxItem != null && BulkForms.FOLLOW_UPS.contains(inboxItem.reason());
+    }
 
-public boolean waitsForTopUp() {
+    public boolean waitsForTopUp() {
         return inboxItem != null && inboxItem.reason().equals(WorkList.LOW_BALANCE);
     }
 

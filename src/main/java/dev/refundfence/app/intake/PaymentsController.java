@@ -112,19 +112,22 @@ class PaymentsController {
      * @param providerRefundId The provider's id of it.
      * @param operationKey The idempotency key under which you requested it from that system. A request under this key then gets this refund
      *     as its answer, and pays nothing.
+     * @param paidAnotherWay True if the customer got it without the provider, such as by bank transfer or as a voucher.
      */
     record EarlierRefundBody(
             long amountMinor,
             @Nullable String refundedAt,
             @Nullable String providerRefundId,
-            @Nullable String operationKey) {
+            @Nullable String operationKey,
+            @Nullable Boolean paidAnotherWay) {
 
         EarlierRefund toEarlierRefund() {
             return new EarlierRefund(
                     amountMinor,
                     refundedAt == null ? null : parseRefundedAt(refundedAt),
                     providerRefundId,
-                    operationKey);
+                    operationKey,
+                    paidAnotherWay);
         }
 
         private static Instant parseRefundedAt(String text) {

@@ -183,10 +183,10 @@ class RefundStatusTest {
         return inReview(ReviewReason.DIFFERENCE_UNCLEAR);
     }
 
-@Test
-void a_closed_refund_of_a_disputed_payment_is_not_promised_to_go_on() {
-SampleRefund refused = failed("payment_disputed").with(it -> it.isDisputed = true);
+    @Test
+    void a_closed_refund_of_a_disputed_payment_is_not_promised_to_go_on() {
+        SampleRefund refused = failed("payment_disputed").with(it -> it.isDisputed = true);
 
-assertThat(refused.summary().when()).contains("will not be sent").doesNotContain("take up");
-}
+        assertThat(refused.summary().when()).contains("will not be sent").doesNotContain("take up");
+    }
 }

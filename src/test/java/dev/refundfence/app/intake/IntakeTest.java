@@ -129,12 +129,13 @@ class IntakeTest {
     void disputed_payment_holds_its_refunds_until_the_dispute_is_over() {
         shop.pay(pay, 100);
         shop.post("/v1/payments/" + pay + "/dispute", null, "{\"disputed\":true}");
-        assertThat(shop.refund(name + "-a", pay, 60).text("pending_reason")).startsWith("held: the payment is disputed");
+        assertThat(shop.refund(name + "-a", pay, 60).text("pending_reason"))
+                .startsWith("held: the payment is disputed");
 
         Response over = shop.post("/v1/payments/" + pay + "/dispute", null, "{\"disputed\":false}");
 
         assertThat(over.body().path("disputed").asBoolean()).isFalse();
-assertThat(shop.refund(name + "-a", pay, 60).text("pending_reason")).isEmpty();
+        assertThat(shop.refund(name + "-a", pay, 60).text("pending_reason")).isEmpty();
     }
 
     @Test

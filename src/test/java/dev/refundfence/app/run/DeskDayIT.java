@@ -245,7 +245,7 @@ class DeskDayIT {
         }
         assertThat(ann.open("/desk").text()).contains("Nothing waits for you");
         assertThat(ann.open(scene.page("refund", "return-20102")).text())
-                .contains("JP¥12,000", "second-operator handled the return");
+                .contains("JP¥12,000", "second-operator marked it as handled");
     }
 
     @Test

@@ -105,8 +105,8 @@ class GapAfterFailoverIT {
         Runnable restore = purchase.rows().backUp();
         purchase.markDisputed(true);
         purchase.ask("mistake", 10_000);
-assertThat(purchase.request("refused", 3_000).text("code")).isEqualTo("exceeds_refundable");
-purchase.cancel("mistake");
+        assertThat(purchase.request("refused", 3_000).text("code")).isEqualTo("exceeds_refundable");
+        purchase.cancel("mistake");
         purchase.markDisputed(false);
         String webhook = refund(purchase, "replacement");
         failOver(restore, purchase);

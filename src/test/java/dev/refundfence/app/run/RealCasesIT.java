@@ -214,8 +214,9 @@ class RealCasesIT {
         tell(
                 "{\"type\":\"charge.dispute.created\",\"data\":{\"object\":{\"id\":\"dp_1\",\"payment_intent\":\"pi_charged_back\"}}}");
         assertThat(caller.post("/v1/refunds", "late", IntakeClient.refundBody("charged_back", 100, "EUR"))
-                        .text("pending_reason")).startsWith("held: the payment is disputed");
-caller.post("/v1/refunds/late/cancel", null, "");
+                        .text("pending_reason"))
+                .startsWith("held: the payment is disputed");
+        caller.post("/v1/refunds/late/cancel", null, "");
     }
 
     private static void takes(String payment) {

@@ -120,20 +120,24 @@ abstract class RefundClientSuite {
         refundElsewhere(euros(30), then);
         var old = new NewPayment(id + 2, "stripe", intent, euros(100));
         var wrong = old.withEarlierRefunds(List.of(new EarlierRefund(10_001, then, null, id)));
-        var right = old.withEarlierRefunds(List.of(new EarlierRefund(3_000, then, null, id)));
+        var right = old.withEarlierRefunds(
+                List.of(new EarlierRefund(3_000, then, null, id), new EarlierRefund(1_000, null, null, null, true)));
 
         assertThat(refunds.register(wrong)).hasFieldOrPropertyWithValue("code", "history_invalid");
         assertThat(refusal(new NewRefund(id, wrong, euros(30)))).isEqualTo("history_invalid");
+        var unpaid = old.withEarlierRefunds(List.of(new EarlierRefund(2_000, null, null, id)));
+        assertThat(refusal(new NewRefund(id, unpaid, euros(20)))).isEqualTo("history_invalid");
+        refunds.register(right);
         assertThat(refunds.request(new NewRefund(id, right, euros(30)))).isEqualTo(new Acceptance.AlreadyAccepted());
         assertThat(refunds.register(right)).isEqualTo(new Registration.AlreadyRegistered());
 
         assertThat(refunds.await(id, PATIENCE))
                 .extracting(Refund::state, Refund::paidAmount)
                 .containsExactly(State.SUCCEEDED, euros(30));
-        assertThat(refusal(new NewRefund(id + 2, old, euros(71)))).isEqualTo("exceeds_refundable");
-        refunds.request(new NewRefund(id + 3, old, euros(70)));
+        assertThat(refusal(new NewRefund(id + 2, old, euros(61)))).isEqualTo("exceeds_refundable");
+        refunds.request(new NewRefund(id + 3, old, euros(60)));
         assertThat(refunds.await(id + 3, PATIENCE).state()).isEqualTo(State.SUCCEEDED);
-        assertThat(paidAtStripe()).containsExactly(7_000L);
+        assertThat(paidAtStripe()).containsExactly(6_000L);
     }
 
     @Test
@@ -198,7 +202,7 @@ abstract class RefundClientSuite {
         dispute();
 
         assertThat(refunds.request(new NewRefund(id, id, euros(30)))).isEqualTo(new Acceptance.Accepted());
-assertThat(refunds.cancel(id)).isEqualTo(Cancellation.CANCELLED);
+        assertThat(refunds.cancel(id)).isEqualTo(Cancellation.CANCELLED);
     }
 
     @Test

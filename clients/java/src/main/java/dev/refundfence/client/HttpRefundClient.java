@@ -103,6 +103,7 @@ public final class HttpRefundClient implements RefundClient {
         entry.put("refunded_at", Objects.toString(refund.refundedAt(), null));
         entry.put("provider_refund_id", refund.providerRefundId());
         entry.put("operation_key", refund.operationKey());
+        entry.put("paid_another_way", refund.paidAnotherWay());
         return entry;
     }
 

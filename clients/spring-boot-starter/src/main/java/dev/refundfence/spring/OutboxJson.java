@@ -72,7 +72,8 @@ final class OutboxJson {
                 Long.parseLong(requiredText(entry, "minor")),
                 entry.get("refunded_at") instanceof String at ? Instant.parse(at) : null,
                 (String) entry.get("provider_refund_id"),
-                (String) entry.get("key"));
+                (String) entry.get("key"),
+                (Boolean) entry.get("paid_another_way"));
     }
 
     private static Map<String, @Nullable Object> earlierRefundFields(EarlierRefund refund) {
@@ -81,6 +82,7 @@ final class OutboxJson {
         entry.put("refunded_at", Objects.toString(refund.refundedAt(), null));
         entry.put("provider_refund_id", refund.providerRefundId());
         entry.put("key", refund.operationKey());
+        entry.put("paid_another_way", refund.paidAnotherWay());
         return entry;
     }
 

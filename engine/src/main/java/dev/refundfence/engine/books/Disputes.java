@@ -8,10 +8,10 @@ import static dev.refundfence.engine.books.DisputeReports.reportedOrReceivedAt;
 import static dev.refundfence.engine.schema.Tables.DISPUTE_REPORTS;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 
-import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
+import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.schema.tables.records.DisputeReportsRecord;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
@@ -54,11 +54,14 @@ public final class Disputes {
         if (!payment.getDisputeOpen()) {
             return 0;
         }
-        List<String> openIds = DisputeReports.openReports(sql, payment).stream().map(DisputeReportsRecord::getDisputeId).toList();
+        List<String> openIds = DisputeReports.openReports(sql, payment).stream()
+                .map(DisputeReportsRecord::getDisputeId)
+                .toList();
         return books.outflows().stream()
                 .filter(outflow -> outflow.kind() == OutflowKind.DISPUTE && outflow.isConfirmed())
                 .filter(chargeback -> openIds.contains(chargeback.reference()))
-                .mapToLong(books::countedMinor).sum();
+                .mapToLong(books::countedMinor)
+                .sum();
     }
 
     /**

@@ -112,7 +112,9 @@ final class DatabaseIdentityRow {
     static int countBankTransfers(DSLContext sql) {
         return sql.fetchCount(
                 OUTFLOWS,
-                OUTFLOWS.REFERENCE.like(Outflow.TRANSFER_PREFIX + "%"),
+                OUTFLOWS.REFERENCE
+                        .like(Outflow.TRANSFER_PREFIX + "%")
+                        .or(OUTFLOWS.REFERENCE.like(Outflow.DECLARED_TRANSFER_PREFIX + "%")),
                 OUTFLOWS.KIND.eq(OutflowKind.TRANSFER));
     }
 

@@ -91,12 +91,12 @@ public final class FailoverMonitor {
 
         /** {@code count}: how many transfers are missing; null if that is unknown. */
         TransfersLostException(@Nullable Long count, @Nullable Instant since) {
-            super(
-                    (count == null ? "the database may lack some" : "the database has lost " + count)
-                            + " of the bank transfers that operators recorded"
-                            + (since == null ? "" : " after " + since.truncatedTo(ChronoUnit.SECONDS))
-                            + ", and a refund could pay those customers again: find them by comparing the audit log with the bank's statement, see that each is entered anew, with"
-                            + " record_transfer or paid_another_way, then repeat this with transfers_checked (--transfers-checked)");
+            super((count == null ? "the database may lack some" : "the database has lost " + count)
+                    + " of the bank transfers that operators recorded"
+                    + (since == null ? "" : " after " + since.truncatedTo(ChronoUnit.SECONDS))
+                    + ", and a refund could pay those customers again: find them by comparing the audit log with the bank's statement, see that each is entered anew, with"
+                    + " record_transfer or paid_another_way, have the callers load the earlier refunds of that time again,"
+                    + " then repeat this with transfers_checked (--transfers-checked)");
         }
     }
 

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param epoch how often an operator has adopted the database, that is accepted it after a possible loss of commits
  * @param instance the process that wrote this record
  * @param beat a value of that process's heartbeat counter, which the database has committed
- * @param transfers how many bank transfers to customers operators have recorded. No provider knows them, so only this number shows that one
+ * @param transfers how many bank transfers to customers operators have recorded or callers have declared.
+ *     No provider knows them, so only this number shows that one
  *     is lost
  * @param challenged whether instances on a database that may have lost commits are asking if the database in this record is still in use.
  *     An instance of the recorded database must answer with a new heartbeat before it sends again

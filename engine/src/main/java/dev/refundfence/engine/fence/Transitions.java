@@ -3,8 +3,6 @@ package dev.refundfence.engine.fence;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
 
-import dev.refundfence.engine.types.ProposalStatus;
-import dev.refundfence.provider.StopReason;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.LockedPayment;
@@ -18,8 +16,10 @@ import dev.refundfence.engine.db.Witnesses;
 import dev.refundfence.engine.fence.rules.RefundTransitions;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundTransitionsRecord;
+import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.engine.types.WaitsFor;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.DuplicateKeyException;
 import java.time.Duration;
@@ -90,9 +90,9 @@ public final class Transitions {
             Waits.setWaitingForProvider(refund.row);
         }
         setStateAndDependentColumns(refund.row, to, refund.now());
-if (to.isClosed()) {
-Waits.set(refund.row, followUp(refund, cause), refund.now());
-}
+        if (to.isClosed()) {
+            Waits.set(refund.row, followUp(refund, cause), refund.now());
+        }
         if (to.isClosed() && (to != RefundState.SUCCEEDED || refund.row.getRefused())) {
             refund.row.setEndedUnpaid(true);
             refund.row.setRefused(false);
@@ -146,7 +146,9 @@ Waits.set(refund.row, followUp(refund, cause), refund.now());
         }
         boolean isNewsToOperators = switch (cause) {
             case FAILED -> !StopReason.BATCH_CANCELLED.word().equals(code);
-            case CANCELLED -> !ProposalStatus.REJECTED.word().equals(code) && refund.history().pauses().batchGate() != BatchGate.CANCELLED;
+            case CANCELLED ->
+                !ProposalStatus.REJECTED.word().equals(code)
+                        && refund.history().pauses().batchGate() != BatchGate.CANCELLED;
             default -> false;
         };
         return isNewsToOperators && refund.row.getRequestedBy() != null ? WaitsFor.Simple.UNPAID : null;

@@ -1,6 +1,7 @@
 package dev.refundfence.engine.intake;
 
 import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.OperationKey;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
@@ -12,15 +13,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param read the provider's answer about the payment; null if the provider cannot be asked
  * @param listed the refunds that the provider has listed with that answer
+ * @param requestKey the key of the refund request that carries this history; null for a registration
  */
 public record DeclaredHistory(
         List<EarlierRefund> declared,
         ProviderContract contract,
         PaymentRead.@Nullable Described read,
-        List<ProviderEvent> listed) {
-
-    /** For a provider that cannot be asked. */
-    public DeclaredHistory(List<EarlierRefund> declared, ProviderContract contract) {
-        this(declared, contract, null, List.of());
-    }
-}
+        List<ProviderEvent> listed,
+        @Nullable OperationKey requestKey) {}

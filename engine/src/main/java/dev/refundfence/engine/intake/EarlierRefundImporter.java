@@ -24,6 +24,7 @@ import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.AccountTerms;
@@ -48,7 +49,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Imports the refunds that another system made, as a caller declares them when it registers a payment (docs/explanation/outflows.md,
- * History). Each is stored as an outflow, which lowers the payment's balance. What else happens depends on its operation key:
+ * History). Each is stored as an outflow, which lowers the payment's balance. One that was paid in another way is stored as
+ * a transfer, so it is never compared with what the provider shows. What else happens depends on its operation key:
  *
  * <ul>
  *   <li>With a new key it is stored as a succeeded refund, so that a request under this key is a repeat.
@@ -64,6 +66,12 @@ final class EarlierRefundImporter {
 
     /** How far in the future {@code refunded_at} may be, because a caller may give its local time as UTC. */
     private static final Duration MAX_FUTURE_OFFSET = Duration.ofDays(1);
+
+    /** A {@code refunded_at} of this age is not today's in any time zone, even if it names only a day. */
+    private static final Duration SURELY_BEFORE_TODAY = Duration.ofDays(2);
+
+    private static final String OR_PAID_ANOTHER_WAY =
+            "; if the customer got it without the provider, such as by bank transfer, set paid_another_way";
 
     private final LockedPayment payment;
     private final DeclaredHistory history;
@@ -114,7 +122,13 @@ final class EarlierRefundImporter {
         PaymentBooks books = payment.allBooks();
         Map<String, KnownRefund> known = new HashMap<>();
         for (Outflow outflow : books.outflows()) {
-            if (outflow.kind() == OutflowKind.REFUND) {
+            // Operators' transfer for no refund may have paid a request here. Before any request, it is part of the
+            // past.
+            boolean isTransfer = outflow.kind() == OutflowKind.TRANSFER
+                    && (isDeclared(outflow)
+                            || (outflow.isConfirmed()
+                                    && (outflow.paysRefundId() != null || books.hasNoRefundRequestToUs())));
+            if (outflow.kind() == OutflowKind.REFUND || isTransfer) {
                 known.put(
                         outflow.reference(),
                         new KnownRefund(
@@ -124,10 +138,15 @@ final class EarlierRefundImporter {
                                 outflow.lowersBalance(),
                                 outflow.createdNoLaterThan(),
                                 books.entry(outflow).operationKey(),
-                                wasReadAtProvider || outflow.isHistory() || outflow.source() == ReportSource.CALLER));
+                                wasReadAtProvider || isTransfer || isDeclared(outflow),
+                                isTransfer));
             }
         }
         return known;
+    }
+
+    private static boolean isDeclared(Outflow outflow) {
+        return outflow.isHistory() || outflow.source() == ReportSource.CALLER;
     }
 
     private void addRefundListedByProvider(ReportedRefund refund, @Nullable String ownKey) {
@@ -143,7 +162,8 @@ final class EarlierRefundImporter {
                         refund.status() != ReportedRefund.Status.FAILED,
                         refund.createdNoLaterThan(),
                         stored == null || stored.operationKey() == null ? ownKey : stored.operationKey(),
-                        true));
+                        true,
+                        false));
     }
 
     /** The operation key of the listed refund; null unless we sent it. Found by idempotency key, as we may not know its refund id yet. */
@@ -168,6 +188,7 @@ final class EarlierRefundImporter {
                     "earlier_refunds: a refund of this payment is being sent; repeat this request when it has ended");
         }
         long before = DifferenceRules.expectedTotal(payment.allBooks());
+        long givenBackBefore = before + declaredTransfersMinor();
         Map<Integer, KnownRefund> matches = HistoryMatching.match(
                 history.declared(), payment.row().getCurrency(), storedOrListedByRefundId.values());
         boolean changed = false;
@@ -176,15 +197,44 @@ final class EarlierRefundImporter {
                     "earlier_refunds[" + i + "]", history.declared().get(i), matches.get(i));
         }
         long after = DifferenceRules.expectedTotal(payment.allBooks());
-        if (after > before && after > payment.row().getCapturedMinor()) {
-            throw invalid("earlier_refunds: with them " + money(after) + " would be refunded of "
+        long givenBack = after + declaredTransfersMinor();
+        if (givenBack > givenBackBefore && givenBack > payment.row().getCapturedMinor()) {
+            throw invalid("earlier_refunds: with them " + money(givenBack) + " would be refunded of "
                     + money(payment.row().getCapturedMinor()) + "; check their amounts, or raise captured_minor");
         }
         if (after > before && total != null && after > total.minor()) {
             throw invalid("earlier_refunds: with them " + money(after) + " would be refunded, but the provider shows "
-                    + money(total.minor()) + "; name only refunds that it has made");
+                    + money(total.minor()) + "; name only refunds that it has made" + OR_PAID_ANOTHER_WAY);
         }
         return changed;
+    }
+
+    private long declaredTransfersMinor() {
+        PaymentBooks books = payment.allBooks();
+        return books.outflows().stream()
+                .filter(outflow ->
+                        outflow.kind() == OutflowKind.TRANSFER && outflow.isConfirmed() && isDeclared(outflow))
+                .mapToLong(books::countedMinor)
+                .sum();
+    }
+
+    /**
+     * Whether the entry may be a request to us that nobody has paid. For example, a shop stores its row for a return of 30.00, and then
+     * sends all rows of the order as the history. Adyen cannot be asked, so the key would answer "succeeded" and never be sent. A paid
+     * refund has the provider's id, or is older than any request for it here.
+     */
+    private boolean mayBeUnpaidRequest(
+            EarlierRefund refund, @Nullable KnownRefund match, @Nullable RefundJobsRecord requested) {
+        String key = refund.operationKey();
+        boolean isVerified =
+                total != null || (match != null && (match.hasProviderId() || match.operationKey() != null));
+        if (key == null || isVerified || refund.providerRefundId() != null || refund.wasPaidAnotherWay()) {
+            return false;
+        }
+        Instant requestedAt = requested == null ? payment.lockedAt : requested.getCreatedAt();
+        return new OperationKey(key).equals(history.requestKey())
+                || refund.refundedAt() == null
+                || refund.refundedAt().isAfter(requestedAt.minus(SURELY_BEFORE_TODAY));
     }
 
     /**
@@ -207,11 +257,17 @@ final class EarlierRefundImporter {
         if (match != null && match.operationKey() != null) {
             return false;
         }
+        // Example: 80.00 were loaded at Adyen as a refund, and the next export marks them as a transfer. They count
+        // once.
+        if (refund.wasPaidAnotherWay() && requested != null && wasDeclared(requested)) {
+            return false;
+        }
         boolean isHistory = key == null ? hasNoRefundRequest : requested == null;
         String reference = match == null ? declaredOrGeneratedId(refund) : match.reference();
         Origin origin = payment.origin(
                 ReportSource.CALLER, Origin.Grade.PROOF, history.contract().isFailureFinal());
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, OutflowKind.REFUND, reference);
+        OutflowKind kind = refund.wasPaidAnotherWay() ? OutflowKind.TRANSFER : OutflowKind.REFUND;
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, kind, reference);
         if (isOfAnotherPayment(outflow.row())) {
             throw invalid(field + ".provider_refund_id: it is a refund of another payment; check both ids");
         }
@@ -220,9 +276,14 @@ final class EarlierRefundImporter {
             outflow.applyReport(listedByRefundId.get(reference), origin, null);
         } else if (status.proven() == null && !status.overruled()) {
             outflow.applyReport(succeededReport(reference, refund.amountMinor(), refund.refundedAt()), origin, null);
+            if (kind == OutflowKind.TRANSFER) {
+                // No provider has proven a transfer, so none contradicts operators who dismiss it.
+                outflow.setStatus(new OutflowStatus(OutflowState.CONFIRMED, null, false, null));
+            }
         }
         if (!outflow.outflow().isConfirmed() || outflow.row().getCaller() == null) {
-            throw invalid(field + ": the provider or operators say that this refund has paid nothing; leave it out");
+            throw invalid(field + ": the provider or operators say that this refund has paid nothing; leave it out"
+                    + OR_PAID_ANOTHER_WAY);
         }
         boolean isNewlyDeclared =
                 key != null || (isHistory && !outflow.outflow().isHistory());
@@ -245,10 +306,12 @@ final class EarlierRefundImporter {
         if (at != null && at.isAfter(payment.lockedAt.plus(MAX_FUTURE_OFFSET))) {
             throw invalid(field + ".refunded_at is in the future; give the time at which the refund was made");
         }
-        if (account.onlyRefunder() && (at == null || at.isAfter(account.onlyRefunderSince()))) {
+        if (account.onlyRefunder()
+                && !refund.wasPaidAnotherWay()
+                && (at == null || at.isAfter(account.onlyRefunderSince()))) {
             throw invalid(field
                     + ".refunded_at must be given, and be before the provider's setting only-refunder-since; set that"
-                    + " to a time after the last refund of any other system");
+                    + " to a time after the last refund of any other system" + OR_PAID_ANOTHER_WAY);
         }
         if (requested != null && !requested.getPaymentId().equals(payment.row().getPaymentId())) {
             throw invalid(field + ".operation_key names a refund of payment " + requested.getPaymentId()
@@ -258,15 +321,21 @@ final class EarlierRefundImporter {
             throw invalid(field + ".amount_minor: this key was declared with " + Jobs.amount(requested)
                     + ", which cannot change");
         }
-        if (match == null && isListComplete()) {
+        if (match == null && isListComplete() && !refund.wasPaidAnotherWay()) {
             throw invalid(field + ": the provider lists no such refund of " + amount
                     + " for this payment; check its id, amount and"
-                    + " date, or repeat this request when the provider has made it");
+                    + " date, or repeat this request when the provider has made it; leave out a refund that is still to be paid"
+                    + OR_PAID_ANOTHER_WAY);
+        }
+        if (mayBeUnpaidRequest(refund, match, requested)) {
+            throw invalid(field + ".operation_key: nothing shows that " + refund.operationKey()
+                    + " was paid; leave the entry out if we are to pay it; if another system has paid it, give its"
+                    + " provider_refund_id, or register the payment first with the refund's refunded_at, which must"
+                    + " be two days old" + OR_PAID_ANOTHER_WAY);
         }
         if (match != null && refund.operationKey() != null && requested == null && isAmbiguousMatch(refund, match)) {
             throw invalid(field + ".provider_refund_id is needed, because refund " + match.reference()
-                    + " has this amount and date and may have paid a request here; give the id, or leave out"
-                    + " refunded_at if yours is another refund");
+                    + " has this amount and date and may have paid a request here; give the id");
         }
         if (match != null && match.amount() != null && !match.amount().equals(amount)) {
             throw invalid(field + ".amount_minor: refund " + match.reference() + " has " + match.amount() + ", not "
@@ -323,8 +392,8 @@ final class EarlierRefundImporter {
     }
 
     private static String declaredOrGeneratedId(EarlierRefund refund) {
-        return Objects.requireNonNullElseGet(
-                refund.providerRefundId(), () -> ParsedRefund.LOCAL_ID_PREFIX + UUID.randomUUID());
+        String prefix = refund.wasPaidAnotherWay() ? Outflow.DECLARED_TRANSFER_PREFIX : ParsedRefund.LOCAL_ID_PREFIX;
+        return Objects.requireNonNullElseGet(refund.providerRefundId(), () -> prefix + UUID.randomUUID());
     }
 
     private ReportedRefund succeededReport(String id, long minor, @Nullable Instant createdNoLaterThan) {

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.intake;
 
-import dev.refundfence.engine.types.HoldReason;
-import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.core.Money;
@@ -24,6 +22,7 @@ import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.trust.LostCommits;
+import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ProviderContract;
@@ -47,6 +46,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -286,7 +286,11 @@ public final class RefundIntake {
         if (invalid != null || payment == null) {
             return invalid;
         }
-        RefusalCode refusal = balanceRefusal(payment, earlierMinor + request.amount().minor(), () -> transactions.read(sql -> provisionalDeductions(sql, payment, PaymentTables.readBooks(sql, payment))));
+        RefusalCode refusal = balanceRefusal(
+                payment,
+                earlierMinor + request.amount().minor(),
+                () -> transactions.read(
+                        sql -> provisionalDeductions(sql, payment, PaymentTables.readBooks(sql, payment))));
         return refusal == null
                 ? limits.refuseIfAloneOverLimit(request)
                 : batchLineRefusal(refusal, payment, earlierMinor);
@@ -305,7 +309,6 @@ public final class RefundIntake {
         var left = new Money(
                 Math.max(0, StoredPayment.of(payment).refundableMinor() - earlierMinor), payment.getCurrency());
         String message = switch (code) {
-            
             case BALANCE_UNDECIDED ->
                 "amount: only " + left + " is left for now, because another refund awaits its approval or is reported"
                         + " and not confirmed; upload the line again when that is decided";
@@ -369,7 +372,8 @@ public final class RefundIntake {
      * Why the payment cannot take the amount; null if it can. A refusal is final only if the amount would not fit even without the
      * provisional deductions.
      */
-    private static @Nullable RefusalCode balanceRefusal(PaymentsRecord row, long amountMinor, Supplier<ProvisionalDeductions> deductions) {
+    private static @Nullable RefusalCode balanceRefusal(
+            PaymentsRecord row, long amountMinor, Supplier<ProvisionalDeductions> deductions) {
         if (amountMinor <= StoredPayment.of(row).refundableMinor()) {
             return null;
         }
@@ -381,14 +385,18 @@ public final class RefundIntake {
         if (missing <= 0 && Disputes.isDisputed(row)) {
             return null;
         }
-        return missing <= provisional.awaitingApprovalMinor() ? RefusalCode.BALANCE_UNDECIDED : RefusalCode.EXCEEDS_REFUNDABLE;
+        return missing <= provisional.awaitingApprovalMinor()
+                ? RefusalCode.BALANCE_UNDECIDED
+                : RefusalCode.EXCEEDS_REFUNDABLE;
     }
 
     /** What lowers the balance and may be freed again. {@code outflowsMinor}: unconfirmed reports, and chargebacks of open disputes. */
     private record ProvisionalDeductions(long awaitingApprovalMinor, long outflowsMinor) {}
 
-    private static ProvisionalDeductions provisionalDeductions(DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
-        return new ProvisionalDeductions(PaymentTables.sumAwaitingApprovalMinor(sql, payment),
+    private static ProvisionalDeductions provisionalDeductions(
+            DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
+        return new ProvisionalDeductions(
+                PaymentTables.sumAwaitingApprovalMinor(sql, payment),
                 books.balance().reported() + Disputes.openChargebacksMinor(sql, payment, books));
     }
 
@@ -436,7 +444,8 @@ public final class RefundIntake {
         if (mayBeLost) {
             refusal = null;
         }
-        if (refusal == null && request.amount().minor() > StoredPayment.of(payment.row()).refundableMinor()) {
+        if (refusal == null
+                && request.amount().minor() > StoredPayment.of(payment.row()).refundableMinor()) {
             payment.markForRecount();
         }
         if (refusal != null && batch != null) {
@@ -483,8 +492,8 @@ public final class RefundIntake {
         if (awaitsApproval) {
             Holds.requireApproval(row, operator);
         } else if (Disputes.isDisputed(payment.row())) {
-Holds.holdNewRefund(row, HoldReason.DISPUTED);
-} else if (batch == null) {
+            Holds.holdNewRefund(row, HoldReason.DISPUTED);
+        } else if (batch == null) {
             queueOrStartWorkflow(sql, row, payment.row());
         }
         Transitions.insert(payment, row, TransitionCause.ACCEPTED);
@@ -581,7 +590,7 @@ Holds.holdNewRefund(row, HoldReason.DISPUTED);
     private static Refused replayableRefusal(RefusalCode code) {
         String message = switch (code) {
             // Only version 0.1.0 has stored this refusal.
-case PAYMENT_DISPUTED ->
+            case PAYMENT_DISPUTED ->
                 "payment_id: the payment was disputed when this refund was asked for, and a disputed payment accepts none;"
                         + " a later refund needs a new key";
             case BALANCE_UNDECIDED ->

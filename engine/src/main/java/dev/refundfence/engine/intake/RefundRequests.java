@@ -27,7 +27,8 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         if (request.payment() == null) {
             return acceptForRegisteredPayment(request, operator);
         }
-        return switch (registrations.findOrRegister(request.payment())) {
+        return switch (registrations.findOrRegister(
+                request.payment(), request.key().operationKey())) {
             case RegisterAnswer.Registered(StoredPayment stored) ->
                 acceptForRegisteredPayment(withStoredPaymentId(stored, request), operator);
             case RegisterAnswer.AlreadyRegistered(StoredPayment stored) ->

@@ -2,6 +2,7 @@ package dev.refundfence.engine.intake;
 
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
 import dev.refundfence.engine.books.KnownPayments;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments;
@@ -75,7 +76,7 @@ public final class Registrations {
 
     /** Registers the payment under the request's id. If it is already registered, raises its amount and adds earlier refunds. */
     public RegisterAnswer register(ValidPaymentRequest request) {
-        return RegisterAnswer.catchingRefusal(() -> register(request, false));
+        return RegisterAnswer.catchingRefusal(() -> register(request, false, null));
     }
 
     /**
@@ -83,12 +84,15 @@ public final class Registrations {
      * one of the two ids is simply the provider's own id of the payment. Example: support staff, who know no order number, register
      * Stripe's pi_1 under the id pi_1. When the caller later calls that payment order-7, it gets the stored one. Two ids of the caller's
      * own, such as order-7 and order-8, conflict.
+     *
+     * @param requestKey the key of the refund request that carries the payment
      */
-    public RegisterAnswer findOrRegister(ValidPaymentRequest request) {
-        return RegisterAnswer.catchingRefusal(() -> register(request, true));
+    public RegisterAnswer findOrRegister(ValidPaymentRequest request, OperationKey requestKey) {
+        return RegisterAnswer.catchingRefusal(() -> register(request, true, requestKey));
     }
 
-    private RegisterAnswer register(ValidPaymentRequest request, boolean matchByProviderId) {
+    private RegisterAnswer register(
+            ValidPaymentRequest request, boolean matchByProviderId, @Nullable OperationKey requestKey) {
         StoredPayment stored =
                 findStored(payments, request, request.providerRef().providerPaymentId(), matchByProviderId);
         // Answer a repeated request from the database. The exception is the public register() without an amount, which
@@ -107,7 +111,7 @@ public final class Registrations {
         requireAmountCaptured(request, payment);
         return request.earlierRefunds().isEmpty()
                 ? intake.register(payment)
-                : registerWithEarlierRefunds(payment, request.earlierRefunds());
+                : registerWithEarlierRefunds(payment, request.earlierRefunds(), requestKey);
     }
 
     /** The payment with the ids under which it is or will be stored. {@code stored}: its row, or null if none was found yet. */
@@ -230,11 +234,12 @@ public final class Registrations {
         }
     }
 
-    private RegisterAnswer registerWithEarlierRefunds(Payment payment, List<EarlierRefund> refunds) {
+    private RegisterAnswer registerWithEarlierRefunds(
+            Payment payment, List<EarlierRefund> refunds, @Nullable OperationKey requestKey) {
         ProviderContract contract =
                 providers.get(payment.providerRef().provider()).contract();
         if (!contract.canReadRefundsOfPayment()) {
-            return intake.register(payment, new DeclaredHistory(refunds, contract));
+            return intake.register(payment, new DeclaredHistory(refunds, contract, null, List.of(), requestKey));
         }
         List<String> ids = refunds.stream()
                 .flatMap(refund -> Stream.ofNullable(refund.providerRefundId()))
@@ -243,7 +248,7 @@ public final class Registrations {
         var shown = (PaymentRead.Described) fetched.result().read();
         RegisterAnswer answer = intake.register(
                 payment,
-                new DeclaredHistory(refunds, contract, shown, fetched.result().refunds()));
+                new DeclaredHistory(refunds, contract, shown, fetched.result().refunds(), requestKey));
         if (answer instanceof RegisterAnswer.Refused) {
             return answer;
         }

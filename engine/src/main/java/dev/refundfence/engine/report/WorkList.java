@@ -40,7 +40,8 @@ public record WorkList(Transactions transactions) {
     public static final String LOW_BALANCE = ReviewReason.INSUFFICIENT_BALANCE.word();
 
     private static final Set<WaitsFor> LISTED_WAIT_REASONS = Set.of(
-            WaitsFor.Simple.RETURNED, WaitsFor.Simple.UNPAID,
+            WaitsFor.Simple.RETURNED,
+            WaitsFor.Simple.UNPAID,
             new WaitsFor.Held(HoldReason.APPROVAL),
             new WaitsFor.Held(HoldReason.DISPUTED),
             WaitsFor.Simple.TOP_UP);

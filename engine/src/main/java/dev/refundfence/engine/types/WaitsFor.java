@@ -1,9 +1,9 @@
 package dev.refundfence.engine.types;
 
-import java.util.List;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
+import java.util.List;
 import java.util.Locale;
 
 /** What a refund waits for: {@code refund_jobs.waits_for}, which is null if nothing is left to do. Immutable. */

@@ -119,9 +119,11 @@ class TransitionsTest {
                 "with-a-past",
                 new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-with-a-past"),
                 new Money(5_000, "EUR"));
-        var earlier = new EarlierRefund(1_500, null, null, "old-key");
+        var earlier = new EarlierRefund(1_500, null, "re_old", "old-key");
         store.paymentIntake.register(
-                payment, new DeclaredHistory(List.of(earlier), StoreFixture.contract(StoreFixture.LEDGER)));
+                payment,
+                new DeclaredHistory(
+                        List.of(earlier), StoreFixture.contract(StoreFixture.LEDGER), null, List.of(), null));
         return store.transactions.read(
                 sql -> Jobs.find(sql, new RefundKey(StoreFixture.SHOP, new OperationKey("old-key")))
                         .getId());

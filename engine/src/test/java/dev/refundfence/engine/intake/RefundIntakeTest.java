@@ -4,13 +4,12 @@ import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
-import dev.refundfence.engine.books.Disputes;
-import dev.refundfence.provider.Dispute;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.Together;
+import dev.refundfence.engine.books.Disputes;
+import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.AcceptAnswer.Accepted;
@@ -22,6 +21,7 @@ import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.ValidRefundRequest.Extras;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -166,39 +166,56 @@ class RefundIntakeTest {
 
     @Test
     void an_open_chargeback_refuses_only_what_would_not_fit_after_a_win() {
-String payment = store.payment();
-var at = store.payments.find(StoreFixture.SHOP, payment).orElseThrow().payment().providerRef();
-for (Dispute.Status status : List.of(Dispute.Status.LOST, Dispute.Status.OPEN)) {
-var dispute = new Dispute("dp-" + payment, List.of(at.providerPaymentId()), status, null, null);
-store.transactions.write(sql -> Disputes.storeAndApplyReport(sql, at, dispute, true));
-}
-ValidRefundRequest request = StoreFixture.request(payment, 3_000);
+        String payment = store.payment();
+        var at = store.payments
+                .find(StoreFixture.SHOP, payment)
+                .orElseThrow()
+                .payment()
+                .providerRef();
+        for (Dispute.Status status : List.of(Dispute.Status.LOST, Dispute.Status.OPEN)) {
+            var dispute = new Dispute("dp-" + payment, List.of(at.providerPaymentId()), status, null, null);
+            store.transactions.write(sql -> Disputes.storeAndApplyReport(sql, at, dispute, true));
+        }
+        ValidRefundRequest request = StoreFixture.request(payment, 3_000);
 
-assertThat(store.acceptances.accept(request)).isInstanceOfSatisfying(Accepted.class, held -> assertThat(held.refund().waitsFor()).isEqualTo("held_disputed"));
-assertThat(store.acceptances.accept(StoreFixture.request(payment, 7_001))).isInstanceOfSatisfying(Refused.class, r -> assertThat(r.code()).isEqualTo(RefusalCode.EXCEEDS_REFUNDABLE));
-}
+        assertThat(store.acceptances.accept(request))
+                .isInstanceOfSatisfying(
+                        Accepted.class,
+                        held -> assertThat(held.refund().waitsFor()).isEqualTo("held_disputed"));
+        assertThat(store.acceptances.accept(StoreFixture.request(payment, 7_001)))
+                .isInstanceOfSatisfying(
+                        Refused.class, r -> assertThat(r.code()).isEqualTo(RefusalCode.EXCEEDS_REFUNDABLE));
+    }
 
-@Test
-void a_line_of_a_file_is_held_during_a_dispute() {
-String payment = store.payment();
-store.rows.dispute(payment);
-var at = store.payments.find(StoreFixture.SHOP, payment).orElseThrow().payment().providerRef();
-var terms = new RefundIntake.BatchTerms(1, StoreFixture.SHOP.value(), Instant.EPOCH, "ann", true, false, false);
-var line = new RefundIntake.BatchRequest(StoreFixture.request(payment, 3_000), at, 0);
+    @Test
+    void a_line_of_a_file_is_held_during_a_dispute() {
+        String payment = store.payment();
+        store.rows.dispute(payment);
+        var at = store.payments
+                .find(StoreFixture.SHOP, payment)
+                .orElseThrow()
+                .payment()
+                .providerRef();
+        var terms = new RefundIntake.BatchTerms(1, StoreFixture.SHOP.value(), Instant.EPOCH, "ann", true, false, false);
+        var line = new RefundIntake.BatchRequest(StoreFixture.request(payment, 3_000), at, 0);
 
-List<AcceptAnswer> answers = store.transactions.read(sql -> store.acceptances.acceptBatchLines(sql, terms, List.of(line)));
+        List<AcceptAnswer> answers =
+                store.transactions.read(sql -> store.acceptances.acceptBatchLines(sql, terms, List.of(line)));
 
-assertThat(((Accepted) answers.getFirst()).refund().waitsFor()).isEqualTo("held_disputed");
-}
+        assertThat(((Accepted) answers.getFirst()).refund().waitsFor()).isEqualTo("held_disputed");
+    }
 
-@Test
-void a_refusal_for_a_dispute_that_an_older_version_stored_is_replayed() {
-ValidRefundRequest request = StoreFixture.request(store.payment(), 10_001);
-store.acceptances.accept(request);
-store.rows.execute("UPDATE refund_jobs SET failure_code = 'payment_disputed' WHERE id = " + store.rows.jobId(request.key()));
+    @Test
+    void a_refusal_for_a_dispute_that_an_older_version_stored_is_replayed() {
+        ValidRefundRequest request = StoreFixture.request(store.payment(), 10_001);
+        store.acceptances.accept(request);
+        store.rows.execute("UPDATE refund_jobs SET failure_code = 'payment_disputed' WHERE id = "
+                + store.rows.jobId(request.key()));
 
-assertThat(store.acceptances.accept(request)).isInstanceOfSatisfying(Refused.class, r -> assertThat(r.code()).isEqualTo(RefusalCode.PAYMENT_DISPUTED));
-}
+        assertThat(store.acceptances.accept(request))
+                .isInstanceOfSatisfying(
+                        Refused.class, r -> assertThat(r.code()).isEqualTo(RefusalCode.PAYMENT_DISPUTED));
+    }
 
     @Test
     void over_refund_by_twenty_concurrent_refunds_never_exceeds_what_was_captured() {

@@ -55,8 +55,7 @@ class AuditLogTest {
         dismissOrphans();
         redriveTwice(review.jobId());
         new WorkList(store.transactions)
-                .markHandled(
-                        List.of(store.returned(store.closedAsSucceeded().jobId())), "cy", "told her");
+                .markHandled(List.of(store.returned(store.closedAsSucceeded().jobId())), "cy", "told her");
         new OperatorActions(store.transactions)
                 .record(new OperatorActions.Action("bob", OperatorActions.Kind.LOG_IN, null, null, null));
         var watch = store.watch();

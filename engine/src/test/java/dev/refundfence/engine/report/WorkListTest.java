@@ -5,10 +5,10 @@ import static dev.refundfence.engine.types.Resolution.PAID_ANOTHER_WAY;
 import static dev.refundfence.engine.types.Resolution.SEND_AGAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.fence.LockedRefund;
-import dev.refundfence.engine.fence.UnclaimedRefund;
 import dev.refundfence.engine.ExpectedVersion;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.fence.UnclaimedRefund;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.ReviewFixture;
 import dev.refundfence.engine.review.Reviews;
@@ -153,20 +153,22 @@ class WorkListTest {
         assertThat(begunBy("bob", items)).isEmpty();
     }
 
-@Test
-void an_unpaid_refund_is_listed_only_if_an_operator_asked_for_it_and_has_not_seen_its_end() {
-desk.failed();
-store.acceptances.accept(StoreFixture.request(store.payment(), 10_001), "ann");
-var cancelledByCaller = StoreFixture.request(store.payment(), 1_500);
-store.acceptances.accept(cancelledByCaller, "ann");
-store.cancels.cancel(cancelledByCaller.key());
-var rejected = StoreFixture.request(store.payment(), 1_500);
-store.acceptances.accept(rejected, "ann");
-store.transactions.write(sql -> {
-new UnclaimedRefund(LockedRefund.lock(sql, rejected.key()), "bob", "a mistake").reject();
-return true;
-});
+    @Test
+    void an_unpaid_refund_is_listed_only_if_an_operator_asked_for_it_and_has_not_seen_its_end() {
+        desk.failed();
+        store.acceptances.accept(StoreFixture.request(store.payment(), 10_001), "ann");
+        var cancelledByCaller = StoreFixture.request(store.payment(), 1_500);
+        store.acceptances.accept(cancelledByCaller, "ann");
+        store.cancels.cancel(cancelledByCaller.key());
+        var rejected = StoreFixture.request(store.payment(), 1_500);
+        store.acceptances.accept(rejected, "ann");
+        store.transactions.write(sql -> {
+            new UnclaimedRefund(LockedRefund.lock(sql, rejected.key()), "bob", "a mistake").reject();
+            return true;
+        });
 
-assertThat(work.page("unpaid", WorkList.SortOrder.AGE, 0, 10)).extracting(OpenReview::id).containsExactly(store.rows.jobId(cancelledByCaller.key()));
-}
+        assertThat(work.page("unpaid", WorkList.SortOrder.AGE, 0, 10))
+                .extracting(OpenReview::id)
+                .containsExactly(store.rows.jobId(cancelledByCaller.key()));
+    }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.OperationKey;
 import dev.refundfence.engine.Together;
 import dev.refundfence.engine.intake.RegisterAnswer;
 import dev.refundfence.engine.review.rules.Proposal;
@@ -159,7 +160,7 @@ class HistoryTest extends PaymentWithAPast {
 
         // The export is older than the dashboard's refund, and the old refund is older than our webhooks.
         assertIsInvalid("[0].provider_refund_id is needed", new EarlierRefund(3_000, LONG_AGO, null, key("old")));
-        register(new EarlierRefund(3_000, null, null, key("old")));
+        register(whole);
 
         assertThat(books.balance().refundableMinor()).isEqualTo(1_000);
         String state = work(job);
@@ -242,7 +243,7 @@ class HistoryTest extends PaymentWithAPast {
         ours.status = ReportedRefund.Status.FAILED;
         webhook(ours);
 
-        register(new EarlierRefund(3_000, null, null, key("old")));
+        register(new EarlierRefund(3_000, LONG_AGO, null, key("old")));
 
         assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
     }
@@ -332,7 +333,10 @@ class HistoryTest extends PaymentWithAPast {
         var theirs = new ValidPaymentRequest(new Caller("stranger"), charge, at(charge), euros(99_999), List.of(whole));
 
         assertRefusedWhole(() -> registrations.register(theirs), RefusalCode.PAYMENT_CONFLICT, "another caller");
-        assertRefusedWhole(() -> registrations.findOrRegister(theirs), RefusalCode.PAYMENT_CONFLICT, "another caller");
+        assertRefusedWhole(
+                () -> registrations.findOrRegister(theirs, new OperationKey("theirs")),
+                RefusalCode.PAYMENT_CONFLICT,
+                "another caller");
         assertThat(ask("theirs", 100, new ValidPaymentRequest(theirs.caller(), charge, at(charge), null)))
                 .isInstanceOf(AcceptAnswer.Refused.class);
     }
@@ -371,5 +375,84 @@ class HistoryTest extends PaymentWithAPast {
         assertThat(store.payments.find(SHOP, id)).isEmpty();
         assertThat(store.payments.find(stranger, id).orElseThrow().refundableMinor())
                 .isEqualTo(10_000);
+    }
+
+    @Test
+    void a_key_that_nobody_can_verify_needs_an_id_or_an_old_date() {
+        isReadable = false;
+        assertIsInvalid("[0].operation_key: nothing shows", new EarlierRefund(3_000, null, null, key("new")));
+        assertIsInvalid("[0].operation_key: nothing shows", new EarlierRefund(3_000, Instant.now(), null, key("new")));
+
+        var carried = payment(id, euros(10_000), new EarlierRefund(3_000, LONG_AGO, null, key("old")));
+        assertThat(ask("old", 3_000, carried)).isInstanceOf(AcceptAnswer.Refused.class);
+        registrations.register(carried);
+        assertIsAnsweredAsPaid(ask("old", 3_000, carried));
+    }
+
+    @Test
+    void an_unsent_request_that_is_listed_as_history_is_still_paid() {
+        isReadable = false;
+        register();
+        long job = accepted("new", 2_000);
+        var row = new EarlierRefund(2_000, null, null, key("new"));
+
+        assertIsInvalid("nothing shows", row);
+
+        assertThat(work(job)).isEqualTo("succeeded");
+        assertThat(register(row)).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_transfer_counts_once_beside_an_equal_refund_at_the_provider(boolean hasKey) {
+        var transfer = new EarlierRefund(3_000, null, null, hasKey ? key("transfer") : null, true);
+        register(transfer);
+        register(transfer, whole);
+
+        assertThat(work(accepted("new", 3_000))).isEqualTo("succeeded");
+        assertThat(books.cases()).isEmpty();
+        assertThat(books.balance().refundableMinor()).isEqualTo(1_000);
+    }
+
+    @Test
+    void a_refund_that_failed_and_was_paid_by_transfer_is_not_paid_again() {
+        old.status = ReportedRefund.Status.FAILED;
+        register(new EarlierRefund(3_000, LONG_AGO, null, key("old"), true));
+
+        assertIsAnsweredAsPaid(ask("old", 3_000));
+        assertThat(work(accepted("new", 7_000))).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_pending_refund_is_history_too() {
+        old.status = ReportedRefund.Status.PENDING;
+        register(whole);
+
+        assertThat(work(accepted("new", 3_000))).isEqualTo("succeeded");
+        assertThat(books.cases()).isEmpty();
+    }
+
+    @Test
+    void a_transfer_for_a_waiting_request_stops_its_send() {
+        register(whole);
+        long job = accepted("new", 2_000);
+        register(whole, new EarlierRefund(2_000, null, null, key("new"), true));
+
+        assertThat(work(job)).isEqualTo("manual_review");
+        assertThat(sentTo).isEmpty();
+    }
+
+    @Test
+    void a_declared_refund_that_is_later_marked_as_a_transfer_counts_once() {
+        isReadable = false;
+        register(new EarlierRefund(3_000, LONG_AGO, null, key("old")));
+        register(new EarlierRefund(3_000, LONG_AGO, null, key("old"), true));
+
+        assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
+    }
+
+    @Test
+    void transfers_above_the_capture_are_refused() {
+        assertIsInvalid("110.00 EUR would be refunded", whole, new EarlierRefund(8_000, null, null, null, true));
     }
 }

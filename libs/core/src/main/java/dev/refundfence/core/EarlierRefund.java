@@ -12,9 +12,27 @@ import org.jspecify.annotations.Nullable;
  * @param providerRefundId the provider's id of it; null if unknown
  * @param operationKey the idempotency key under which the other system was asked for it. A later request to Refund Fence with this key
  *     returns this refund and pays nothing. Null if unknown
+ * @param paidAnotherWay true if the customer got it without the provider, such as by bank transfer or as a voucher; it has no
+ *     {@code providerRefundId} then. Null means false, and is left out of a request and its signature
  */
 public record EarlierRefund(
         long amountMinor,
         @Nullable Instant refundedAt,
         @Nullable String providerRefundId,
-        @Nullable String operationKey) {}
+        @Nullable String operationKey,
+        @Nullable Boolean paidAnotherWay) {
+
+    /** Creates a refund that the provider has made. */
+    public EarlierRefund(
+            long amountMinor,
+            @Nullable Instant refundedAt,
+            @Nullable String providerRefundId,
+            @Nullable String operationKey) {
+        this(amountMinor, refundedAt, providerRefundId, operationKey, null);
+    }
+
+    /** Whether {@link #paidAnotherWay} is true. */
+    public boolean wasPaidAnotherWay() {
+        return Boolean.TRUE.equals(paidAnotherWay);
+    }
+}

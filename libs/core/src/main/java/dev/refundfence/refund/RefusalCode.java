@@ -45,6 +45,6 @@ public enum RefusalCode implements LowerCaseEnum {
 
     /** Whether the refusal is stored as a failed refund, so that a repeat is refused even if the payment changes. */
     public boolean isStoredAsFailedRefund() {
-        return  this == EXCEEDS_REFUNDABLE;
+        return this == EXCEEDS_REFUNDABLE;
     }
 }

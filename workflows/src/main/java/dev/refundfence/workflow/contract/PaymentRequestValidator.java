@@ -154,6 +154,9 @@ public final class PaymentRequestValidator {
         if (id != null && (!PROVIDER_ID_PATTERN.matcher(id).matches() || id.contains(":"))) {
             return ".provider_refund_id must be 1 to 255 visible ASCII characters without a colon, or be left out";
         }
+        if (id != null && refund.wasPaidAnotherWay()) {
+            return ".provider_refund_id must be left out with paid_another_way, also if a refund at the provider failed first";
+        }
         if (key != null && !keys.add(key)) {
             return ".operation_key is also in an earlier entry; name each refund once";
         }

@@ -140,6 +140,7 @@ class RequestSignerTest {
                                 payment("pi_1", null),
                                 payment("pi_1", null, FULL),
                                 payment("pi_1", null, BARE),
+                                payment("pi_1", null, FULL, new EarlierRefund(500, null, null, null, true)),
                                 payment("pi_1", null, new EarlierRefund(3_001, THEN, "re_1", "old-1"), BARE),
                                 payment("pi_1", null, new EarlierRefund(3_000, null, "re_1", "old-1"), BARE),
                                 payment("pi_1", null, new EarlierRefund(3_000, THEN, null, "old-1"), BARE),

@@ -101,22 +101,25 @@ public final class FakeRefundClient implements RefundClient {
         disputedPaymentIds.add(paymentId);
     }
 
-/** The merchant wins this payment's dispute, and its held refunds are sent. */
-public synchronized void winDispute(String paymentId) {
-disputedPaymentIds.remove(paymentId);
-List.copyOf(refunds.values()).forEach(this::sendIfReady);
-}
+    /** The merchant wins this payment's dispute, and its held refunds are sent. */
+    public synchronized void winDispute(String paymentId) {
+        disputedPaymentIds.remove(paymentId);
+        List.copyOf(refunds.values()).forEach(this::sendIfReady);
+    }
 
-/** The merchant loses this whole payment in its dispute, and its held refunds fail with {@code dispute_lost}. */
-public synchronized void loseDispute(String paymentId) {
-disputedPaymentIds.remove(paymentId);
-payments.computeIfPresent(paymentId, (id, lost) -> new Payment(lost.registered(), lost.captured(), lost.captured().minor()));
-for (Refund refund : List.copyOf(refunds.values())) {
-if (refund.state() == State.READY && refund.request().paymentId().equals(paymentId)) {
-setOutcome(refund, new Outcome(State.FAILED, "dispute_lost"));
-}
-}
-}
+    /** The merchant loses this whole payment in its dispute, and its held refunds fail with {@code dispute_lost}. */
+    public synchronized void loseDispute(String paymentId) {
+        disputedPaymentIds.remove(paymentId);
+        payments.computeIfPresent(
+                paymentId,
+                (id, lost) -> new Payment(
+                        lost.registered(), lost.captured(), lost.captured().minor()));
+        for (Refund refund : List.copyOf(refunds.values())) {
+            if (refund.state() == State.READY && refund.request().paymentId().equals(paymentId)) {
+                setOutcome(refund, new Outcome(State.FAILED, "dispute_lost"));
+            }
+        }
+    }
 
     /** While sends are paused, accepted refunds stay {@code READY} and can be cancelled. */
     public synchronized void pauseSends(boolean paused) {
@@ -272,11 +275,24 @@ setOutcome(refund, new Outcome(State.FAILED, "dispute_lost"));
                         && List.of(registeredId, payment.paymentId()).contains(payment.providerPaymentId())
                 ? registeredId
                 : payment.paymentId();
+        if (!isRepeat(request, id) && listsItselfWithoutProof(payment, request)) {
+            return Acceptance.fromErrorCode(
+                    "history_invalid",
+                    "payment: earlier_refunds has this request's own key; leave the entry out, or give its provider_refund_id");
+        }
         if (storePayment(id, payment) instanceof Registration.Refused refused && !isRepeat(request, id)) {
             return Acceptance.fromErrorCode(refused.code(), "payment: " + refused.message());
         }
         return acceptUnlessKeyIsUsed(new NewRefund(
                 request.key(), id, request.amount(), request.reason(), request.metadata(), request.bulk(), null));
+    }
+
+    /** The fake provider cannot be asked for its refunds, as Adyen cannot. */
+    private static boolean listsItselfWithoutProof(NewPayment payment, NewRefund request) {
+        return payment.earlierRefunds().stream()
+                .anyMatch(earlier -> request.key().equals(earlier.operationKey())
+                        && earlier.providerRefundId() == null
+                        && !earlier.wasPaidAnotherWay());
     }
 
     private boolean isRepeat(NewRefund request, String paymentId) {
@@ -305,7 +321,7 @@ setOutcome(refund, new Outcome(State.FAILED, "dispute_lost"));
                     "currency_mismatch",
                     "currency: the payment is in " + payment.captured().currency());
         }
-        
+
         Money captured = larger(
                 payment.captured(),
                 capturedAtProvider.getOrDefault(payment.registered().providerPaymentId(), payment.captured()));
@@ -336,7 +352,9 @@ setOutcome(refund, new Outcome(State.FAILED, "dispute_lost"));
     }
 
     private void sendIfReady(Refund refund) {
-        if (!sendsPaused && refund.state() == State.READY && !disputedPaymentIds.contains(refund.request().paymentId())) {
+        if (!sendsPaused
+                && refund.state() == State.READY
+                && !disputedPaymentIds.contains(refund.request().paymentId())) {
             setOutcome(refund, plannedOutcomes.getOrDefault(refund.key(), SUCCESS));
         }
     }

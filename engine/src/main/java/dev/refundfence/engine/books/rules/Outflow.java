@@ -88,8 +88,11 @@ public record Outflow(
     /** The start of the {@code reference} of a refund that we first knew only as a rise of the provider's refunded total. */
     public static final String RISE_PREFIX = "difference-";
 
-    /** The start of the {@code reference} of every bank transfer. */
+    /** The start of the {@code reference} of every bank transfer that operators record. */
     public static final String TRANSFER_PREFIX = "resolution-";
+
+    /** The start of the {@code reference} of every transfer that a caller declares as an earlier refund. */
+    public static final String DECLARED_TRANSFER_PREFIX = ParsedRefund.LOCAL_ID_PREFIX + "transfer-";
 
     /** The {@code reference} of a bank transfer. {@code proposalId}: the id of the operator's decision that recorded it. */
     public static String transferReference(long proposalId) {

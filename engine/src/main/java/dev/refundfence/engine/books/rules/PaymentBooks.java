@@ -383,16 +383,17 @@ public final class PaymentBooks {
     /** Whether one of our refunds already represents the outflow, so that it is not listed separately for callers. */
     public boolean isRepresentedByRefund(Outflow outflow) {
         Refund refund = refunds.get(outflow.paysRefundId());
-        return refund != null
-                && outflow.kind() == OutflowKind.REFUND
-                && (!outflow.lowersBalance() || !refund.state().isClosed() || isPayoutReportedToCaller(outflow));
+        return isPayoutReportedToCaller(outflow)
+                || (refund != null
+                        && outflow.kind() == OutflowKind.REFUND
+                        && (!outflow.lowersBalance() || !refund.state().isClosed()));
     }
 
+    /** Whether a refund has succeeded by this outflow: the provider's refund, or a transfer that the caller declared with its key. */
     boolean isPayoutReportedToCaller(Outflow outflow) {
         Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null
                 && refund.booking() != null
-                && outflow.kind() == OutflowKind.REFUND
                 && refund.booking().providerRefundId().equals(outflow.reference());
     }
 

@@ -171,7 +171,11 @@ public record RefundFacts(
         List<Call> sends = sendsThatMayHaveArrived();
         return sends.size() == 1
                 && calls.getFirst().attempt().number() == 1
-                && calls.stream().filter(call -> call.kind() == NextAction.SEND).toList().getLast().equals(sends.getFirst());
+                && calls.stream()
+                        .filter(call -> call.kind() == NextAction.SEND)
+                        .toList()
+                        .getLast()
+                        .equals(sends.getFirst());
     }
 
     public boolean hasDeclinedSend() {

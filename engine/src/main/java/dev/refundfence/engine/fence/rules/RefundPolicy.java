@@ -175,7 +175,10 @@ public final class RefundPolicy {
      */
     private Decision onRefusalThatMayPass(ReviewReason reason, String text) {
         return reason == ReviewReason.PAYMENT_DISPUTED && facts.isFirstSendTheLatest()
-                ? new Reschedule(NextAction.SEND, Backoff.MIN_WAIT, Explanation.because(text + "; the payment's disputes are checked"))
+                ? new Reschedule(
+                        NextAction.SEND,
+                        Backoff.MIN_WAIT,
+                        Explanation.because(text + "; the payment's disputes are checked"))
                 : review(reason, text + "; our request paid nothing");
     }
 

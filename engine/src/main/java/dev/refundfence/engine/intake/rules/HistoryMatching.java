@@ -36,6 +36,7 @@ public final class HistoryMatching {
      * @param operationKey the key of our refund request that it has paid; null if it belongs to none
      * @param shouldBeDeclared whether the caller's declaration should contain it, because it was declared before, or the provider lists all
      *     refunds
+     * @param paidAnotherWay whether it is a transfer, which never matches a refund at the provider
      */
     public record KnownRefund(
             String reference,
@@ -44,7 +45,8 @@ public final class HistoryMatching {
             boolean lowersBalance,
             @Nullable Instant madeBy,
             @Nullable String operationKey,
-            boolean shouldBeDeclared) {}
+            boolean shouldBeDeclared,
+            boolean paidAnotherWay) {}
 
     /**
      * Maps the index of each declared refund to its match. No known refund is used twice. One without a match has no entry.
@@ -78,6 +80,8 @@ public final class HistoryMatching {
         for (BiPredicate<EarlierRefund, KnownRefund> rule : rulesSurestFirst) {
             for (int i : indexesDatedFirst) {
                 unmatched.stream()
+                        .filter(other ->
+                                other.paidAnotherWay() == declared.get(i).wasPaidAnotherWay())
                         .filter(other -> !matches.containsKey(i) && rule.test(declared.get(i), other))
                         .findFirst()
                         .ifPresent(other -> matches.put(i, other));

@@ -43,8 +43,11 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
      * The review reasons with which the customer may not be owed the money at all. For example, a transfer of 80.00 for a payment that was
      * never collected would be a gift. No transfer is accepted then, and ending the refund takes two operators.
      */
-    private static final Set<ReviewReason> POSSIBLY_NOT_OWED_REASONS =
-            Set.of(ReviewReason.REFUSAL_UNCLEAR, ReviewReason.NOT_CAPTURED, ReviewReason.CAPTURED_LESS, ReviewReason.PAYMENT_DISPUTED);
+    private static final Set<ReviewReason> POSSIBLY_NOT_OWED_REASONS = Set.of(
+            ReviewReason.REFUSAL_UNCLEAR,
+            ReviewReason.NOT_CAPTURED,
+            ReviewReason.CAPTURED_LESS,
+            ReviewReason.PAYMENT_DISPUTED);
 
     /** The details that an operator will probably give to {@code confirm_succeeded}; none if that does not apply. */
     public Details suggestedDetails() {

@@ -113,7 +113,11 @@ enum PolicyRow {
             the only send | send 0 declined | for_now | usual | 1 | review refused_for_now
             without keys  | send 0 declined | for_now | total | 1 | review refused_for_now
             """),
-    DECLINED_FOR_A_DISPUTE("Declined", "the first send was refused for a dispute: the checks before the next send hold the refund", "reschedule send", """
+    DECLINED_FOR_A_DISPUTE(
+            "Declined",
+            "the first send was refused for a dispute: the checks before the next send hold the refund",
+            "reschedule send",
+            """
             the only send | send 0 declined | for_dispute | usual | 1 | reschedule send 1.0s
             """),
     DECLINED_FOR_A_DISPUTE_AGAIN("Declined", "a later send was refused for a dispute", "review payment_disputed", """

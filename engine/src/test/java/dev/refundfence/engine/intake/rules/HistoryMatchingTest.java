@@ -22,7 +22,7 @@ class HistoryMatchingTest {
 
     /** Of a provider that lists all refunds. */
     private static KnownRefund listed(String id, int days) {
-        return new KnownRefund(id, true, FIFTEEN, true, daysLater(days), null, true);
+        return new KnownRefund(id, true, FIFTEEN, true, daysLater(days), null, true, false);
     }
 
     private static EarlierRefund of(Instant at) {
@@ -70,13 +70,13 @@ class HistoryMatchingTest {
 
     @Test
     void an_amount_alone_does_not_identify_a_refund_that_only_a_webhook_has_shown() {
-        assertThat(match(List.of(of(null)), new KnownRefund("re_1", true, FIFTEEN, true, JUNE_3, null, false)))
+        assertThat(match(List.of(of(null)), new KnownRefund("re_1", true, FIFTEEN, true, JUNE_3, null, false, false)))
                 .isEmpty();
     }
 
     @Test
     void two_keys_are_two_refunds() {
-        var known = new KnownRefund("re_1", true, FIFTEEN, true, JUNE_3, "return-1", true);
+        var known = new KnownRefund("re_1", true, FIFTEEN, true, JUNE_3, "return-1", true, false);
 
         assertThat(match(List.of(new EarlierRefund(1_500, JUNE_3, null, "return-2")), known))
                 .isEmpty();
@@ -86,7 +86,7 @@ class HistoryMatchingTest {
 
     @Test
     void a_failed_refund_is_not_taken_for_one_that_was_paid() {
-        assertThat(match(List.of(of(JUNE_3)), new KnownRefund("re_1", true, FIFTEEN, false, JUNE_3, null, true)))
+        assertThat(match(List.of(of(JUNE_3)), new KnownRefund("re_1", true, FIFTEEN, false, JUNE_3, null, true, false)))
                 .isEmpty();
     }
 }

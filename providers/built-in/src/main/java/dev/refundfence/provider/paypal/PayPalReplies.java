@@ -44,7 +44,8 @@ final class PayPalReplies {
                     + "|MISSING_REQUIRED_PARAMETER|INVALID_PARAMETER_SYNTAX|INVALID_STRING_LENGTH|PERMISSION_DENIED"
                     + "|INVALID_RESOURCE_ID");
 
-    private static final Pattern DISPUTED_ISSUES = Pattern.compile("TRANSACTION_DISPUTED|CAPTURE_DISPUTED_PARTIAL_REFUND_NOT_ALLOWED");
+    private static final Pattern DISPUTED_ISSUES =
+            Pattern.compile("TRANSACTION_DISPUTED|CAPTURE_DISPUTED_PARTIAL_REFUND_NOT_ALLOWED");
 
     private PayPalReplies() {}
 
@@ -194,10 +195,10 @@ final class PayPalReplies {
             return new Declined(code, ReviewReason.NOT_CAPTURED, false);
         }
         if (DISPUTED_ISSUES.matcher(issue).matches()) {
-return new Declined(code, ReviewReason.PAYMENT_DISPUTED, false);
-}
-// The customer may have the money anyway, from a reversal of the capture.
-if (issue.equals("REFUND_NOT_ALLOWED")) {
+            return new Declined(code, ReviewReason.PAYMENT_DISPUTED, false);
+        }
+        // The customer may have the money anyway, from a reversal of the capture.
+        if (issue.equals("REFUND_NOT_ALLOWED")) {
             return new Declined(code, ReviewReason.REFUSAL_UNCLEAR, false);
         }
         if (FIXABLE_REFUSAL_ISSUES.matcher(issue).matches()) {

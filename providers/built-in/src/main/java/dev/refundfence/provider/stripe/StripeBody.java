@@ -46,12 +46,8 @@ record StripeBody(Json json, String text) {
             List.of("type", "code", "message_code", "decline_code", "param", "request_log_url");
 
     /** The documented values of {@code failure_reason} for which a refund simply fails. An unknown value sends it to manual review. */
-    private static final Set<String> KNOWN_FAILURE_REASONS = Set.of(
-            "declined",
-            "expired_or_canceled_card",
-            "lost_or_stolen_card",
-            "merchant_request",
-            "unknown");
+    private static final Set<String> KNOWN_FAILURE_REASONS =
+            Set.of("declined", "expired_or_canceled_card", "lost_or_stolen_card", "merchant_request", "unknown");
 
     /** The form of a Stripe id. It must be safe in a URL and fit its database column: a truncated id could be another object's. */
     static final Pattern ID_PATTERN = Pattern.compile("[A-Za-z0-9_-]{1,255}");
@@ -375,9 +371,9 @@ record StripeBody(Json json, String text) {
                 return ReviewReason.INSUFFICIENT_BALANCE;
             }
             if (reason.equals("charge_for_pending_refund_disputed")) {
-return ReviewReason.PAYMENT_DISPUTED;
-}
-boolean isKnown = reason.equals(status) || KNOWN_FAILURE_REASONS.contains(reason);
+                return ReviewReason.PAYMENT_DISPUTED;
+            }
+            boolean isKnown = reason.equals(status) || KNOWN_FAILURE_REASONS.contains(reason);
             return mappedStatus() == ReportedRefund.Status.FAILED && !isKnown ? ReviewReason.REFUSAL_UNCLEAR : null;
         }
     }

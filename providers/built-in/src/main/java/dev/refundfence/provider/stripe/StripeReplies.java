@@ -247,7 +247,7 @@ final class StripeReplies {
                 Map.entry("successful charge", "payment_not_completed"));
 
         private static final Set<String> DISPUTED_CODES = Set.of("charge_disputed", "refund_disputed_payment");
-private static final Set<String> REFUNDED_OR_DISPUTED_CODES =
+        private static final Set<String> REFUNDED_OR_DISPUTED_CODES =
                 Set.of("charge_already_refunded", "charge_disputed", "refund_disputed_payment", "amount_too_large");
         private static final Pattern REFUNDED_OR_DISPUTED_WORDS = Pattern.compile(
                 "already (been )?(fully )?refunded|charged back|disputed|greater than.*(unrefunded|remaining|refundable)");
@@ -289,9 +289,9 @@ private static final Set<String> REFUNDED_OR_DISPUTED_CODES =
                 return ReviewReason.NOT_CAPTURED;
             }
             if (DISPUTED_CODES.contains(code)) {
-return ReviewReason.PAYMENT_DISPUTED;
-}
-if (FIXABLE_REFUSAL_CODES.matcher(code).matches()) {
+                return ReviewReason.PAYMENT_DISPUTED;
+            }
+            if (FIXABLE_REFUSAL_CODES.matcher(code).matches()) {
                 return ReviewReason.REFUSED_FOR_NOW;
             }
             return FINAL_REFUSAL_CODES.contains(code) || saysAlreadyRefundedOrDisputed(body)

@@ -124,10 +124,7 @@ class StripeRepliesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "charge_already_refunded, charge, charge_already_refunded",
-        
-        "amount_too_large, amount, amount_too_large"
+    @CsvSource({"charge_already_refunded, charge, charge_already_refunded", "amount_too_large, amount, amount_too_large"
     })
     void a_refusal_of_the_payment_or_the_amount_declines_this_request(String code, String param, String declined) {
         String body = error("invalid_request_error", code, param);
@@ -237,14 +234,16 @@ class StripeRepliesTest {
         assertThat(lookedUp(status, body)).isInstanceOf(Unknown.class);
     }
 
-@ParameterizedTest
-@CsvSource({"charge_disputed", "refund_disputed_payment"})
-void a_refusal_for_a_dispute_is_not_final(String code) {
-assertThat(sent(400, error("invalid_request_error", code, "charge"))).isEqualTo(new Declined(code, ReviewReason.PAYMENT_DISPUTED, false));
-}
+    @ParameterizedTest
+    @CsvSource({"charge_disputed", "refund_disputed_payment"})
+    void a_refusal_for_a_dispute_is_not_final(String code) {
+        assertThat(sent(400, error("invalid_request_error", code, "charge")))
+                .isEqualTo(new Declined(code, ReviewReason.PAYMENT_DISPUTED, false));
+    }
 
-@Test
-void a_failure_for_a_dispute_is_not_final() {
-assertThat(lookedUp(200, StripeSends.failed("charge_for_pending_refund_disputed"))).hasFieldOrPropertyWithValue("reviewReason", ReviewReason.PAYMENT_DISPUTED);
-}
+    @Test
+    void a_failure_for_a_dispute_is_not_final() {
+        assertThat(lookedUp(200, StripeSends.failed("charge_for_pending_refund_disputed")))
+                .hasFieldOrPropertyWithValue("reviewReason", ReviewReason.PAYMENT_DISPUTED);
+    }
 }
