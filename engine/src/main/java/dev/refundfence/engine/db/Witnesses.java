@@ -235,7 +235,7 @@ public final class Witnesses {
     }
 
     /**
-     * Stores in Temporal how many bank transfers to customers the operators have recorded, so that a failover cannot lose one unnoticed.
+     * Stores in Temporal how many bank transfers to customers are recorded, so that a failover cannot lose one unnoticed.
      * Throws {@code CommitUnknownException} if it cannot.
      */
     public void publishTransferCount() {

@@ -100,6 +100,7 @@ public final class Registrations {
         if (stored != null
                 && (matchByProviderId || request.captured() != null)
                 && addsNothingToStored(request, stored.payment())) {
+            intake.publishCountIfAnyTransfer(request.earlierRefunds());
             return new RegisterAnswer.AlreadyRegistered(stored);
         }
         Payment payment = resolvePaymentToStore(payments, request, stored, matchByProviderId);

@@ -3,6 +3,9 @@ package dev.refundfence.engine.review;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
+import dev.refundfence.engine.intake.DeclaredHistory;
+import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.engine.InMemoryBindingStore;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.Transactions;
@@ -112,4 +115,18 @@ class LostTransfersTest {
 
         assertThat(record.read().owner().transfers()).isEqualTo(1);
     }
+
+@Test
+void database_that_has_lost_a_declared_transfer_is_adopted_only_when_that_is_declared_again() {
+var payment = store.payments.find(StoreFixture.SHOP, store.payment()).orElseThrow().payment();
+var history = new DeclaredHistory(List.of(new EarlierRefund(1_500, null, null, null, true)), StoreFixture.contract(StoreFixture.LEDGER), null, List.of(), null);
+store.paymentIntake.register(payment, history);
+store.asOwner("DELETE FROM outflows");
+store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
+
+assertThatThrownBy(() -> watch.adopt(ANN, true)).hasMessageContaining("has lost 1 of the bank transfers");
+store.paymentIntake.register(payment, history);
+
+assertThat(watch.adopt(ANN, true)).isEqualTo(FailoverMonitor.State.UNADOPTED);
+}
 }

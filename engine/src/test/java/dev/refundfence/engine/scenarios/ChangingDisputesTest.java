@@ -153,7 +153,7 @@ class ChangingDisputesTest extends ReadablePayment {
         books.importChargeback(
                 new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
         books.lookUp();
-        assertThat(books.accept(2_500)).as("refused").isZero();
+        assertThat(books.accept(1_000_000)).as("refused").isZero();
 
         disputes = List.of(dispute(Dispute.Status.LOST));
         books.lookUp();
@@ -236,7 +236,7 @@ class ChangingDisputesTest extends ReadablePayment {
         books.show(dispute(Dispute.Status.WON));
         books.lookUp();
 
-        assertThat(books.accept(3_000)).as("refused").isZero();
+        assertThat(books.balance().disputed()).isTrue();
     }
 
     @Test

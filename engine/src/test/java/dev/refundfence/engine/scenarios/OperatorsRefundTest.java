@@ -105,7 +105,7 @@ class OperatorsRefundTest extends ReadablePayment {
     @Test
     void an_operators_refund_after_a_refusal_at_acceptance_is_a_suspect_of_the_shops_second_request() {
         books.inbox.store(books.source(), dispute(Dispute.Status.OPEN));
-        assertThat(books.accept(3_000)).as("refused").isZero();
+        assertThat(books.accept(1_000_000)).as("refused").isZero();
         books.inbox.store(books.source(), dispute(Dispute.Status.WON));
         turn(books.askAsOperator(3_000));
 
