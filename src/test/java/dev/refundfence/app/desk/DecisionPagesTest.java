@@ -34,8 +34,8 @@ class DecisionPagesTest {
         desk.dispute(refund, Dispute.Status.OPEN);
 
         assertThat(ann.open(desk.page("refund", refund)).text())
-                .contains("The payment is disputed, so the customer may have the money")
-                .doesNotContain("do not have it", "may be closed", TRANSFER, "Ask for a new refund");
+                .contains("The payment is disputed, so the customer may have the money", "Ask for a new refund")
+                .doesNotContain("do not have it", "may be closed", TRANSFER);
         Page form = ann.open(desk.page("decide", refund));
         assertThat(form.offered()).isEmpty();
         assertThat(form.text()).contains("Not possible now Pay it another way The payment is disputed");

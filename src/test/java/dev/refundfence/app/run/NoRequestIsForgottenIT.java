@@ -93,8 +93,14 @@ class NoRequestIsForgottenIT {
         DeskClient desk = RefusalScene.desk();
         assertThat(desk.open("/desk?cause=unpaid").text()).contains(key);
         assertThat(desk.open(page(purchase)).text()).contains("Mark as handled");
-        String id = OPERATORS.owner().sql("SELECT id FROM refund_jobs WHERE operation_key = ?").param(key).query(String.class).single();
-desk.open("/desk/many?cause=unpaid").send("/desk/many/clear/unpaid", "selected", id, "reason", "sent a voucher");
+        String id = OPERATORS
+                .owner()
+                .sql("SELECT id FROM refund_jobs WHERE operation_key = ?")
+                .param(key)
+                .query(String.class)
+                .single();
+        desk.open("/desk/many?cause=unpaid")
+                .send("/desk/many/clear/unpaid", "selected", id, "reason", "sent a voucher");
         assertThat(desk.open("/desk?cause=unpaid").text()).doesNotContain(key);
     }
 
@@ -143,8 +149,11 @@ desk.open("/desk/many?cause=unpaid").send("/desk/many/clear/unpaid", "selected",
 
     private static void reportDispute(Purchase purchase, String status) throws InterruptedException {
         purchase.fake().dispute(purchase.id(), status);
-// Adyen's later events name only the dispute, whose id ends as the payment's does.
-purchase.deliver(purchase.fake().events().stream().filter(event -> event.contains(purchase.id().substring(1))).toList().getLast());
+        // Adyen's later events name only the dispute, whose id ends as the payment's does.
+        purchase.deliver(purchase.fake().events().stream()
+                .filter(event -> event.contains(purchase.id().substring(1)))
+                .toList()
+                .getLast());
     }
 
     private static void awaitHold(Purchase purchase) {

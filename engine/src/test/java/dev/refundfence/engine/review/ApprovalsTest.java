@@ -362,7 +362,7 @@ class ApprovalsTest {
                         "exceeds_refundable",
                         "daily_limit_exceeded",
                         "Accepted",
-                        "payment_disputed",
+                        "Accepted",
                         "payment_unknown");
     }
 

@@ -3,8 +3,6 @@ package dev.refundfence.engine.review;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.List;
-import dev.refundfence.engine.intake.DeclaredHistory;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.engine.InMemoryBindingStore;
 import dev.refundfence.engine.StoreFixture;
@@ -12,11 +10,13 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.engine.failover.NamespaceBinding;
+import dev.refundfence.engine.intake.DeclaredHistory;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.sql.CommitUnknownException;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -116,17 +116,25 @@ class LostTransfersTest {
         assertThat(record.read().owner().transfers()).isEqualTo(1);
     }
 
-@Test
-void database_that_has_lost_a_declared_transfer_is_adopted_only_when_that_is_declared_again() {
-var payment = store.payments.find(StoreFixture.SHOP, store.payment()).orElseThrow().payment();
-var history = new DeclaredHistory(List.of(new EarlierRefund(1_500, null, null, null, true)), StoreFixture.contract(StoreFixture.LEDGER), null, List.of(), null);
-store.paymentIntake.register(payment, history);
-store.asOwner("DELETE FROM outflows");
-store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
+    @Test
+    void database_that_has_lost_a_declared_transfer_is_adopted_only_when_that_is_declared_again() {
+        var payment = store.payments
+                .find(StoreFixture.SHOP, store.payment())
+                .orElseThrow()
+                .payment();
+        var history = new DeclaredHistory(
+                List.of(new EarlierRefund(1_500, null, null, null, true)),
+                StoreFixture.contract(StoreFixture.LEDGER),
+                null,
+                List.of(),
+                null);
+        store.paymentIntake.register(payment, history);
+        store.asOwner("DELETE FROM outflows");
+        store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
 
-assertThatThrownBy(() -> watch.adopt(ANN, true)).hasMessageContaining("has lost 1 of the bank transfers");
-store.paymentIntake.register(payment, history);
+        assertThatThrownBy(() -> watch.adopt(ANN, true)).hasMessageContaining("has lost 1 of the bank transfers");
+        store.paymentIntake.register(payment, history);
 
-assertThat(watch.adopt(ANN, true)).isEqualTo(FailoverMonitor.State.UNADOPTED);
-}
+        assertThat(watch.adopt(ANN, true)).isEqualTo(FailoverMonitor.State.UNADOPTED);
+    }
 }

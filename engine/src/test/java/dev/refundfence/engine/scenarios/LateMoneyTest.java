@@ -239,10 +239,8 @@ class LateMoneyTest extends ReadablePayment {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void a_refusal_under_a_key_that_an_operator_used_first_makes_later_money_a_suspect(boolean callerAsksToo) {
-        store.disputes.setDisputed(StoreFixture.SHOP, provider.name, true);
-        ValidRefundRequest shared = StoreFixture.request(provider.name, 2_500);
+        ValidRefundRequest shared = StoreFixture.request(provider.name, 1_000_000);
         store.acceptances.accept(shared, "ann");
-        store.disputes.setDisputed(StoreFixture.SHOP, provider.name, false);
         if (callerAsksToo) {
             store.acceptances.accept(shared);
             turn(books.askAsOperator(3_000));

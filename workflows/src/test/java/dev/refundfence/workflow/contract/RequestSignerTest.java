@@ -92,7 +92,8 @@ class RequestSignerTest {
                 values[i] = fields[i].getAccessor().invoke(value);
             }
             for (int i = 0; i < fields.length; i++) {
-                for (var change : changesOf(values[i]).entrySet()) {
+                Object field = values[i] == null && types[i] == Boolean.class ? Boolean.FALSE : values[i];
+                for (var change : changesOf(field).entrySet()) {
                     Object[] changed = values.clone();
                     changed[i] = change.getValue();
                     changes.put(
