@@ -92,8 +92,8 @@ enum IntakeProblem implements ProblemCode {
     /** The refund has ended, so it cannot be cancelled. Read its state. */
     ALREADY_CLOSED(409, "Refund already closed"),
     /**
-     * The refund cannot be cancelled now, for example because a worker is processing it or it is in manual review. Wait as
-     * {@code Retry-After} says, and try again. Only operators can end a refund in review.
+     * The refund cannot be cancelled now, for example because a worker is processing it. Wait as
+     * {@code Retry-After} says, and try again.
      */
     IN_PROGRESS(409, "Refund in progress");
 

@@ -213,7 +213,7 @@ class RefundsController {
 
     /**
      * Cancels a refund that was never sent to its provider, not even unsuccessfully. It is refused if a database failover may have lost the
-     * record of such a send. Only operators can end a refund in review.
+     * record of such a send. A refund in review can be cancelled too.
      */
     @PostMapping("/{operationKey}/cancel")
     @Operation(operationId = "cancelRefund", summary = "Cancel a refund that was never sent")

@@ -126,6 +126,25 @@ class GapAfterFailoverIT {
     }
 
     @Test
+    void a_transfer_is_refused_beside_an_equal_refund_until_operators_say_that_both_are_owed()
+            throws InterruptedException {
+        Purchase purchase = Purchase.at("adyen");
+        refund(purchase, "paid");
+        failOver(() -> {}, purchase);
+        acceptGap();
+        purchase.ask("equal", 3_000);
+        assertThat(purchase.awaitDecision("equal", TWO_HOURS)).isEqualTo("manual_review");
+
+        Response transfer = purchase.propose("equal", "paid_another_way", "");
+        assertThat(transfer.text("code")).as("%s", transfer.body()).isEqualTo("may_be_paid");
+        purchase.assertPaidOnce(3_000);
+
+        Purchase.approve(purchase.propose("equal", "both_owed", ""));
+        purchase.await("the send", () -> purchase.paid() == 6_000);
+        purchase.deliver(purchase.lastEvent());
+    }
+
+    @Test
     void two_operators_accept_the_gap_for_all_payments_at_once() throws InterruptedException {
         List<Purchase> purchases = List.of(Purchase.at("adyen"), Purchase.at("adyen"));
         failOver(() -> {}, purchases.toArray(Purchase[]::new));

@@ -129,9 +129,10 @@ public final class Cases {
                             && Objects.equals(old.getJobId(), restated.getJobId()))
                     .toList();
             if (!before.contains(restated) && !replaced.isEmpty()) {
+                restated.delete();
                 restated.setAccepted(replaced.stream().allMatch(CasesRecord::getAccepted));
                 restated.setOpenedAt(replaced.getFirst().getOpenedAt());
-                restated.update();
+                restated.insert();
             }
         }
         return after;

@@ -113,13 +113,11 @@ public final class FencedWrites {
         if (RefundPolicy.areLostCommitsRuledOut(refund.facts(), contract)) {
             refund.markNoSendLost();
         }
-        List<Observation> news = refund.history().hintsSinceCallBegan();
+
         if (!apply(claimed, decision, contract)) {
             return TransactionResult.rollBack(answerForEndedClaim(sql, fence));
         }
-        // Example: the webhook "succeeded" overtakes the reply "pending". The reply is no answer to that webhook, so
-        // the webhook counts as if it had come just after this write.
-        news.forEach(hint -> EvidenceApplier.onNewObservation(refund, hint));
+
         return TransactionResult.commit(new WriteAnswer(WriteAnswer.Result.APPLIED, refund.status(), decision.text()));
     }
 
@@ -149,7 +147,12 @@ public final class FencedWrites {
 
     static Decision decide(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
-        return RefundPolicy.decide(history.facts(), combinedOutcome(refund, contract), contract, history.now());
+        Decision decision =
+                RefundPolicy.decide(history.facts(), combinedOutcome(refund, contract), contract, history.now());
+        return history.hasHintSinceCallBegan()
+                ? RefundPolicy.lookUpInsteadOfResting(
+                        decision, Duration.between(history.now(), earliestLookUpAt(refund, contract)))
+                : decision;
     }
 
     /** Combines the provider's reports into one outcome. An unconfirmed one is left out once a look-up has shown that no money moved. */

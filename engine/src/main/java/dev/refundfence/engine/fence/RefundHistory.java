@@ -292,13 +292,12 @@ public record RefundHistory(
                 .orElse(new ProviderOutcome.Unknown(why));
     }
 
-    /** The webhooks and settlement lines that need a look-up, and that came too late for the newest claim's call to check them. */
-    List<Observation> hintsSinceCallBegan() {
+    /** Whether a webhook or a settlement line needs a look-up, and came too late for the newest claim's call to check it. */
+    boolean hasHintSinceCallBegan() {
         Instant began = claims.getLast().call().begunAt();
         return observations().stream()
                 .filter(seen -> unread().getOrDefault(seen, began).isAfter(began))
                 .filter(seen -> seen.kind() == ReportSource.EVENT || seen.kind() == ReportSource.SETTLEMENT)
-                .filter(seen -> !seen.isProof() || seen.outcome().equals(ProviderEvent.CHANGED))
-                .toList();
+                .anyMatch(seen -> !seen.isProof() || seen.outcome().equals(ProviderEvent.CHANGED));
     }
 }

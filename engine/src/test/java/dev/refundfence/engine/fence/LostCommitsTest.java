@@ -302,16 +302,14 @@ class LostCommitsTest {
         passes("1 MINUTE", refused, replacement);
         lookUp(refused, new NotFound("key"));
 
-        assertThat(tryToSend(refused))
-                .satisfies(AnswerWord.stoppedBy(
-                        replacementWasPaid ? StopReason.REFUNDED_OUTSIDE : StopReason.LOST_COMMITS));
+        assertThat(tryToSend(refused)).satisfies(AnswerWord.stoppedBy(StopReason.REFUNDED_OUTSIDE));
         if (!replacementWasPaid) {
             lookUp(replacement, new NotFound("key"));
             passes("1 MINUTE", refused, replacement);
             lookUp(replacement, new NotFound("key"));
             assertThat(tryToSend(replacement)).isInstanceOf(Begun.class);
         }
-        decide(refused, replacementWasPaid ? Resolution.BOTH_OWED : Resolution.SEND_AGAIN);
+        decide(refused, Resolution.BOTH_OWED);
         assertThat(tryToSend(refused)).as("one decision is enough").isInstanceOf(Begun.class);
     }
 
@@ -332,7 +330,7 @@ class LostCommitsTest {
         tryToSend(refused);
         confirmAbsence(refused);
 
-        assertThat(tryToSend(refused)).satisfies(AnswerWord.stoppedBy(StopReason.LOST_COMMITS));
+        assertThat(tryToSend(refused)).satisfies(AnswerWord.stoppedBy(StopReason.REFUNDED_OUTSIDE));
     }
 
     /** The loss may include that the older refund came back, and its provider may have paid it again since. */
@@ -355,7 +353,7 @@ class LostCommitsTest {
         if (isSent) {
             assertThat(tryToSend(job)).isInstanceOf(Begun.class);
         } else {
-            assertThat(tryToSend(job)).satisfies(AnswerWord.stoppedBy(StopReason.LOST_COMMITS));
+            assertThat(tryToSend(job)).satisfies(AnswerWord.stoppedBy(StopReason.REFUNDED_OUTSIDE));
         }
     }
 

@@ -15,7 +15,6 @@ import dev.refundfence.engine.fence.rules.Decision.Explanation;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
-import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.CancelAnswer.AlreadyBegun;
 import dev.refundfence.refund.CancelAnswer.Cancelled;
@@ -106,13 +105,6 @@ class CancellationsTest {
         Fence fence = store.held();
         store.writes.write(fence);
         assertThat(cancel(fence.jobId())).isInstanceOf(Cancelled.class);
-    }
-
-    @Test
-    void cancel_of_an_unsent_refund_in_review_waits_for_the_operator() {
-        Fence fence = store.held();
-        store.write(fence, new Decision.ManualReview(ReviewReason.PAYMENT_DISPUTED, Explanation.because("disputed")));
-        assertThat(cancel(fence.jobId())).isEqualTo(new InProgress(Duration.ofSeconds(30)));
     }
 
     @Test

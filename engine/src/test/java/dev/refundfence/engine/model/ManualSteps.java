@@ -25,15 +25,19 @@ final class ManualSteps {
         }
     }
 
-    /** A cancellation requires, under the lock, that the refund is ready and no send has begun. */
+    /** A cancellation requires, under the lock, that the refund is idle and no send has begun. */
     private void cancel(World world, Choices<World> choices) {
         boolean unsent = !world.everSent() || !setting.keeps(Guard.CANCEL_LOOKS_FOR_SENDS);
-        if (world.job.state == RefundState.READY && unsent) {
-            choices.fault(Fault.CANCEL, () -> "the customer cancels the ready refund", next -> {
+        if (isIdleAndUnpaid(world.job) && unsent) {
+            choices.fault(Fault.CANCEL, () -> "the customer cancels the refund", next -> {
                 next.trace.add(World.OUTSIDE, Operation.Cancel::new, () -> "Cancelled");
                 cancelled(next);
             });
         }
+    }
+
+    static boolean isIdleAndUnpaid(Job job) {
+        return job.state == RefundState.READY || (job.state == RefundState.MANUAL_REVIEW && !job.hasCountingOutflow());
     }
 
     void cancelled(World world) {

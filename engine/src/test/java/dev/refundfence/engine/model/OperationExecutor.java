@@ -1,7 +1,6 @@
 package dev.refundfence.engine.model;
 
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
-import dev.refundfence.refund.RefundState;
 
 /**
  * Applies an operation to the model in any state, as the database may receive it: repeated, late, concurrent, or with a fence that was
@@ -80,18 +79,18 @@ final class OperationExecutor {
     private void cancel(World world, Operation.Cancel cancel) {
         String result = resultOfCancel(world);
         world.trace.add(0, () -> cancel, () -> result);
-        if (world.job.state == RefundState.READY && result.equals("Cancelled")) {
+        if (!world.job.state.isClosed() && result.equals("Cancelled")) {
             manual.cancelled(world);
         }
     }
 
     private static String resultOfCancel(World world) {
         boolean sent = world.everSent();
-        boolean ready = world.job.state == RefundState.READY;
+        boolean idle = ManualSteps.isIdleAndUnpaid(world.job);
         return switch (world.job.state) {
             case CANCELLED -> "Cancelled";
             case SUCCEEDED, FAILED, RETURNED -> "Closed";
-            case READY, RUNNING, MANUAL_REVIEW -> sent ? "AlreadyBegun" : ready ? "Cancelled" : "InProgress";
+            case READY, RUNNING, MANUAL_REVIEW -> sent ? "AlreadyBegun" : idle ? "Cancelled" : "InProgress";
         };
     }
 }

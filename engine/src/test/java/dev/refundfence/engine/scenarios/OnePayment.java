@@ -145,6 +145,10 @@ final class OnePayment {
 
     /** Skips the refund's wait, then claims, calls and writes once. Returns the answer to the claim. */
     ClaimAnswer.Result turn(long job) {
+        return turn(job, () -> {});
+    }
+
+    ClaimAnswer.Result turn(long job, Runnable beforeWrite) {
         RefundKey key = store.rows.key(job);
         ClaimAnswer answer = claims.claim(key, UUID.randomUUID(), null);
         if (answer.result() == ClaimAnswer.Result.NOT_DUE) {
@@ -153,6 +157,7 @@ final class OnePayment {
         }
         if (answer.fence() != null) {
             call.make(answer.fence(), answer.refund().nextAction());
+            beforeWrite.run();
             writes.write(answer.fence());
         }
         return answer.result();

@@ -183,6 +183,7 @@ class OutsideRefundsTest {
         large.status = Status.FAILED;
         books.tell(provider.event(large, Form.FULL));
         books.lookUp();
+        books.turn(job);
 
         assertThat(obstacle(books.resolve(job, Resolution.SEND_AGAIN, Proposal.Details.NONE)))
                 .isEqualTo(Obstacle.MAY_BE_PAID);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Cases;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
@@ -121,7 +122,7 @@ class SameDebtTest extends ReadablePayment {
         books.lookUp();
         books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
 
-        assertThat(books.cases()).containsExactly("paid_twice", "paid_twice");
+        assertThat(books.cases()).containsExactly("paid_twice");
     }
 
     @Test
@@ -389,5 +390,53 @@ class SameDebtTest extends ReadablePayment {
         provider.refunds.getFirst().status = Status.PENDING;
 
         assertThat(turn(job)).isEqualTo("ready");
+    }
+
+    @Test
+    void payouts_beside_one_refund_are_one_case_which_a_further_payout_reopens() {
+        turn(books.accept(2_000));
+        for (int payouts = 1; payouts <= 3; payouts++) {
+            books.tell(provider.event(provider.make(null, 2_000), DashboardProvider.Form.FULL));
+            books.lookUp();
+
+            assertThat(books.cases()).containsExactly("paid_twice");
+            acceptCases();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TRUE, []", "FALSE, [paid_twice]"})
+    void an_upgrade_merges_two_old_cases_and_keeps_them_accepted_only_if_both_were(String second, String open) {
+        turn(books.accept(3_000));
+        refundInDashboard();
+        String ofPayment = " WHERE payment_id = '" + provider.name + "'";
+        store.asOwner("UPDATE cases SET digest = 'old', accepted = TRUE" + ofPayment);
+        store.asOwner(
+                "INSERT INTO cases (caller, payment_id, job_id, reason, amount_minor, digest, opened_at, accepted)"
+                        + " SELECT caller, payment_id, job_id, reason, amount_minor, 'older', opened_at, " + second
+                        + " FROM cases" + ofPayment);
+
+        Cases.restateAfterUpgrade(store.transactions);
+        store.transactions.write(sql -> StoreFixture.recount(sql, "shop", provider.name));
+
+        assertThat(books.cases()).hasToString(open);
+    }
+
+    @Test
+    void a_false_line_about_another_refund_reopens_no_accepted_case() {
+        long other = books.accept(1_000);
+        turn(other);
+        turn(books.accept(3_000));
+        refundInDashboard();
+        books.lookUp();
+        acceptCases();
+
+        String key = store.rows.job(other).getProviderKey();
+        books.inbox.store(
+                StoreFixture.LEDGER,
+                provider.name,
+                new SettlementLine(1, key, "false", THIRTY, SettlementLine.Status.SUCCEEDED));
+
+        assertThat(books.cases()).isEmpty();
     }
 }

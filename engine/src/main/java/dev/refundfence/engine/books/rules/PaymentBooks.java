@@ -344,12 +344,16 @@ public final class PaymentBooks {
 
     /** Whether the outflow is exactly what we sent for a refund, which has no other outflow and cannot be replacing an unpaid request. */
     boolean isSoleExpectedPayoutOfItsRefund(Outflow outflow) {
+        return isSoleExpectedPayoutAmong(Outflow::lowersBalance, outflow);
+    }
+
+    private boolean isSoleExpectedPayoutAmong(Predicate<Outflow> counted, Outflow outflow) {
         Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null
                 && refund.matchesSendAndNeverEndedUnpaid(outflow, countedMinor(outflow))
                 && (refund.booking() == null || (isPayoutReportedToCaller(outflow) && !outflow.isPending()))
                 && !mayReplaceUnpaidRequest(refund)
-                && unreversedOutflowsOf(refund).size() == 1;
+                && unreversedOutflowsOf(refund).stream().filter(counted).count() == 1;
     }
 
     /**
@@ -602,13 +606,13 @@ public final class PaymentBooks {
     }
 
     /**
-     * The outflows whose change reopens a case that operators have closed by accepting the situation: all that are not reversed, except
+     * The outflows whose change reopens a case that operators have closed by accepting the situation: all that are confirmed, except
      * what we sent for the caller's own refunds and no longer poll.
      */
     Stream<Outflow> outflowsForFingerprint() {
         return outflows.stream()
-                .filter(outflow -> outflow.lowersBalance()
-                        && (!isSoleExpectedPayoutOfItsRefund(outflow)
+                .filter(outflow -> outflow.isConfirmed()
+                        && (!isSoleExpectedPayoutAmong(Outflow::isConfirmed, outflow)
                                 || paysOperatorsRefund(outflow)
                                 || outflow.watched()));
     }

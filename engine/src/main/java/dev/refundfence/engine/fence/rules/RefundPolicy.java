@@ -81,6 +81,22 @@ public final class RefundPolicy {
                 || facts.isFailureReportedAfter(facts.sendsVisibleFrom(contract));
     }
 
+    /**
+     * The decision for a refund about which a hint has arrived during the call. For example, the webhook "succeeded" overtakes the reply
+     * "pending". That reply is no answer to the webhook, so a look-up follows after {@code wait}, in place of the next poll or a review.
+     */
+    public static Decision lookUpInsteadOfResting(Decision decision, Duration wait) {
+        return switch (decision) {
+            case Reschedule later ->
+                later.next() == NextAction.RECONCILE
+                        ? new Reschedule(NextAction.RECONCILE, Backoff.shorter(wait, later.after()), later.why())
+                        : later;
+            case ManualReview review -> new Reschedule(NextAction.RECONCILE, wait, review.why());
+            case Complete complete -> complete;
+            case Fail fail -> fail;
+        };
+    }
+
     private Decision decideOnOutcome(ProviderOutcome outcome) {
         return switch (outcome) {
             // A success that matches the request is final, even if other sends are still unanswered.

@@ -1,0 +1,205 @@
+package dev.refundfence.engine.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.books.rules.Backoff;
+import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.rules.Proposal;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.Fence;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** News about a payment ends the waits that it answers, and no others. */
+@Tag("service")
+class WakeUpsTest extends ReadablePayment {
+    @ParameterizedTest
+    @CsvSource({"8000, EXCEEDS_REFUNDABLE", "3000, REFUNDED_OUTSIDE"})
+    void a_review_ends_when_the_money_that_caused_it_comes_back(long minor, ReviewReason reason) {
+        long job = inReviewBesideDashboardRefund(minor);
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(reason);
+
+        lastRefundComesBack();
+
+        assertThat(turn(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_review_stays_while_a_second_cause_of_its_kind_remains() {
+        long job = inReviewBesideDashboardRefund(3_000);
+        refundInDashboard();
+
+        lastRefundComesBack();
+
+        assertThat(state(job)).isEqualTo("manual_review");
+    }
+
+    @Test
+    void a_return_between_the_stop_and_its_write_is_not_missed() {
+        long job = books.accept(3_000);
+        refundInDashboard();
+
+        books.turn(job, this::lastRefundComesBack);
+
+        assertThat(turn(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_waiting_proposal_keeps_the_review_until_it_is_rejected() {
+        long job = inReviewBesideDashboardRefund(3_000);
+        long proposal = proposeBothOwed(job);
+
+        lastRefundComesBack();
+        assertThat(state(job)).isEqualTo("manual_review");
+
+        books.resolutions.reject(proposal, "it came back", "bob");
+        assertThat(turn(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_review_stays_if_an_operator_has_asked_for_a_refund_that_may_replace_it() {
+        long job = inReviewBesideDashboardRefund(3_000);
+        books.askAsOperator(3_000);
+
+        lastRefundComesBack();
+
+        assertThat(state(job)).isEqualTo("manual_review");
+    }
+
+    @Test
+    void a_review_stays_while_operators_may_be_correcting_a_mistyped_transfer() {
+        long job = books.accept(3_000);
+        recordTransfer(300);
+        assertThat(turn(job)).isEqualTo("manual_review");
+
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.TRANSFER);
+
+        assertThat(state(job)).isEqualTo("manual_review");
+    }
+
+    @Test
+    void a_refund_that_keeps_returning_to_review_stays_there() {
+        long job = books.accept(3_000);
+        List<String> states = new ArrayList<>();
+        for (int round = 0; round < 4; round++) {
+            refundInDashboard();
+            books.lookUp();
+            turn(job);
+            lastRefundComesBack();
+            states.add(state(job));
+        }
+
+        assertThat(states).containsExactly("ready", "ready", "ready", "manual_review");
+    }
+
+    @Test
+    void a_stopped_refund_skips_its_backoff_when_the_report_is_refuted() {
+        long job = books.accept(3_000);
+        var reported = provider.make(null, 3_000);
+        books.tell(provider.event(reported, DashboardProvider.Form.FULL));
+        assertThat(turn(job)).isEqualTo("ready");
+        store.rows.execute("UPDATE refund_jobs SET next_run_at = next_run_at + INTERVAL 1 DAY WHERE id = " + job);
+
+        reported.status = Status.FAILED;
+        books.lookUp();
+        books.lookUp();
+
+        assertThat(plannedWait(job)).isEqualTo(Backoff.MIN_WAIT);
+    }
+
+    @Test
+    void a_webhook_that_overtakes_the_reply_pending_is_looked_up_at_once() {
+        pends = true;
+        long job = books.accept(3_000);
+
+        books.turn(job, () -> {
+            provider.refunds.getLast().status = Status.SUCCEEDED;
+            books.tell(provider.event(provider.refunds.getLast(), DashboardProvider.Form.FULL));
+        });
+
+        assertThat(plannedWait(job)).isZero();
+        assertThat(turn(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_look_up_of_a_pending_refund_that_gets_no_answer_is_repeated_before_the_next_poll() {
+        Fence send = store.held();
+        store.conclude(send, NextAction.SEND, new ProviderOutcome.Pending("pr-" + send.jobId(), "queued"));
+        Duration poll = plannedWait(send.jobId());
+        store.rows.isDue(send.jobId());
+
+        store.conclude(store.claimed(send.jobId()), NextAction.RECONCILE, new ProviderOutcome.Unknown("503"));
+
+        assertThat(plannedWait(send.jobId())).isLessThan(poll);
+    }
+
+    @Test
+    void an_unsent_refund_is_cancelled_in_review_and_leaves_no_proposal_and_makes_room() {
+        refundInDashboard();
+        long kept = books.accept(2_000);
+        long job = books.accept(5_000);
+        var old = provider.make(null, 100);
+        old.madeBy = Instant.parse("2020-01-01T00:00:00Z");
+        assertThat(List.of(turn(kept), turn(job))).containsOnly("manual_review");
+        proposeBothOwed(job);
+
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.Cancelled.class);
+
+        assertThat(new WorkList(store.transactions).find(store.rows.key(job))).isNull();
+        assertThat(state(kept)).isEqualTo("ready");
+    }
+
+    @Test
+    void a_refund_whose_transfer_awaits_approval_is_not_cancelled() {
+        long job = books.accept(3_000);
+        putInReview(job);
+        assertThat(proposeTransfer(job)).isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.InProgress.class);
+    }
+
+    private long inReviewBesideDashboardRefund(long minor) {
+        long job = books.accept(minor);
+        refundInDashboard();
+        assertThat(turn(job)).isEqualTo("manual_review");
+        return job;
+    }
+
+    private void lastRefundComesBack() {
+        provider.refunds.getLast().status = Status.FAILED;
+        books.tell(provider.event(provider.refunds.getLast(), DashboardProvider.Form.FULL));
+        // The refund's look-up, and then the read of the payment that it asks for.
+        books.lookUp();
+        books.lookUp();
+    }
+
+    private long proposeBothOwed(long job) {
+        var proposal = store.proposal(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
+        return ((ResolutionAnswer.AwaitingApproval)
+                        books.resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE))
+                .id();
+    }
+
+    private static String state(long job) {
+        return store.rows.job(job).getState().word();
+    }
+
+    private static Duration plannedWait(long job) {
+        var row = store.rows.job(job);
+        return Duration.between(row.getUpdatedAt(), row.getNextRunAt());
+    }
+}
