@@ -261,7 +261,7 @@ public interface ProviderGateway {
             ReportedRefund refund = shown == null ? null : shown.refund();
             return shown != null && refund != null && refund.providerRefundId().equals(providerRefundId)
                     ? new ProviderResult(refund.outcome(), shown.reply(), List.of(shown))
-                    : new ProviderResult(new ProviderOutcome.Unknown("unreadable_answer"), null);
+                    : new ProviderResult(ProviderOutcome.Unknown.unreadable("id"), null);
         }
     }
 }

@@ -32,7 +32,7 @@ public final class RefundListSearch {
     /** The list did not end within the requests that one look-up may make. Our refund may be on a later page. */
     public static final ProviderOutcome TOO_LONG = new Unknown("list_too_long");
 
-    private static final ProviderOutcome UNREADABLE = new Unknown("unreadable_answer");
+    
 
     // The assumed limit of the difference between the provider's clock and the database's. A refund that the provider
     // created more than this before we accepted our refund request cannot be ours.
@@ -66,12 +66,17 @@ public final class RefundListSearch {
      * @param refunds null if the page or any item is unreadable, because that item may be ours
      * @param last whether this is certainly the last page
      * @param cursor where the next page begins; empty if unknown
+     * @param invalidField the name of the field that makes the page unreadable; empty if it is readable
      */
-    public record Page(Reply reply, @Nullable List<ListedRefund> refunds, boolean last, Optional<String> cursor) {
+    public record Page(Reply reply, @Nullable List<ListedRefund> refunds, boolean last, Optional<String> cursor, String invalidField) {
+
+/** A readable page. */
+public Page(Reply reply, List<ListedRefund> refunds, boolean last, Optional<String> cursor) { this(reply, refunds, last, cursor, ""); }
+
 
         /** A page that could not be parsed. */
-        public static Page unreadable(Reply reply) {
-            return new Page(reply, null, false, Optional.empty());
+        public static Page unreadable(Reply reply, String invalidField) {
+            return new Page(reply, null, false, Optional.empty(), invalidField);
         }
     }
 
@@ -117,7 +122,7 @@ public final class RefundListSearch {
             reply = page.reply();
             List<ListedRefund> refunds = page.refunds();
             if (refunds == null) {
-                return new ProviderResult(UNREADABLE, reply);
+                return new ProviderResult(Unknown.unreadable(page.invalidField()), reply);
             }
             seen.addAll(refunds);
             Optional<ProviderOutcome> ours = outcomeIfListed(send, seen);
@@ -130,7 +135,7 @@ public final class RefundListSearch {
             }
             cursor = page.cursor();
             if (cursor.isEmpty()) {
-                return new ProviderResult(UNREADABLE, reply);
+                return new ProviderResult(Unknown.unreadable("the cursor of the next page"), reply);
             }
         }
         return new ProviderResult(TOO_LONG, reply);

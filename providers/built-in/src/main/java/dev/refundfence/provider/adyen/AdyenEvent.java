@@ -203,7 +203,7 @@ record AdyenEvent(Json item) {
                 ? new Authentic(new ProviderEvent(
                         eventId(),
                         new ProviderEvent.RefundRef(providerKey(), item.string("pspReference")),
-                        send -> new Unknown("unreadable_event"),
+                        send -> new Unknown("unreadable_event: amount"),
                         new Reply("unreadable_event", null, excerptToStore()),
                         new ReportedRefund(
                                 item.string("pspReference"),

@@ -120,11 +120,7 @@ final class AdyenGateway extends HttpGateway {
                 "errorType");
         Money amount = AdyenAmounts.fromWire(body);
         if (reply.status() / 100 != 2
-                || amount == null
-                || !PSP_REFERENCE_PATTERN.matcher(body.string("pspReference")).matches()
-                || !PSP_REFERENCE_PATTERN
-                        .matcher(body.string("paymentPspReference"))
-                        .matches()) {
+                || !invalidField(body).isEmpty()) {
             return new ProviderResult(errorOutcome(reply, body), new Reply("http_" + reply.status(), null, evidence))
                     .withReason(body.string("message"));
         }
@@ -144,7 +140,7 @@ final class AdyenGateway extends HttpGateway {
         String code = body.string("errorCode");
         int status = reply.status();
         if (!code.matches("[0-9_]{1,20}")) {
-            return new Unknown(status / 100 == 2 ? "unreadable_answer" : "http_" + status);
+            return status / 100 == 2 ? Unknown.unreadable(invalidField(body)) : new Unknown("http_" + status);
         }
         var unknown = new Unknown("http_" + status + "_" + code);
         if (UNKNOWN_OUTCOME_CODES.contains(code)
@@ -165,4 +161,14 @@ final class AdyenGateway extends HttpGateway {
                         false)
                 : unknown;
     }
+
+
+/** The name of the first field that keeps this from being an accepted refund; empty if there is none. */
+private static String invalidField(Json body) {
+if (!body.has()) { return "body"; }
+if (!PSP_REFERENCE_PATTERN.matcher(body.string("pspReference")).matches()) { return "pspReference"; }
+if (!PSP_REFERENCE_PATTERN.matcher(body.string("paymentPspReference")).matches()) { return "paymentPspReference"; }
+return AdyenAmounts.fromWire(body) == null ? "amount" : "";
+}
+
 }

@@ -36,7 +36,7 @@ final class EcPayOrder {
         // the reply is then rejected.
         int item = signed.lastIndexOf("&ItemName=");
         int merchant = signed.lastIndexOf("&MerchantID=");
-        requireReadable(item >= 0 && merchant > item);
+        requireReadable(item >= 0 && merchant > item, "ItemName or MerchantID");
         List<String> gwsrs = AUTHORISATION_NUMBER_FIELD
                 .matcher(signed.substring(0, item))
                 .results()
@@ -45,9 +45,9 @@ final class EcPayOrder {
         Map<String, String> rest = EcPayForm.parse(signed.substring(merchant + 1));
         requireReadable(gwsrs.size() <= 1
                 && merchantId.equals(rest.get("MerchantID"))
-                && trade.merchantTradeNo().equals(rest.get("MerchantTradeNo")));
+                && trade.merchantTradeNo().equals(rest.get("MerchantTradeNo")), "gwsr, MerchantID or MerchantTradeNo");
 
-        if (requireField(rest.get("TradeStatus")).equals(STATUS_UNKNOWN_ORDER)) {
+        if (requireField(rest.get("TradeStatus"), "TradeStatus").equals(STATUS_UNKNOWN_ORDER)) {
             throw wrongRegistrationError("ECPay does not know the payment's MerchantTradeNo");
         }
         if (!trade.tradeNo().equals(rest.get("TradeNo"))) {

@@ -68,14 +68,14 @@ final class EcPayPayment {
 
     /** Reads the {@code RtnValue} object of ECPay's reply. */
     static PaymentRead.Described parse(EcPayTrade trade, Json payment) throws PaymentReadException {
-        requireReadable(payment.scalar("TradeID").replaceFirst("^0+", "").equals(trade.gwsr()));
-        Money authorised = requireField(WholeDollars.parse(payment.scalar("amount")));
+        requireReadable(payment.scalar("TradeID").replaceFirst("^0+", "").equals(trade.gwsr()), "TradeID");
+        Money authorised = requireField(WholeDollars.parse(payment.scalar("amount")), "amount");
         List<Row> captures = parseRows(payment, false);
         List<Row> refunds = parseRows(payment, true);
         State overall = parseState(payment.string("status"));
         // Reject a captured payment that has no capture row: its refund rows may be missing too, and it would look
         // unrefunded.
-        requireReadable(!captures.isEmpty() || (refunds.isEmpty() && overall != State.COMPLETED));
+        requireReadable(!captures.isEmpty() || (refunds.isEmpty() && overall != State.COMPLETED), "close_data");
         Capture capture =
                 captureStatus(captures.isEmpty() ? overall : captures.getLast().state(), overall);
         long amount = capture == Capture.DONE
@@ -88,9 +88,9 @@ final class EcPayPayment {
                 .filter(row -> row.isCompleted() || row.isPending())
                 .mapToLong(Row::minor)
                 .sum();
-        requireReadable(amount > 0 && amount <= authorised.minor() && refunded <= amount);
+        requireReadable(amount > 0 && amount <= authorised.minor() && refunded <= amount, "close_data.amount");
         // A payment that is cancelled as a whole, yet captured and not fully refunded, contradicts itself.
-        requireReadable(overall != State.CANCELLED_OR_DECLINED || capture != Capture.DONE || refunded == amount);
+        requireReadable(overall != State.CANCELLED_OR_DECLINED || capture != Capture.DONE || refunded == amount, "status");
         String evidence = "{\"TradeID\":\"%s\",\"amount\":%s,\"status\":\"%s\",\"captures\":%s,\"refunds\":%s}"
                 .formatted(
                         trade.gwsr(),
@@ -108,12 +108,12 @@ final class EcPayPayment {
         if (!payment.has("close_data")) {
             return rows;
         }
-        for (Json row : requireField(payment.items("close_data"))) {
+        for (Json row : requireField(payment.items("close_data"), "close_data")) {
             String dollars = row.scalar("amount");
             boolean isNegative = dollars.startsWith("-");
-            Money amount = requireField(WholeDollars.parse(isNegative ? dollars.substring(1) : dollars));
+            Money amount = requireField(WholeDollars.parse(isNegative ? dollars.substring(1) : dollars), "close_data.amount");
             State state = parseState(row.string("status"));
-            requireReadable(state != State.AUTHORISED);
+            requireReadable(state != State.AUTHORISED, "close_data.status");
             if (isNegative == wantsRefunds && amount.minor() > 0) {
                 rows.add(new Row(row.string("status"), state, amount.minor()));
             }
@@ -126,7 +126,7 @@ final class EcPayPayment {
             throw new PaymentReadException(
                     new NotSent(StopReason.DISPUTED, "ECPay shows a chargeback of the payment (" + word + ")", null));
         }
-        return requireField(STATE_BY_STATUS_TEXT.get(word));
+        return requireField(STATE_BY_STATUS_TEXT.get(word), "status");
     }
 
     private static Capture captureStatus(State lastCapture, State overall) {

@@ -71,7 +71,7 @@ record LedgerBody(Json json, String text) {
     LedgerEntry entry() {
         Long amount = json.number("amount_minor");
         Long refunded = json.number("refunded_minor");
-        return hasStringFields("op", "status", "tx_id", "account_id", "currency") && amount != null && refunded != null
+        return invalidField().isEmpty() && amount != null && refunded != null
                 ? new LedgerEntry(
                         string("op"),
                         string("status"),
@@ -131,9 +131,11 @@ record LedgerBody(Json json, String text) {
         return Truncate.excerpt(json.has() ? json.retain(EVIDENCE_FIELDS).toJson() : text);
     }
 
-    private boolean hasStringFields(String... fields) {
-        return Stream.of(fields).allMatch(json::isString);
-    }
+    /** The name of the first field that keeps this from being an entry; empty if there is none. */
+String invalidField() {
+if (!json.has()) { return "body"; }
+return Stream.concat(Stream.of("op", "status", "tx_id", "account_id", "currency").filter(field -> !json.isString(field)), Stream.of("amount_minor", "refunded_minor").filter(field -> json.number(field) == null)).findFirst().orElse("");
+}
 
     String string(String field) {
         return json.string(field);

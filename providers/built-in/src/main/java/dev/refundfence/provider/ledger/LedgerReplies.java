@@ -1,5 +1,6 @@
 package dev.refundfence.provider.ledger;
 
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.Truncate;
@@ -137,7 +138,8 @@ final class LedgerReplies {
             case 200 -> {
                 // Debits and refunds share one range of ids, so the entry may be a debit.
                 LedgerEntry entry = body.entry();
-                yield entry != null && entry.txId().equals(id) && !entry.op().equals("REFUND")
+                if (entry == null) { yield new ProviderResult(Unknown.unreadable(body.invalidField()), null); }
+yield  entry.txId().equals(id) && !entry.op().equals("REFUND")
                         ? new ProviderResult(new NotFound("as a refund"), null)
                         : ProviderResult.fromFoundRefund(id, toProviderEvent(id, body));
             }
@@ -153,6 +155,9 @@ final class LedgerReplies {
 
     /** Why a debit could not be read. {@code reply} is null if there was none. */
     static NotSent debitReadFailure(@Nullable Replied reply, LedgerBody body) {
+if (reply != null && reply.status() == 200) {
+return PaymentReadException.unreadable(body.entry() == null ? body.invalidField() : "currency").notSent();
+}
         return reply != null && authOrRateLimitOutcome(reply, body) instanceof NotSent rejected
                 ? rejected
                 : new NotSent("the debit could not be read");
@@ -172,13 +177,13 @@ final class LedgerReplies {
     private static RefundListSearch.Page parsePage(SendRequest send, LedgerBody body) {
         List<LedgerBody> items = body.items();
         if (items == null) {
-            return RefundListSearch.Page.unreadable(body.toReply(200));
+            return RefundListSearch.Page.unreadable(body.toReply(200), "items");
         }
         List<ListedRefund> refunds = new ArrayList<>();
         for (LedgerBody item : items) {
             LedgerEntry entry = item.entry();
             if (entry == null || !Money.isCurrency(entry.currency())) {
-                return RefundListSearch.Page.unreadable(body.toReply(200));
+                return RefundListSearch.Page.unreadable(body.toReply(200), entry == null ? item.invalidField() : "currency");
             }
             // Store the list item as the ledger's reply about our refund only if it has our idempotency key. A match
             // with the refund id that we have recorded is not enough.
@@ -247,7 +252,7 @@ final class LedgerReplies {
     private ProviderOutcome entryOutcome(LedgerBody body) {
         LedgerEntry entry = body.entry();
         if (entry == null) {
-            return new Unknown("unreadable_answer");
+            return Unknown.unreadable(body.invalidField());
         }
         if (!entry.op().equals("REFUND")) {
             return new Mismatch("op " + Truncate.code(entry.op()));

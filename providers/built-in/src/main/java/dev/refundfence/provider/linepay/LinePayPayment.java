@@ -30,7 +30,7 @@ final class LinePayPayment {
         long paid = capturedMinor(payment);
         Map<String, Long> refunds = refundAmountsById(payment);
         long refunded = refunds.values().stream().mapToLong(Long::longValue).sum();
-        requireReadable(refunded <= paid);
+        requireReadable(refunded <= paid, "refundList.refundAmount");
         Capture capture = captureStatus(payment, !refunds.isEmpty());
         return new PaymentRead.Described(
                 new Money(paid, WholeDollars.TWD),
@@ -42,10 +42,10 @@ final class LinePayPayment {
         if (!code.equals(LinePayReplies.SUCCESS)) {
             throw new PaymentReadException(LinePayReplies.readFailure(code));
         }
-        List<Json> found = requireField(body.items("info"));
-        requireReadable(found.size() == 1);
+        List<Json> found = requireField(body.items("info"), "info");
+        requireReadable(found.size() == 1, "info");
         Json payment = found.getFirst();
-        requireReadable(payment.scalar("transactionId").equals(id));
+        requireReadable(payment.scalar("transactionId").equals(id), "transactionId");
         // LINE Pay describes a refund like a payment, with a positive amount. Only a refund has an
         // originalTransactionId.
         if (LinePayReplies.isTransactionId(payment.scalar("originalTransactionId"))) {
@@ -53,9 +53,9 @@ final class LinePayPayment {
                     StopReason.PAYMENT_NOT_FOUND, "at LINE Pay this is the id of a refund, not of a payment", null));
         }
         requireReadable(!payment.has("transactionType")
-                || payment.string("transactionType").equals("PAYMENT"));
+                || payment.string("transactionType").equals("PAYMENT"), "transactionType");
         String currency = payment.string("currency");
-        requireReadable(Money.isCurrency(currency));
+        requireReadable(Money.isCurrency(currency), "currency");
         if (!currency.equals(WholeDollars.TWD)) {
             throw new PaymentReadException(
                     new NotSent(StopReason.PAYMENT_CURRENCY_DIFFERS, "LINE Pay took the payment in " + currency, null));
@@ -68,27 +68,29 @@ final class LinePayPayment {
      * and have only the order's {@code packages}.
      */
     private static long capturedMinor(Json payment) throws PaymentReadException {
-        long paid = 0;
-        for (Json part : requireField(payment.items(payment.has("payInfo") ? "payInfo" : "packages"))) {
-            paid += requireField(WholeDollars.parse(part.scalar("amount"))).minor();
+        String parts = payment.has("payInfo") ? "payInfo" : "packages";
+long paid = 0;
+        for (Json part : requireField(payment.items(parts), parts)) {
+            paid += requireField(WholeDollars.parse(part.scalar("amount")), parts + ".amount").minor();
         }
-        requireReadable(paid > 0 && paid <= Money.MAX_MINOR);
+        requireReadable(paid > 0 && paid <= Money.MAX_MINOR, parts + ".amount");
         return paid;
     }
 
     private static Map<String, Long> refundAmountsById(Json payment) throws PaymentReadException {
         Map<String, Long> refunds = new HashMap<>();
         // A payment without refunds has no refundList. A null list is not documented, so the reply is rejected.
-        requireReadable(!payment.isNull("refundList"));
+        requireReadable(!payment.isNull("refundList"), "refundList");
         if (payment.has("refundList")) {
-            for (Json refund : requireField(payment.items("refundList"))) {
+            for (Json refund : requireField(payment.items("refundList"), "refundList")) {
                 String id = refund.scalar("refundTransactionId");
                 String negative = refund.scalar("refundAmount");
                 requireReadable(
-                        LinePayReplies.isTransactionId(id) && !refunds.containsKey(id) && negative.startsWith("-"));
+                        LinePayReplies.isTransactionId(id) && !refunds.containsKey(id) , "refundList.refundTransactionId");
+requireReadable(negative.startsWith("-"), "refundList.refundAmount");
                 long minor =
-                        requireField(WholeDollars.parse(negative.substring(1))).minor();
-                requireReadable(minor > 0);
+                        requireField(WholeDollars.parse(negative.substring(1)), "refundList.refundAmount").minor();
+                requireReadable(minor > 0, "refundList.refundAmount");
                 refunds.put(id, minor);
             }
         }
@@ -105,7 +107,7 @@ final class LinePayPayment {
             case "CAPTURE" -> Capture.DONE;
             case "AUTHORIZATION" -> Capture.AWAITED;
             case "VOIDED_AUTHORIZATION", "EXPIRED_AUTHORIZATION" -> Capture.ENDED;
-            default -> requireField(null);
+            default -> throw PaymentReadException.unreadable("payStatus");
         };
     }
 

@@ -23,7 +23,7 @@ final class LinePayReplies {
 
     private static final Pattern TRANSACTION_ID = Pattern.compile("[1-9][0-9]{18}");
     private static final Pattern CODE = Pattern.compile("[0-9]{4}");
-    private static final String UNREADABLE = "unreadable_answer";
+    private static final String UNREADABLE_CODE = Unknown.unreadable("returnCode").why();
 
     private LinePayReplies() {}
 
@@ -44,7 +44,7 @@ final class LinePayReplies {
         if (reply.status() != 200 || code.isEmpty()) {
             String status = "http_" + reply.status();
             return new ProviderResult(
-                    new Unknown(reply.status() == 200 ? UNREADABLE : status), new Reply(status, null, evidence));
+                    new Unknown(reply.status() == 200 ? UNREADABLE_CODE : status), new Reply(status, null, evidence));
         }
         ProviderOutcome outcome = code.equals(SUCCESS) ? acceptedOutcome(body) : errorOutcome(code);
         return new ProviderResult(outcome, new Reply(code, null, evidence, outcome.namedRefundId(), null))
@@ -61,7 +61,7 @@ final class LinePayReplies {
         }
         return errorOutcome(code) instanceof NotSent credentials
                 ? credentials
-                : new NotSent("the payment could not be read: " + (code.isEmpty() ? UNREADABLE : "code_" + code));
+                : new NotSent("the payment could not be read: " + (code.isEmpty() ? UNREADABLE_CODE : "code_" + code));
     }
 
     // The reply names no amount, so the refund stays pending until a query for the payment lists it with the amount
@@ -70,7 +70,7 @@ final class LinePayReplies {
         String id = body.scalar("info", "refundTransactionId");
         return isTransactionId(id)
                 ? new Pending(id, "LINE Pay has accepted it, and its amount is not confirmed yet")
-                : new Unknown(UNREADABLE);
+                : Unknown.unreadable("refundTransactionId");
     }
 
     private static ProviderOutcome errorOutcome(String code) {

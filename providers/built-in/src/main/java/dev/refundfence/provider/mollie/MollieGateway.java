@@ -161,7 +161,7 @@ final class MollieGateway extends HttpGateway {
                         .mapToLong(dispute -> Objects.requireNonNullElse(dispute.amount(), captured)
                                 .minor())
                         .sum();
-                requireReadable(listed >= chargedBack);
+                requireReadable(listed >= chargedBack, "amountChargedBack");
             }
             total = new PaymentHint(List.of(query.providerPaymentId()), refunded);
             // The refunds are listed even if amountRefunded is zero, because that total may leave out a queued refund.
@@ -207,29 +207,29 @@ final class MollieGateway extends HttpGateway {
     }
 
     private static Money capturedAmount(Json payment) throws PaymentReadException {
-        Money amount = requireField(MollieRefund.amount(payment, "amount"));
+        Money amount = requireField(MollieRefund.amount(payment, "amount"), "amount");
         if (payment.has("amountCaptured")) {
-            return requireField(MollieRefund.amount(payment, "amountCaptured"));
+            return requireField(MollieRefund.amount(payment, "amountCaptured"), "amountCaptured");
         }
         return switch (payment.string("status")) {
             case "paid" -> amount;
             case "open", "pending", "authorized", "canceled", "expired", "failed" -> new Money(0, amount.currency());
-            default -> requireField(null);
+            default -> throw PaymentReadException.unreadable("status");
         };
     }
 
     private static Money amountOrZero(Json payment, String field, Money captured) throws PaymentReadException {
         return payment.has(field)
-                ? requireField(MollieRefund.amount(payment, field))
+                ? requireField(MollieRefund.amount(payment, field), field)
                 : new Money(0, captured.currency());
     }
 
     private void fetchChargebacksInto(String paymentPath, List<Dispute> disputes) throws PaymentReadException {
         Json page = fetchJson(paymentPath + "/chargebacks" + MAX_PAGE_SIZE_QUERY);
-        for (Json item : requireField(page.items("_embedded", "chargebacks"))) {
-            disputes.add(requireField(MollieRefund.parseChargeback(item, null)));
+        for (Json item : requireField(page.items("_embedded", "chargebacks"), "_embedded.chargebacks")) {
+            disputes.add(requireField(MollieRefund.parseChargeback(item, null), "chargebacks.id or chargebacks.paymentId"));
         }
-        requireReadable(MollieRefund.isLastPage(page));
+        requireReadable(MollieRefund.isLastPage(page), "_links.next");
     }
 
     /** Adds the payment's refunds to {@code refunds}, and returns whether the list was read to its end. */
@@ -237,12 +237,12 @@ final class MollieGateway extends HttpGateway {
         Optional<String> from = Optional.empty();
         for (int pages = 0; pages < contract().lookup().maxRequests(); pages++) {
             Json page = fetchJson(refundsPagePath(paymentPath, from));
-            requireField(MollieRefund.parsePage(page)).forEach(refund -> refunds.add(refund.toEvent()));
+            requireField(MollieRefund.parsePage(page), MollieRefund.invalidFieldOfPage(page)).forEach(refund -> refunds.add(refund.toEvent()));
             if (MollieRefund.isLastPage(page)) {
                 return true;
             }
             from = MollieRefund.nextPageStartId(page);
-            requireReadable(from.isPresent());
+            requireReadable(from.isPresent(), "_links.next");
         }
         return false;
     }
@@ -259,7 +259,7 @@ final class MollieGateway extends HttpGateway {
 
     private Json fetchPayment(String id) throws PaymentReadException {
         Json payment = fetchJson(paymentPath(id));
-        requireReadable(payment.string("id").equals(id));
+        requireReadable(payment.string("id").equals(id), "id");
         return payment;
     }
 

@@ -1,5 +1,6 @@
 package dev.refundfence.provider.mollie;
 
+import java.util.stream.Stream;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.Dispute;
@@ -38,9 +39,7 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
     /** Parses Mollie's refund object; null unless it has a valid refund id, a valid payment id and an exact amount. */
     static @Nullable MollieRefund parse(Json json) {
         Money amount = amount(json, "amount");
-        if (amount == null
-                || !ID_PATTERN.matcher(json.string("id")).matches()
-                || !PAYMENT_ID.matcher(json.string("paymentId")).matches()) {
+        if (!invalidField(json).isEmpty()) {
             return null;
         }
         // Mollie's own samples show metadata both as a JSON object and as a string of JSON. So read both; one of them
@@ -67,7 +66,21 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
                 json.extract("id", "paymentId", "amount.value", "amount.currency", "status", "createdAt", "mode"));
     }
 
-    /** The refunds on a page of a list; null if any of it is unreadable. */
+    
+/** The name of the first field that keeps this from being a refund; empty if there is none. */
+static String invalidField(Json json) {
+if (!json.has()) { return "body"; }
+if (!ID_PATTERN.matcher(json.string("id")).matches()) { return "id"; }
+if (!PAYMENT_ID.matcher(json.string("paymentId")).matches()) { return "paymentId"; }
+return amount(json, "amount") == null ? "amount" : "";
+}
+
+/** The name of the field to blame if {@link #parsePage} finds no refunds. */
+static String invalidFieldOfPage(Json page) {
+return "_embedded.refunds" + Stream.ofNullable(page.items("_embedded", "refunds")).flatMap(List::stream).map(MollieRefund::invalidField).filter(field -> !field.isEmpty()).findFirst().map(field -> "." + field).orElse("");
+}
+
+/** The refunds on a page of a list; null if any of it is unreadable. */
     static @Nullable List<MollieRefund> parsePage(Json page) {
         List<Json> items = page.items("_embedded", "refunds");
         if (items == null) {

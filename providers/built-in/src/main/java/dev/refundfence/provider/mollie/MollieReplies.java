@@ -126,7 +126,7 @@ final class MollieReplies {
         List<MollieRefund> refunds = MollieRefund.parsePage(body);
         var reply = new Reply("listed", null, body.extract("count"));
         return refunds == null
-                ? RefundListSearch.Page.unreadable(reply)
+                ? RefundListSearch.Page.unreadable(reply, MollieRefund.invalidFieldOfPage(body))
                 : new RefundListSearch.Page(
                         reply,
                         refunds.stream()
@@ -149,8 +149,10 @@ final class MollieReplies {
 
     private static ProviderResult notSentOrUnknownResult(Replied reply) {
         NotSent rejection = rejectionBeforeProcessing(reply);
-        String why = reply.status() < 300 ? "unreadable_answer" : "http_" + reply.status();
-        return errorResult(rejection == null ? new Unknown(why) : rejection, reply, null);
+        Json body = Json.parse(reply.body());
+String field = body.has("_embedded", "refunds") ? MollieRefund.invalidFieldOfPage(body) : MollieRefund.invalidField(body);
+Unknown unknown = reply.status() < 300 && !field.isEmpty() ? Unknown.unreadable(field) : new Unknown("http_" + reply.status());
+return errorResult(rejection == null ? unknown : rejection, reply, null);
     }
 
     private static @Nullable NotSent rejectionBeforeProcessing(Replied reply) {

@@ -40,8 +40,9 @@ final class NewebPayPayment {
     /** Reads the {@code Result} object of NewebPay's reply. */
     static PaymentRead.Described parse(NewebPayTrade trade, NewebPayKeys keys, Json result)
             throws PaymentReadException {
-        Money amount = requireField(WholeDollars.parse(result.scalar("Amt")));
-        requireReadable(amount.minor() > 0 && trade.isFullyIdentifiedIn(result));
+        Money amount = requireField(WholeDollars.parse(result.scalar("Amt")), "Amt");
+        requireReadable(amount.minor() > 0, "Amt");
+requireReadable(trade.isFullyIdentifiedIn(result), "MerchantID, MerchantOrderNo or TradeNo");
         if (!keys.isValidCheckCode(result.string("CheckCode"), trade, WholeDollars.toDollars(amount))) {
             throw new PaymentReadException(new NotSent("the payment could not be read: its CheckCode is not valid"));
         }
@@ -54,15 +55,15 @@ final class NewebPayPayment {
         if (UNPAID_FAILED_OR_VOIDED_STATUSES.contains(result.scalar("TradeStatus"))) {
             return new PaymentRead.Described(amount, new RefundedTotal(Capture.ENDED, 0, false, Map.of(), evidence));
         }
-        requireReadable(type.equals(PAYMENT_TYPE_CARD));
+        requireReadable(type.equals(PAYMENT_TYPE_CARD), "PaymentType");
         return new PaymentRead.Described(amount, refundedTotal(result, amount, evidence));
     }
 
     private static RefundedTotal refundedTotal(Json result, Money amount, String evidence) throws PaymentReadException {
-        Progress capturing = requireField(PROGRESS_BY_CODE.get(result.scalar("CloseStatus")));
-        Progress refunding = requireField(PROGRESS_BY_CODE.get(result.scalar("BackStatus")));
+        Progress capturing = requireField(PROGRESS_BY_CODE.get(result.scalar("CloseStatus")), "CloseStatus");
+        Progress refunding = requireField(PROGRESS_BY_CODE.get(result.scalar("BackStatus")), "BackStatus");
         String status = result.scalar("TradeStatus");
-        requireReadable(status.equals(STATUS_PAID) || (status.equals(STATUS_REFUNDED) && refunding != Progress.NONE));
+        requireReadable(status.equals(STATUS_PAID) || (status.equals(STATUS_REFUNDED) && refunding != Progress.NONE), "TradeStatus");
         Capture capture = capturing == Progress.DONE ? Capture.DONE : Capture.AWAITED;
         if (refunding == Progress.NONE) {
             if (capture == Capture.AWAITED) {
@@ -74,7 +75,7 @@ final class NewebPayPayment {
                         "only a part of it was captured, and only whole payments are refunded at NewebPay");
             }
         }
-        Money left = requireField(WholeDollars.parse(result.scalar("BackBalance")));
+        Money left = requireField(WholeDollars.parse(result.scalar("BackBalance")), "BackBalance");
         long refunded = amount.minor() - left.minor();
         // The refunded amount must be zero if BackStatus shows no refund, and positive if it shows a finished one.
         // During a refund both are accepted, because we do not know when NewebPay lowers BackBalance.

@@ -27,7 +27,7 @@ final class NewebPayReplies {
 
     private static final String SUCCESS = "SUCCESS";
     private static final Pattern CODE = Pattern.compile("SUCCESS|[A-Z]{0,4}[0-9]{3,6}");
-    private static final Unknown UNREADABLE = new Unknown("unreadable_answer");
+    
 
     private NewebPayReplies() {}
 
@@ -38,7 +38,7 @@ final class NewebPayReplies {
             if (reply.status() != 200 || !CODE.matcher(code).matches()) {
                 String word = "http_" + reply.status();
                 return new ProviderResult(
-                        reply.status() == 200 ? UNREADABLE : new Unknown(word), new Reply(word, null, "{}"));
+                        reply.status() == 200 ? Unknown.unreadable("Status") : new Unknown(word), new Reply(word, null, "{}"));
             }
             Json result = body.object("Result");
             String evidence = body.extract("Status", "Result.Amt", "Result.MerchantOrderNo", "Result.TradeNo");
@@ -60,7 +60,7 @@ final class NewebPayReplies {
         try {
             Json body = Json.parse(PaymentReadException.requireOkBody(http, reply -> null));
             String code = body.string("Status");
-            requireReadable(CODE.matcher(code).matches());
+            requireReadable(CODE.matcher(code).matches(), "Status");
             return code.equals(SUCCESS)
                     ? NewebPayPayment.parse(trade, keys, body.object("Result"))
                     : new PaymentRead.NoAnswer(queryFailure(code));
@@ -75,7 +75,7 @@ final class NewebPayReplies {
             return new Mismatch("another payment");
         }
         if (amount == null || !trade.isFullyIdentifiedIn(result)) {
-            return UNREADABLE;
+            return Unknown.unreadable(amount == null ? "Amt" : "MerchantOrderNo or TradeNo");
         }
         return amount.equals(requested)
                 ? new Pending(null, "queued for NewebPay's next batch")

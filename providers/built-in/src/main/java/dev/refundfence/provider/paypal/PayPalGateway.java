@@ -190,7 +190,7 @@ final class PayPalGateway extends HttpGateway {
         List<PayPalRefund> refunds = PayPalRefund.parseFromOrder(body, send.providerPaymentId(), send.providerKey());
         var reply = new Reply("listed", null, body.extract("id", "status"));
         return refunds == null
-                ? RefundListSearch.Page.unreadable(reply)
+                ? RefundListSearch.Page.unreadable(reply, "purchase_units.payments")
                 : new RefundListSearch.Page(
                         reply,
                         refunds.stream()

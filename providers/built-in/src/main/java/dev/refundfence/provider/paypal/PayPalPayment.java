@@ -88,7 +88,7 @@ final class PayPalPayment {
                 .map(capture -> capture.string("id"))
                 .toList();
         requireReadable(order.string("id").equals(orderId)
-                && ids.stream().allMatch(PayPalRefund.ID_PATTERN.asMatchPredicate()));
+                && ids.stream().allMatch(PayPalRefund.ID_PATTERN.asMatchPredicate()), "id or captures.id");
         if (ids.size() != 1) {
             throw new IllegalArgumentException("provider_payment_id is a PayPal order with "
                     + (ids.isEmpty()
@@ -100,14 +100,14 @@ final class PayPalPayment {
 
     /** The captured amount; zero if the capture has failed or is still pending. */
     private static Money capturedAmount(String id, Json capture) throws PaymentReadException {
-        requireReadable(capture.string("id").equals(id));
-        Money amount = requireField(PayPalRefund.amount(capture, "amount"));
+        requireReadable(capture.string("id").equals(id), "id");
+        Money amount = requireField(PayPalRefund.amount(capture, "amount"), "amount");
         String status = capture.string("status");
         if (UNPAID_STATUSES.contains(status) || (status.equals("PENDING") && !isHeldForDispute(capture))) {
             return new Money(0, amount.currency());
         }
         requireReadable(
-                Set.of("COMPLETED", "PENDING", "PARTIALLY_REFUNDED", "REFUNDED").contains(status));
+                Set.of("COMPLETED", "PENDING", "PARTIALLY_REFUNDED", "REFUNDED").contains(status), "status");
         return amount;
     }
 
@@ -187,7 +187,7 @@ final class PayPalPayment {
         return http == null || PayPalReplies.isMissingOrForbidden(http)
                 ? null
                 : requireField(PayPalRefund.parseFromOrder(
-                        parseOkBody(http, "order"), query.providerPaymentId(), query.key()));
+                        parseOkBody(http, "order"), query.providerPaymentId(), query.key()), "purchase_units.payments");
     }
 
     /**
@@ -204,8 +204,8 @@ final class PayPalPayment {
             HttpResult http =
                     PayPalRefund.ID_PATTERN.matcher(id).matches() ? api.get("/v2/payments/refunds/" + id) : null;
             if (http != null && !PayPalReplies.isMissingOrForbidden(http)) {
-                PayPalRefund refund =
-                        requireField(PayPalRefund.parse(parseOkBody(http, "refund"), query.providerPaymentId()));
+                Json body = parseOkBody(http, "refund");
+PayPalRefund refund = requireField(PayPalRefund.parse(body, query.providerPaymentId()), PayPalRefund.invalidField(body, query.providerPaymentId()));
                 if (refund.id().equals(id)
                         && refund.parsed().providerPaymentId().equals(query.providerPaymentId())) {
                     found.add(refund);
@@ -224,18 +224,18 @@ final class PayPalPayment {
         // PayPal may omit "items" if there are no disputes. The page must then have nothing but links and counts.
         requireReadable(page.has()
                 && (page.has("items")
-                        || List.of("links", "total_items", "total_pages").containsAll(page.fieldNames())));
+                        || List.of("links", "total_items", "total_pages").containsAll(page.fieldNames())), "disputes.items");
         requireReadable(PayPalRefund.items(page, "links").stream()
-                .noneMatch(link -> link.string("rel").equals("next")));
-        List<Json> items = page.has("items") ? requireField(page.items("items")) : List.of();
+                .noneMatch(link -> link.string("rel").equals("next")), "disputes.links");
+        List<Json> items = page.has("items") ? requireField(page.items("items"), "disputes.items") : List.of();
         requireReadable(items.size() <= MAX_DISPUTES
-                && items.size() >= Objects.requireNonNullElse(page.number("total_items"), 0L));
+                && items.size() >= Objects.requireNonNullElse(page.number("total_items"), 0L), "disputes.total_items");
         for (Json item : items) {
             String id = item.string("dispute_id");
-            requireReadable(PayPalRefund.ID_PATTERN.matcher(id).matches());
+            requireReadable(PayPalRefund.ID_PATTERN.matcher(id).matches(), "dispute_id");
             // The list does not show how a dispute ended, so each one is fetched.
             Json dispute = fetch("/v1/customer/disputes/" + id, "dispute");
-            requireReadable(dispute.string("dispute_id").equals(id));
+            requireReadable(dispute.string("dispute_id").equals(id), "dispute_id");
             addDispute(id, dispute);
         }
     }

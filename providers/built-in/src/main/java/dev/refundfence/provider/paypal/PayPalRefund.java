@@ -46,11 +46,10 @@ record PayPalRefund(
      */
     static @Nullable PayPalRefund parse(Json json, String capture) {
         boolean isVersion1 = json.has("amount", "total");
-        Money amount = isVersion1 ? unsignedAmount(json.object("amount")) : amount(json, "amount");
+        Money amount = refundedAmount(json);
         String payment = captureIdOf(json).isEmpty() ? capture : captureIdOf(json);
         if (amount == null
-                || payment.isEmpty()
-                || !ID_PATTERN.matcher(json.string("id")).matches()) {
+                || !invalidField(json, capture).isEmpty()) {
             return null;
         }
         // Our refunds carry our idempotency key in these fields. A refund made without them shows the payment's values
@@ -90,7 +89,20 @@ record PayPalRefund(
                         "create_time"));
     }
 
-    /** Version 1 writes a refund's amount with or without a minus sign. */
+    
+/** The name of the first field that keeps {@link #parse} from reading a refund; empty if there is none. */
+static String invalidField(Json json, String capture) {
+if (!json.has()) { return "body"; }
+if (!ID_PATTERN.matcher(json.string("id")).matches()) { return "id"; }
+if (refundedAmount(json) == null) { return "amount"; }
+return capture.isEmpty() && captureIdOf(json).isEmpty() ? "links" : "";
+}
+
+private static @Nullable Money refundedAmount(Json json) {
+return json.has("amount", "total") ? unsignedAmount(json.object("amount")) : amount(json, "amount");
+}
+
+/** Version 1 writes a refund's amount with or without a minus sign. */
     private static @Nullable Money unsignedAmount(Json amount) {
         return Json.parseMoney(amount.string("total").replaceFirst("^-", ""), amount.string("currency"));
     }

@@ -173,8 +173,9 @@ final class PayPalReplies {
                         issueCodes(reply).stream().limit(1))
                 .collect(Collectors.joining("_"))
                 .toLowerCase(Locale.ROOT);
-        return errorResult(
-                rejection == null ? new Unknown(reply.status() < 300 ? "unreadable_answer" : why) : rejection,
+        String field = reply.status() < 300 ? PayPalRefund.invalidField(Json.parse(reply.body()), "") : "";
+Unknown unknown = field.isEmpty() ? new Unknown(why) : Unknown.unreadable(field);
+return errorResult(rejection == null ? unknown : rejection,
                 reply,
                 null);
     }

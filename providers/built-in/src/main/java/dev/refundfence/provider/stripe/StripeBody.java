@@ -123,10 +123,7 @@ record StripeBody(Json json, String text) {
     @Nullable
     StripeRefund parseRefund() {
         Long amount = json.number("amount");
-        if (!string("object").equals("refund")
-                || !ID_PATTERN.matcher(string("id")).matches()
-                || string("currency").isEmpty()
-                || amount == null) {
+        if (amount == null || !invalidRefundField().isEmpty()) {
             return null;
         }
         String ourKey = string("metadata", StripeRequest.PROVIDER_KEY_FIELD);
@@ -142,7 +139,17 @@ record StripeBody(Json json, String text) {
                 idIn("balance_transaction"));
     }
 
-    private String pendingOrFailureReason() {
+    
+/** The name of the first field that keeps this from being a refund; empty if there is none. */
+String invalidRefundField() {
+if (!json.has()) { return "body"; }
+if (!string("object").equals("refund")) { return "object"; }
+if (!ID_PATTERN.matcher(string("id")).matches()) { return "id"; }
+if (string("currency").isEmpty()) { return "currency"; }
+return json.number("amount") == null ? "amount" : "";
+}
+
+private String pendingOrFailureReason() {
         String action = string("next_action", "type");
         if (string("status").equals("requires_action") && (action.isEmpty() || action.equals("display_details"))) {
             return new BankDetailsWait(time("next_action", "display_details", "expires_at")).reason();

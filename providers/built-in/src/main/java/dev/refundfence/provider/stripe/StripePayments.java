@@ -107,7 +107,7 @@ final class StripePayments {
                     + " give the charge that succeeded, or its payment intent (pi_…)");
         }
         String intent = found.idIn("payment_intent");
-        requireReadable(StripeRequest.isPaymentId(intent) && !StripeRequest.isChargeId(intent));
+        requireReadable(StripeRequest.isPaymentId(intent) && !StripeRequest.isChargeId(intent), "payment_intent");
         return findPayment(intent, get);
     }
 
@@ -180,8 +180,9 @@ final class StripePayments {
             return new PaymentRead.Described(captured, null, false, RefundCoverage.EXPLAINED);
         }
         StripeBody charge = chargeOf(payment);
-        long refunded = readRefundedTotalAndSetHint(charge, captured.currency());
-        if (requireField(charge.booleanField("disputed"))) {
+        requireReadable(charge.json().has(), LATEST_CHARGE_FIELD);
+long refunded = readRefundedTotalAndSetHint(charge, captured.currency());
+        if (requireField(charge.booleanField("disputed"), "disputed")) {
             fetchAndAddDisputes();
         }
         Money total = StripeAmounts.fromWire(refunded, captured.currency());
@@ -204,10 +205,11 @@ final class StripePayments {
 
     private Money capturedAmount(StripeBody payment) throws PaymentReadException {
         boolean isCharge = StripeRequest.isChargeId(paymentId);
-        long wire = requireField(payment.nonNegativeNumber(isCharge ? "amount_captured" : "amount_received"));
+        String field = isCharge ? "amount_captured" : "amount_received";
+long wire = requireField(payment.nonNegativeNumber(field), field);
         // A bank debit's charge may show a captured amount while it is pending, or after it has failed.
         boolean isPaid = !isCharge || payment.string("status").equals("succeeded");
-        return requireField(StripeAmounts.fromWire(isPaid ? wire : 0, payment.string("currency")));
+        return requireField(StripeAmounts.fromWire(isPaid ? wire : 0, payment.string("currency")), "currency");
     }
 
     private static Split splitOf(StripeBody payment, StripeBody charge) {
@@ -227,14 +229,15 @@ final class StripePayments {
      * read fails or the listed refunds add up to less.
      */
     private long readRefundedTotalAndSetHint(StripeBody charge, String currency) throws PaymentReadException {
-        long refunded = requireField(charge.nonNegativeNumber("amount_refunded"));
+        long refunded = requireField(charge.nonNegativeNumber("amount_refunded"), "amount_refunded");
         requireReadable(
-                charge.nonNegativeNumber("amount") != null && charge.nonNegativeNumber("amount_captured") != null);
+                charge.nonNegativeNumber("amount") != null, "amount");
+requireReadable( charge.nonNegativeNumber("amount_captured") != null, "amount_captured");
         Money total = StripeAmounts.fromWire(refunded, currency);
         // The refunded total of a disputed or partly captured charge is not trusted. Give the application zero instead,
         // which leaves the refundable balance alone and only makes it read the payment again.
         boolean isTotalTrusted =
-                !requireField(charge.booleanField("disputed")) && total != null && charge.uncapturedAmount() == 0;
+                !requireField(charge.booleanField("disputed"), "disputed") && total != null && charge.uncapturedAmount() == 0;
         refundedTotalHint = new PaymentHint(List.of(paymentId), isTotalTrusted ? total : new Money(0, currency));
         return refunded;
     }
@@ -243,10 +246,10 @@ final class StripePayments {
     // stop no refund.
     private void fetchAndAddDisputes() throws PaymentReadException {
         StripeBody page = fetch(listPath("/v1/disputes"), "Disputes");
-        List<StripeBody> items = requireField(page.items());
-        requireReadable(page.isLastPage() && !items.isEmpty());
+        List<StripeBody> items = requireField(page.items(), "disputes.data");
+        requireReadable(page.isLastPage() && !items.isEmpty(), "disputes.has_more or disputes.data");
         for (StripeBody item : items) {
-            Dispute dispute = requireField(item.dispute(null));
+            Dispute dispute = requireField(item.dispute(null), "disputes.id or disputes.charge");
             if (!item.isInquiry()) {
                 disputes.add(dispute);
             }
@@ -285,7 +288,7 @@ final class StripePayments {
         if (!complete && matchesOurRecords && charge.uncapturedAmount() == 0) {
             return RefundCoverage.EXPLAINED;
         }
-        long refunded = requireField(charge.nonNegativeNumber("amount_refunded"));
+        long refunded = requireField(charge.nonNegativeNumber("amount_refunded"), "amount_refunded");
         isListBelowTotal = listedSum < refunded;
         // The sublist leaves out the last entry if that only released an uncaptured amount.
         if (!complete
@@ -300,7 +303,7 @@ final class StripePayments {
         if (refunded > 0) {
             StripeBody later = chargeOf(fetchPayment());
             isListBelowTotal = listedSum < readRefundedTotalAndSetHint(later, currency);
-            if (requireField(later.booleanField("disputed")) && !requireField(charge.booleanField("disputed"))) {
+            if (requireField(later.booleanField("disputed"), "disputed") && !requireField(charge.booleanField("disputed"), "disputed")) {
                 fetchAndAddDisputes();
             }
             // The refunded total is also unchanged if a listed refund has since failed and a new one has its amount. So
@@ -316,8 +319,8 @@ final class StripePayments {
     private boolean refetchAndMergeChanges(List<StripeRefund> before) throws PaymentReadException {
         List<StripeBody> changed = new ArrayList<>();
         for (StripeBody item :
-                requireField(fetch(refundsPagePath(Optional.empty()), "Refunds").items())) {
-            StripeRefund now = requireField(item.parseRefund());
+                requireField(fetch(refundsPagePath(Optional.empty()), "Refunds").items(), "refunds.data")) {
+            StripeRefund now = requireField(item.parseRefund(), "refunds." + item.invalidRefundField());
             if (before.stream().noneMatch(then -> then.id().equals(now.id()) && hasFailed(then) == hasFailed(now))) {
                 changed.add(item);
                 listedRefunds.removeIf(old -> now.id().equals(old.string("id")));
@@ -356,8 +359,8 @@ final class StripePayments {
         Optional<String> last = Optional.empty();
         for (int pages = 0; pages < maxPages; pages++) {
             StripeBody page = fetch(refundsPagePath(last), "Refunds");
-            for (StripeBody item : requireField(page.items())) {
-                last = Optional.of(requireField(item.parseRefund()).id());
+            for (StripeBody item : requireField(page.items(), "refunds.data")) {
+                last = Optional.of(requireField(item.parseRefund(), "refunds." + item.invalidRefundField()).id());
                 listedRefunds.add(item);
             }
             if (page.isLastPage()) {
@@ -397,7 +400,7 @@ final class StripePayments {
                 || refund.wireAmount() != charge.uncapturedAmount()) {
             return EntryKind.REFUND;
         }
-        if (refund.wireAmount() > requireField(charge.nonNegativeNumber("amount_captured"))) {
+        if (refund.wireAmount() > requireField(charge.nonNegativeNumber("amount_captured"), "amount_captured")) {
             return EntryKind.UNCAPTURED_RELEASE;
         }
         if (!knownAsOldest && !fetchIsOldestRefund(refund)) {
@@ -465,7 +468,7 @@ final class StripePayments {
                 : fetch(
                         "/v1/payment_intents/" + paymentId + "?expand%5B%5D=" + LATEST_CHARGE_FIELD,
                         "PaymentIntents and Charges");
-        requireReadable(payment.string("id").equals(paymentId));
+        requireReadable(payment.string("id").equals(paymentId), "id");
         return payment;
     }
 

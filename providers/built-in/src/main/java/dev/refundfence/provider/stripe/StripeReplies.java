@@ -102,7 +102,7 @@ final class StripeReplies {
         StripeBody body = StripeBody.parse(reply.body());
         String code = StripeRefusals.errorCode(body);
         return switch (reply.status()) {
-            case 200 -> ProviderResult.fromFoundRefund(id, toEvent(id, body));
+            case 200 -> body.parseRefund() == null ? new ProviderResult(Unknown.unreadable(body.invalidRefundField()), null) : ProviderResult.fromFoundRefund(id, toEvent(id, body));
             case 429 -> new ProviderResult(new NotSent("rate_limited", reply.retryAfter()), null);
             default ->
                 new ProviderResult(
@@ -127,14 +127,14 @@ final class StripeReplies {
     private static RefundListSearch.Page parsePage(SendRequest send, StripeBody body) {
         List<StripeBody> items = body.items();
         if (items == null) {
-            return RefundListSearch.Page.unreadable(body.toReply(LISTED_STATUS));
+            return RefundListSearch.Page.unreadable(body.toReply(LISTED_STATUS), "data");
         }
         List<ListedRefund> refunds = new ArrayList<>();
         for (StripeBody item : items) {
             StripeRefund refund = item.parseRefund();
             Money amount = refund == null ? null : refund.amount();
             if (refund == null || amount == null) {
-                return RefundListSearch.Page.unreadable(body.toReply(LISTED_STATUS));
+                return RefundListSearch.Page.unreadable(body.toReply(LISTED_STATUS), refund == null ? item.invalidRefundField() : "amount or currency");
             }
             refunds.add(new ListedRefund(
                     refund.id(),
@@ -169,7 +169,7 @@ final class StripeReplies {
             case 200, 201 -> {
                 StripeRefund refund = body.parseRefund();
                 yield refund == null
-                        ? new Unknown("unreadable_answer")
+                        ? Unknown.unreadable(body.invalidRefundField())
                         : refund.toParsedRefund().comparedWith(send);
             }
             case 401, 403 ->

@@ -47,12 +47,12 @@ final class TapPayPayment {
         if (!code.equals("0") && !code.equals("2")) {
             throw new PaymentReadException(TapPayReplies.readFailure(code));
         }
-        List<Json> found = requireField(body.items("trade_records"));
+        List<Json> found = requireField(body.items("trade_records"), "trade_records");
         if (found.isEmpty()) {
             throw new PaymentReadException(TapPayReplies.PAYMENT_NOT_FOUND);
         }
         Json trade = found.getFirst();
-        requireReadable(found.size() == 1 && trade.string("rec_trade_id").equals(id));
+        requireReadable(found.size() == 1 && trade.string("rec_trade_id").equals(id), "rec_trade_id");
         // The API key (TapPay's "partner key") can query the payments of several merchants, so check that this one is
         // our merchant's.
         if (trade.has("merchant_id") && !trade.scalar("merchant_id").equals(merchant)) {
@@ -62,7 +62,7 @@ final class TapPayPayment {
                     null));
         }
         String currency = trade.string("currency");
-        requireReadable(Money.isCurrency(currency));
+        requireReadable(Money.isCurrency(currency), "currency");
         if (!currency.equals(WholeDollars.TWD)) {
             throw new PaymentReadException(
                     new NotSent(StopReason.PAYMENT_CURRENCY_DIFFERS, "TapPay took the payment in " + currency, null));
@@ -71,7 +71,7 @@ final class TapPayPayment {
     }
 
     private static Money amount(Json trade, String field) throws PaymentReadException {
-        return requireField(WholeDollars.parse(trade.scalar(field)));
+        return requireField(WholeDollars.parse(trade.scalar(field)), field);
     }
 
     private static Capture captureStatus(Json trade, long refunded, long left) throws PaymentReadException {
@@ -81,13 +81,13 @@ final class TapPayPayment {
                 switch (trade.scalar("is_captured")) {
                     case "true" -> Capture.DONE;
                     case "false" -> Capture.AWAITED;
-                    default -> requireField(null);
+                    default -> throw PaymentReadException.unreadable("is_captured");
                 };
             // Status 3 is "wholly refunded". It is taken as captured even if is_captured is false: that flag stays
             // false after a refund before the capture, and no capture will come.
-            case "3" -> requireField(refunded > 0 && left == 0 ? Capture.DONE : null);
+            case "3" -> requireField(refunded > 0 && left == 0 ? Capture.DONE : null, "record_status");
             case "-1", "4", "5" -> Capture.ENDED;
-            default -> requireField(null);
+            default -> throw PaymentReadException.unreadable("record_status");
         };
     }
 }

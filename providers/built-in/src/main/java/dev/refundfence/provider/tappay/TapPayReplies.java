@@ -27,7 +27,7 @@ final class TapPayReplies {
 
     private static final Pattern CODE = Pattern.compile("-?[0-9]{1,6}");
     private static final Pattern REFUND_ID = Pattern.compile("[A-Za-z0-9_-]{1,50}");
-    private static final String UNREADABLE = "unreadable_answer";
+    private static final String UNREADABLE_CODE = Unknown.unreadable("status").why();
 
     private TapPayReplies() {}
 
@@ -45,7 +45,7 @@ final class TapPayReplies {
         if (reply.status() != 200 || code.isEmpty()) {
             String status = "http_" + reply.status();
             return new ProviderResult(
-                    new Unknown(reply.status() == 200 ? UNREADABLE : status), new Reply(status, null, evidence));
+                    new Unknown(reply.status() == 200 ? UNREADABLE_CODE : status), new Reply(status, null, evidence));
         }
         // Success is decided by status 0 and not by the presence of a refund_id, which TapPay also puts into some
         // refusals.
@@ -63,7 +63,7 @@ final class TapPayReplies {
         }
         return meaning instanceof NotSent credentials
                 ? credentials
-                : new NotSent("the payment could not be read: " + (code.isEmpty() ? UNREADABLE : "code_" + code));
+                : new NotSent("the payment could not be read: " + (code.isEmpty() ? UNREADABLE_CODE : "code_" + code));
     }
 
     private static ProviderResult acceptedResult(SendRequest send, Json body, String evidence) {
@@ -73,7 +73,8 @@ final class TapPayReplies {
         // that it is in TWD.
         String currency = body.has("currency") ? body.string("currency") : WholeDollars.TWD;
         if (!REFUND_ID.matcher(id).matches() || amount == null || !Money.isCurrency(currency)) {
-            return new ProviderResult(new Unknown(UNREADABLE), new Reply("0", null, evidence));
+            String field = amount == null ? "refund_amount" : Money.isCurrency(currency) ? "refund_id" : "currency";
+return new ProviderResult(Unknown.unreadable(field), new Reply("0", null, evidence));
         }
         if (!currency.equals(WholeDollars.TWD)) {
             return new ProviderResult(

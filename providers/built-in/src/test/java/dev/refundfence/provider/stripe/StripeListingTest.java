@@ -1,5 +1,6 @@
 package dev.refundfence.provider.stripe;
 
+import dev.refundfence.provider.ProviderOutcome;
 import static dev.refundfence.provider.stripe.StripeSends.PROVIDER_KEY;
 import static dev.refundfence.provider.stripe.StripeSends.page;
 import static dev.refundfence.provider.stripe.StripeSends.refund;
@@ -85,7 +86,7 @@ class StripeListingTest {
                 "{\"data\":[],\"has_more\":false}"
             })
     void a_page_that_cannot_be_read_says_nothing(String broken) {
-        assertThat(read(broken).outcome()).isEqualTo(new Unknown("unreadable_answer"));
+        assertThat(read(broken).outcome()).extracting(ProviderOutcome::text).asString().matches("unknown: unreadable_answer: [a-z_ ]+");
     }
 
     @Test

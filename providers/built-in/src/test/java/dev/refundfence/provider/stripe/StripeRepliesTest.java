@@ -180,7 +180,7 @@ class StripeRepliesTest {
                 "{\"object\":\"refund\",\"id\":\"re_1\""
             })
     void an_answer_that_cannot_be_read_is_unknown(String body) {
-        assertThat(sent(200, body)).isEqualTo(new Unknown("unreadable_answer"));
+        assertThat(sent(200, body)).extracting(ProviderOutcome::text).asString().matches("unknown: unreadable_answer: [a-z_ ]+");
     }
 
     @Test
@@ -188,15 +188,15 @@ class StripeRepliesTest {
         assertThat(sent(200, refund("succeeded").replace("re_1", "r".repeat(255))))
                 .isInstanceOf(Succeeded.class);
         assertThat(sent(200, refund("succeeded").replace("re_1", "r".repeat(256))))
-                .isEqualTo(new Unknown("unreadable_answer"));
+                .extracting(ProviderOutcome::text).asString().matches("unknown: unreadable_answer: [a-z_ ]+");
     }
 
     @Test
     void an_amount_that_is_no_whole_number_is_not_read() {
         assertThat(sent(200, refund("succeeded").replace("1500", "\"1500\"")))
-                .isEqualTo(new Unknown("unreadable_answer"));
+                .extracting(ProviderOutcome::text).asString().matches("unknown: unreadable_answer: [a-z_ ]+");
         assertThat(sent(200, refund("succeeded").replace("1500", "1500.0")))
-                .isEqualTo(new Unknown("unreadable_answer"));
+                .extracting(ProviderOutcome::text).asString().matches("unknown: unreadable_answer: [a-z_ ]+");
     }
 
     @Test
