@@ -66,9 +66,10 @@ record PayPalRefund(
             case "FAILED", "CANCELLED" -> Status.FAILED;
             default -> Status.UNKNOWN;
         };
-        String reason = status == Status.UNKNOWN || !json.has("status_details", "reason")
-                ? statusText
-                : json.string("status_details", "reason");
+        // ECHECK says why a refund is pending, and is not the cause of its later failure.
+String detail = json.string("status_details", "reason");
+boolean explainsStatus = status == Status.PENDING || (statusText.equals("FAILED") && !detail.equals("ECHECK"));
+String reason = explainsStatus && !detail.isEmpty() ? detail : statusText;
         Money total = isVersion1
                 ? json.object("total_refunded_amount").money("value", "currency")
                 : amount(json, "seller_payable_breakdown", "total_refunded_amount");

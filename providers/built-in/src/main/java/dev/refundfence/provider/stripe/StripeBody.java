@@ -154,7 +154,13 @@ private String pendingOrFailureReason() {
         if (string("status").equals("requires_action") && (action.isEmpty() || action.equals("display_details"))) {
             return new BankDetailsWait(time("next_action", "display_details", "expires_at")).reason();
         }
-        String code = string("failure_reason").isEmpty() ? string("pending_reason") : string("failure_reason");
+        // The status says which reason counts. Example: a refund of 45.00 waits for funds, and is cancelled in the
+// Dashboard. It may keep its pending_reason, but no top-up may send it again.
+String code = switch (string("status")) {
+case "pending" -> string("pending_reason");
+case "failed", "canceled" -> string("failure_reason");
+default -> "";
+};
         return Truncate.code(code.isEmpty() ? string("status") : code);
     }
 
@@ -379,7 +385,7 @@ private String pendingOrFailureReason() {
         }
 
         private @Nullable ReviewReason reviewReason() {
-            if (reason.equals("insufficient_funds")) {
+            if (reason.equals("insufficient_funds") && !status.equals("canceled")) {
                 return ReviewReason.INSUFFICIENT_BALANCE;
             }
             boolean isKnown = reason.equals(status) || KNOWN_FAILURE_REASONS.contains(reason);
