@@ -1,5 +1,7 @@
 package dev.refundfence.engine.fence;
 
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.engine.books.PaymentReads;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 
 import dev.refundfence.core.Money;
@@ -248,6 +250,20 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
             Outflows.escalateUnexplainedTotal(refund.payment, origin, total);
         } else if (hint != null) {
             Outflows.applyPaymentHint(refund.payment, origin, hint);
-        }
+        } else if (contract != null && mayMeanRefundedAlready(result.outcome(), contract)) {
+PaymentReads.scheduleInBackground(refund.payment);
+}
     }
+
+/**
+ * Whether the payment must be read after this outcome, whatever the provider's words. For example, support refunds all 100.00 just
+ * before our send, which gets "That amount cannot be refunded". The read stops nothing, and opens no case if it finds nothing.
+ */
+private static boolean mayMeanRefundedAlready(ProviderOutcome outcome, ProviderContract contract) {
+ReviewReason reason = OutcomeColumns.reviewReason(outcome);
+// Without idempotency keys, the refund's own next attempt reads the payment after an unclear refusal.
+boolean isUnclear = reason == ReviewReason.REFUSAL_UNCLEAR && !contract.looksUpByDifference();
+boolean isFinal = reason == null && outcome instanceof ProviderOutcome.Declined;
+return contract.capabilities().readsPayment() && (isUnclear || isFinal);
+}
 }
