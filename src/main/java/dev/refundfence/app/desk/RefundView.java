@@ -253,8 +253,9 @@ record RefundView(
                 Objects.requireNonNullElse(refund().movedCurrency(), refund().currency()));
     }
 
-    /** Whether the provider has accepted this refund and not finished it. */
+    /** Whether the provider has accepted this refund, still knows it, and has not finished it. */
     boolean isPending() {
+if (isInReviewFor(ReviewReason.NO_RESEND_GUARANTEE)) { return false; }
         // A provider without idempotency keys reports "pending" for the whole payment, even for somebody else's refund.
         // So a "pending" reply counts only if the provider gave this refund an id, or answered our send itself with
         // "pending".

@@ -139,7 +139,12 @@ record ResolutionEffects(
             case CONFIRM_NOTHING_MOVED -> {
                 Outflow pending = rules.stuckPendingOutflow();
                 if (pending != null) {
-                    saveOutflowInDecidedState(LockedOutflow.lock(sql(), pending.id()), OutflowState.REVERSED);
+                    LockedOutflow outflow = LockedOutflow.lock(sql(), pending.id());
+// The provider's last word is "not found". If it shows the refund again, even as pending, the money counts again.
+if (rules.contract().lookup().findsRefundsMadeElsewhere()) {
+outflow.setStatus(pending.status().withoutPendingProof());
+}
+saveOutflowInDecidedState(outflow, OutflowState.REVERSED);
                 }
                 decided.confirmNothingMoved();
             }

@@ -120,6 +120,11 @@ public final class RefundPolicy {
     }
 
     private Decision onPending(Pending pending) {
+// Example: our pending 50.00 are cancelled in the dashboard, and the provider deletes them. A wrong API key finds
+// nothing either, so the refund is neither failed nor sent again.
+if (AbsenceCheck.hasVanished(facts, contract)) {
+return review(ReviewReason.NO_RESEND_GUARANTEE, "the provider accepted the refund, and no longer knows it");
+}
         String text = "pending at the provider: " + pending.reason()
                 + (pending.awaitsFunds() ? "; it waits for a top-up of the balance" : "");
         Explanation why = new Explanation(text, pending.providerRefundId());

@@ -39,9 +39,14 @@ enum PolicyRow {
             pending, second delay                 | send 0 pending, look-up 60 pending                                            | pending | usual | 61            | reschedule reconcile 300.0s
             pending, last delay repeats           | send 0 pending, look-up 60 pending, look-up 360 pending, look-up 3960 pending | pending | usual | 3961          | reschedule reconcile 3600.0s
             pending, sent long after a refusal    | send 0 declined, send 604800 pending                                          | pending | usual | 604801        | reschedule reconcile 60.0s
+            pending, shown between two misses     | send 0 pending, look-up 100 not_found, look-up 200 pending, look-up 400 not_found | pending | usual | 401       | reschedule reconcile 1.0s
             pending, just within the limit        | send 0 pending, look-up 60 pending                                            | pending | usual | 604799.999999 | reschedule reconcile 3600.0s
             """),
-    QUEUED(
+    VANISHED("Pending", "the provider no longer shows the refund, and its absence is confirmed", "review no_resend_guarantee", """
+            vanished | send 0 pending, look-up 100 not_found, look-up 400 not_found | pending | usual | 401 | review no_resend_guarantee
+            vanished while queued | send 0 pending, look-up 100 not_found, look-up 400 not_found | queued | by-id | 401 | review no_resend_guarantee
+            """),
+QUEUED(
             "Pending",
             "the provider holds the refund until a top-up: poll without a time limit",
             "reschedule reconcile",

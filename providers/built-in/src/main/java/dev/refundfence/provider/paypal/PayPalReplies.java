@@ -95,7 +95,8 @@ final class PayPalReplies {
 
     static ProviderResult lookUpResult(SendRequest send, HttpResult http) {
         return ProviderResult.fromHttp(http, reply -> {
-            // A refund without a link to its capture is assumed to be of our payment only if it has our idempotency
+            if (isMissing(reply)) { return errorResult(new NotFound("by its id"), reply, null); }
+// A refund without a link to its capture is assumed to be of our payment only if it has our idempotency
             // key. Its id does not prove that, because an operator may have typed it.
             boolean hasOurKey = Json.parse(reply.body())
                     .string("custom_id")

@@ -88,7 +88,7 @@ final class StripeGateway extends HttpGateway {
                 String id = Objects.requireNonNull(send.providerRefundId(), "no id of the refund is known");
                 // Validate the id before it goes into a URL, because an operator may have typed it.
                 yield StripeBody.ID_PATTERN.matcher(id).matches()
-                        ? StripeReplies.lookUpResult(send, get(REFUNDS_PATH + "/" + id))
+                        ? StripeReplies.lookUpByIdResult(send, get(REFUNDS_PATH + "/" + id))
                         : new ProviderResult(new ProviderOutcome.Unknown("provider_refund_id_malformed"), null);
             }
             // Our idempotency key is only metadata, by which Stripe cannot filter refunds, so list the payment's

@@ -71,7 +71,17 @@ final class StripeReplies {
         return new StripeReplies(send, NextAction.RECONCILE).interpret(http);
     }
 
-    /** The refund in {@code object} as an event with that id; null if {@code object} is no readable refund. */
+    /** Only here does a 404 speak of the refund. In reply to a list, it speaks of the payment. */
+static ProviderResult lookUpByIdResult(SendRequest send, HttpResult http) {
+ProviderResult result = lookUpResult(send, http);
+return http instanceof Replied reply && isMissing(reply) ? new ProviderResult(new ProviderOutcome.NotFound("by its id"), result.reply()) : result;
+}
+
+private static boolean isMissing(Replied reply) {
+return reply.status() == 404 && StripeRefusals.errorCode(StripeBody.parse(reply.body())).equals("resource_missing");
+}
+
+/** The refund in {@code object} as an event with that id; null if {@code object} is no readable refund. */
     static @Nullable ProviderEvent toEvent(String id, StripeBody object) {
         return toEvent(id, object, object.paymentHint());
     }
@@ -106,7 +116,7 @@ final class StripeReplies {
             case 429 -> new ProviderResult(new NotSent("rate_limited", reply.retryAfter()), null);
             default ->
                 new ProviderResult(
-                        reply.status() == 404 && code.equals("resource_missing")
+                        isMissing(reply)
                                 ? new ProviderOutcome.NotFound("by its id")
                                 : unknownOutcome(reply, code),
                         null);
