@@ -1,5 +1,6 @@
 package dev.refundfence.app.check;
 
+import dev.refundfence.provider.Capture;
 import static dev.refundfence.app.check.Finding.Verdict.BROKEN;
 import static dev.refundfence.app.check.Finding.Verdict.KEPT;
 import static dev.refundfence.app.check.Finding.Verdict.NOT_CHECKABLE;
@@ -39,8 +40,8 @@ final class Prerequisites {
         if (unsupported != null) {
             return unrefundableFinding(unsupported);
         }
-        RefundedTotal total = shown.total();
-        if (shown.captured().minor() == 0 || (total != null && total.capture() != RefundedTotal.Capture.DONE)) {
+        
+        if (shown.captured().minor() == 0 || shown.capture() != Capture.DONE) {
             return finding(NOT_CHECKABLE, "The payment is not captured, and we never capture. Try again when it is.");
         }
         List<String> unmet = gateway.unmetPrerequisites();

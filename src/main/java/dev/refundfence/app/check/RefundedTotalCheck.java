@@ -1,5 +1,6 @@
 package dev.refundfence.app.check;
 
+import dev.refundfence.provider.Capture;
 import static dev.refundfence.app.check.Finding.Verdict.BROKEN;
 import static dev.refundfence.app.check.Finding.Verdict.KEPT;
 import static dev.refundfence.app.check.Finding.Verdict.NOT_CHECKABLE;
@@ -94,7 +95,7 @@ public final class RefundedTotalCheck {
                     Promise.AMOUNTS,
                     BROKEN,
                     "The provider shows the payment as " + shown + ", not as " + captured + ". Check --captured.");
-        } else if (before.capture() != RefundedTotal.Capture.DONE || before.pending()) {
+        } else if (before.capture() != Capture.DONE || before.pending()) {
             setFinding(
                     Promise.AMOUNTS,
                     NOT_CHECKABLE,

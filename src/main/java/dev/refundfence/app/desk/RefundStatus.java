@@ -121,7 +121,8 @@ enum RefundStatus implements LowerCaseEnum {
         if (view.isPending()) {
             return view.bankDetailsWait() == null ? PENDING : AWAITING_BANK_DETAILS;
         }
-        if (view.mayBePaid()) {
+        // A provider may have received the refund, and then refused it because the payment is not captured.
+if (view.mayBePaid() && !view.isRefusedUntilCapture()) {
             return view.isInReview() ? IN_REVIEW_UNKNOWN : OUTCOME_UNKNOWN;
         }
         if (view.details().cancelRequested() || view.batchState() == BatchState.CANCELLED) {

@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.app.desk.Timeline.Event;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
@@ -294,7 +295,12 @@ if (isInReviewFor(ReviewReason.NO_RESEND_GUARANTEE)) { return false; }
                         .anyMatch(seen -> seen.outcome().matches("succeeded|pending|mismatch|ambiguous"));
     }
 
-    private Stream<Claim> sends() {
+    /** Whether the provider has refused the refund, which is sent again once its payment is captured. */
+boolean isRefusedUntilCapture() {
+return state() == RefundState.READY && StopReason.NOT_CAPTURED.word().equals(details.stopReason()) && refusal() != null && !mayHaveLostSend && !hasUnreversedOutflow(OutflowKind.REFUND);
+}
+
+private Stream<Claim> sends() {
         return details.claims().stream().filter(claim -> claim.kind().equals("send") && claim.calledAt() != null);
     }
 

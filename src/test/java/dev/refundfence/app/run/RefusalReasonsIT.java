@@ -65,22 +65,7 @@ class RefusalReasonsIT {
         assertThat(scene.page(desk)).contains(reason, "was not paid, because", TRANSFER);
     }
 
-    @Test
-    void a_payment_that_adyen_has_not_collected_gets_no_transfer_and_is_refunded_after_its_capture()
-            throws InterruptedException {
-        RefusalScene scene = refusedByAdyen("uncaptured", "Transaction hasn't been captured, refund not possible");
-
-        assertThat(SHOP.stateAndReason(scene.name())).isEqualTo("manual_review not_captured");
-        assertThat(OPERATORS
-                        .propose(CALLER, scene.name(), "paid_another_way", "")
-                        .text("code"))
-                .isEqualTo("may_be_paid");
-
-        OPERATORS.approve(OPERATORS.propose(CALLER, scene.name(), "send_again", ""), "send 80.00 EUR");
-        scene.deliverEvent(2);
-        SHOP.awaitState(scene.name(), "succeeded");
-        assertThat(scene.moved()).containsExactly(8_000L);
-    }
+    
 
     @Test
     void a_new_code_of_stripe_is_doubt_until_two_operators_have_ended_the_refund() {

@@ -1,5 +1,7 @@
 package dev.refundfence.engine.fence;
 
+import dev.refundfence.engine.evidence.OutcomeColumns;
+import dev.refundfence.provider.StopReason;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -221,7 +223,7 @@ public final class FencedWrites {
                 row.setNextAction(next);
                 row.setNextRunAt(earliestNextCall(refund, after).truncatedTo(ChronoUnit.MICROS));
                 setPendingReasonAndRefundId(row, why);
-                updateWait(refund);
+                updateWait(refund, contract);
                 yield claimed.endClaim(TransitionCause.RESCHEDULED, worker, next.word() + ": " + why.text());
             }
             case Decision.Fail(String code) -> {
@@ -250,8 +252,10 @@ public final class FencedWrites {
      * Sets what a rescheduled refund waits for. A wait for a top-up of our balance at the provider counts from the send, so that a top-up
      * between the send and its reply also releases the refund.
      */
-    private static void updateWait(LockedRefund refund) {
-        if (!(refund.history().outcomeOfNewestClaim() instanceof ProviderOutcome.Pending pending)) {
+    private static void updateWait(LockedRefund refund, ProviderContract contract) {
+if (refund.row.getNextAction() == NextAction.SEND && !refund.history().mayCurrentKeyHavePaid() && OutcomeColumns.reviewReason(combinedOutcome(refund, contract)) == ReviewReason.NOT_CAPTURED) {
+Waits.set(refund.row, new WaitsFor.Stopped(StopReason.NOT_CAPTURED), refund.row.getFirstSentAt());
+} else if (!(refund.history().outcomeOfNewestClaim() instanceof ProviderOutcome.Pending pending)) {
             Waits.setFromLatestStop(refund);
         } else if (pending.awaitsFunds()) {
             Waits.set(refund.row, WaitsFor.Simple.TOP_UP, refund.history().lastSendClaimedAt());

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.intake;
 
+import dev.refundfence.provider.Capture;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.KnownPayments;
@@ -164,7 +165,8 @@ public final class Registrations {
             case PaymentRead.NoAnswer missing -> throw refusalForFailedRead(providerName, missing.notSent());
             case PaymentRead.Described answer -> answer;
         };
-        long captured = Math.min(shown.captured().minor(), payment.captured().minor());
+        if (shown.capture() == Capture.ENDED) { throw refusalOfUnpaidPayment(); }
+long captured = Math.min(shown.captured().minor(), payment.captured().minor());
         if (!shown.captured().currency().equals(payment.captured().currency())) {
             throw new RefusedException(
                     RefusalCode.CURRENCY_MISMATCH, "currency: the provider has captured " + shown.captured());
@@ -443,11 +445,7 @@ public final class Registrations {
                     RefusalCode.BODY_INVALID,
                     "captured_minor and currency must be given, because " + providerName + " cannot be asked for them");
         }
-        if (found.captured().minor() == 0) {
-            throw new RefusedException(
-                    RefusalCode.PAYMENT_UNKNOWN,
-                    "provider_payment_id: nothing of this payment is captured yet; repeat this request after its capture");
-        }
+        if (found.captured().minor() == 0) { throw refusalOfUnpaidPayment(); }
         return found;
     }
 
@@ -486,7 +484,11 @@ public final class Registrations {
         }
     }
 
-    private static RefusedException refusalWhileBusy(String providerName) {
+    private static RefusedException refusalOfUnpaidPayment() {
+return new RefusedException(RefusalCode.PAYMENT_UNKNOWN, "provider_payment_id: the provider shows this payment as unpaid, voided or failed; if the customer has paid, give that payment's id");
+}
+
+private static RefusedException refusalWhileBusy(String providerName) {
         return refusalForFailedRead(providerName, new NotSent("its rate limit allows no request now"));
     }
 

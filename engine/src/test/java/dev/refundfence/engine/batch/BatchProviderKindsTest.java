@@ -1,5 +1,6 @@
 package dev.refundfence.engine.batch;
 
+import dev.refundfence.provider.Capture;
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
@@ -174,7 +175,7 @@ class BatchProviderKindsTest {
             long total = refunds.stream().mapToLong(Refund::gone).sum();
             return new PaymentResult(new PaymentRead.Described(
                     new Money(10_000, "EUR"),
-                    new RefundedTotal(RefundedTotal.Capture.DONE, total, false, Map.of(), "total")));
+                    new RefundedTotal(Capture.DONE, total, false, Map.of(), "total")));
         }
     }
 }

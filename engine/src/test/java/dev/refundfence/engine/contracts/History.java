@@ -54,7 +54,7 @@ final class History {
                 null,
                 new DatabaseTrust(DatabaseTrust.LossCheck.PASSED, false, null, null, null),
                 null,
-                ClaimFacts.waitBefore(calls));
+                ClaimFacts.waitBefore(calls), firstSentAt);
     }
 
     private Attempt next() {

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.fence;
 
+import dev.refundfence.provider.Capture;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,7 +59,7 @@ class FenceStatementsTest {
                     case STOP_CALL -> fenced.stopCall(StopReason.PAUSED, "paused", Duration.ZERO);
                     case RECORD_REFUNDED_TOTAL ->
                         fenced.recordRefundedTotal(
-                                new RefundedTotal(RefundedTotal.Capture.DONE, 0, false, Map.of(), ""), false);
+                                new RefundedTotal(Capture.DONE, 0, false, Map.of(), ""), false);
                     case CLOSE_ATTEMPT -> fenced.closeAttempt(TransitionCause.RESCHEDULED, NOW);
                 };
             });

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.model;
 
+import dev.refundfence.provider.Capture;
 import dev.refundfence.engine.books.rules.DifferenceRules;
 import dev.refundfence.engine.fence.rules.ClaimFacts;
 import dev.refundfence.provider.ProviderOutcome;
@@ -152,7 +153,7 @@ record DifferenceModel(Set<Rule> rules, Declaration declaration, int captured) i
     }
 
     private static RefundedTotal total(int units, boolean pending) {
-        return new RefundedTotal(RefundedTotal.Capture.DONE, units, pending, Map.of(), "");
+        return new RefundedTotal(Capture.DONE, units, pending, Map.of(), "");
     }
 
     private void provider(State state, int number, Choices<State> choices) {

@@ -206,7 +206,7 @@ class WithoutKeysTest extends OnePaymentWithoutKeys {
 
     @ParameterizedTest
     @CsvSource({"true, succeeded", "false, not_captured"})
-    void a_payment_that_is_not_captured_waits_for_three_days(boolean isCapturedInTime, String end) {
+    void a_payment_that_is_not_captured_waits_for_25_days(boolean isCapturedInTime, String end) {
         at("ecpay", false);
         account.provider.authorise(till.payment, 100_000);
         refund("a", 1_000, ofHours(60));
@@ -215,8 +215,8 @@ class WithoutKeysTest extends OnePaymentWithoutKeys {
 
         if (isCapturedInTime) {
             account.provider.capture(till.payment, 100_000, "TWD");
-        }
-        till.pass(ofHours(20));
+}
+till.pass(ofHours(isCapturedInTime ? 20 : 23 * 24));
 
         assertThat(till.state("a")).isEqualTo(end);
     }

@@ -20,7 +20,7 @@ public sealed interface PaymentRead {
     /**
      * The provider has described the payment.
      *
-     * @param captured zero if nothing is captured yet
+     * @param captured what has arrived; the expected amount while the {@code capture} is awaited, and of no meaning once that has ended
      * @param unsupportedReason a sentence for operators that says why our request might not refund this payment properly; null if it would.
      *     Operators can have the refund sent anyway, unless the payment has a {@code split}
      * @param disputeOpen whether the payment has a dispute that is not decided
@@ -37,8 +37,18 @@ public sealed interface PaymentRead {
             RefundCoverage coverage,
             @Nullable PaymentHint hint,
             @Nullable RefundedTotal total,
-            Split split)
-            implements PaymentRead {
+            Split split, Capture capture) implements PaymentRead {
+
+/** For a payment that is captured, unless its {@code total} says otherwise. */
+public Described(Money captured, @Nullable String unsupported, boolean disputeOpen, RefundCoverage coverage, @Nullable PaymentHint hint, @Nullable RefundedTotal total, Split split) {
+this(captured, unsupported, disputeOpen, coverage, hint, total, split, total == null ? Capture.DONE : total.capture());
+}
+
+/** For a payment of which no money has arrived, so that it has neither refunds nor disputes. */
+public static Described uncollected(Money expected, Capture capture) {
+return new Described(expected, null, false, RefundCoverage.EXPLAINED, null, null, Split.NONE, capture);
+}
+
 
         /**
          * For a provider without idempotency keys. Leaves {@code coverage} unexplained: the application checks {@code total} itself.

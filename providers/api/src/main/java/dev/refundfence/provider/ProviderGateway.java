@@ -55,8 +55,8 @@ public interface ProviderGateway {
      * A payment as its provider has it now.
      *
      * @param providerPaymentId its id in the one form under which it is stored, whichever form was asked for
-     * @param captured what {@link #readPayment} shows: all captures so far, and zero if there is none. A provider without idempotency keys
-     *     shows the payment's amount even before its capture
+     * @param captured what {@link #readPayment} shows: all captures so far, or the expected amount while the money is on its way.
+     *     Zero for an unpaid or failed payment, except at a provider without idempotency keys
      */
     record FoundPayment(String providerPaymentId, Money captured) {}
 

@@ -73,7 +73,7 @@ public sealed interface ProviderOutcome {
      * Our refund, identified by its id or our key, ended without moving money or was returned.
      *
      * @param reviewReason why the refund waits for an operator, with the values of {@link Declined}; null if the refund fails for good.
-     *     Give a reason only if the provider will certainly never pay this refund, because an operator may then have it sent again with a
+     *     Give a reason only if the provider will certainly never pay this refund, because it may then be sent again with a
      *     new idempotency key
      */
     record Failed(

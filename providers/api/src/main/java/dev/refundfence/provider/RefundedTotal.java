@@ -28,13 +28,5 @@ public record RefundedTotal(Capture capture, long minor, boolean pending, Map<St
         }
     }
 
-    /** Whether the payment is captured. An adapter that does not recognise the payment's status must create no {@link RefundedTotal}. */
-    public enum Capture {
-        /** The payment is authorised, or its capture is on its way to the bank. */
-        AWAITED,
-        /** The payment is captured, even if all of it is refunded by now. */
-        DONE,
-        /** The payment is unpaid, voided or has failed, and will never be captured. */
-        ENDED
-    }
+    
 }

@@ -25,7 +25,7 @@ public enum ReviewReason implements LowerCaseEnum {
      * records, or could still change.
      */
     TOTAL_DIFFERS,
-    /** The provider refused the refund of an uncaptured payment, or the payment was not captured within three days, or never will be. */
+    /** The payment's money has not arrived within 25 days, or the payment was unpaid, voided or failed from the start. */
     NOT_CAPTURED,
     /** The provider's refund has another amount, currency or payment than we sent. */
     AMOUNT_MISMATCH,

@@ -63,7 +63,7 @@ public enum StopReason implements LowerCaseEnum {
     CAPTURED_MORE,
     /** Our request would not refund this kind of payment properly. */
     PAYMENT_UNSUPPORTED,
-    /** The payment is not captured yet. */
+    /** The payment is not captured yet, or its bank debit is still settling. */
     NOT_CAPTURED,
     /** The payment is unpaid, voided or has failed. */
     CAPTURE_ENDED,

@@ -303,7 +303,7 @@ public final class FakePayPal extends FakeProvider {
             {"id":"%s","status":"%s","amount":%s%s}\
             """.formatted(
                         payment.id(),
-                        left <= 0 ? "REFUNDED" : left < payment.captured() ? "PARTIALLY_REFUNDED" : "COMPLETED",
+                        uncollectedStatusByPayment.getOrDefault(payment.id(), left <= 0 ? "REFUNDED" : left < payment.captured() ? "PARTIALLY_REFUNDED" : "COMPLETED"),
                         amountJson(payment.captured(), payment),
                         namesOrder ? order : "");
     }

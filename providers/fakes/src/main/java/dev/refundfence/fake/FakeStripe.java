@@ -125,7 +125,7 @@ public final class FakeStripe extends FakeProvider {
         nextRefusalByPayment.put(payment, errorFields);
     }
 
-    /** This payment's pending or failed refunds show {@code reason} as their {@code pending_reason} or {@code failure_reason}. */
+    /** This payment's pending, cancelled or failed refunds show {@code reason} as their {@code pending_reason} or {@code failure_reason}. */
     public synchronized void setRefundReason(String payment, String reason) {
         refundReasonByPayment.put(payment, reason);
     }
@@ -348,6 +348,11 @@ public final class FakeStripe extends FakeProvider {
 
     private Reply intentReply(Payment payment, boolean withCharge) {
         String id = payment.id();
+        if (uncollectedStatusByPayment.containsKey(id)) {
+            return new Reply(200, """
+                {"id":"%s","object":"payment_intent","status":"%s","amount":%s,"amount_received":0,"currency":"%s"}\
+                """.formatted(id, uncollectedStatusByPayment.get(id), payment.captured(), lowerCaseCurrencyOf(id)));
+        }
         return new Reply(200, """
             {"id":"%s","object":"payment_intent","amount_received":%s,"currency":"%s",%s"latest_charge":%s}\
             """.formatted(
@@ -400,7 +405,7 @@ public final class FakeStripe extends FakeProvider {
         String reason = refundReasonByPayment.get(refund.payment());
         return switch (refund.status()) {
             case "requires_action" -> BANK_DETAILS_NEXT_ACTION;
-            case "pending" -> reason == null ? "" : "\"pending_reason\":\"" + reason + "\",";
+            case "pending", "canceled" -> reason == null ? "" : "\"pending_reason\":\"" + reason + "\",";
             case "failed" -> reason == null ? "" : "\"failure_reason\":\"" + reason + "\",";
             default -> "";
         };

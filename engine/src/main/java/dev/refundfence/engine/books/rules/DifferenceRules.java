@@ -1,5 +1,6 @@
 package dev.refundfence.engine.books.rules;
 
+import dev.refundfence.provider.Capture;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
@@ -120,7 +121,7 @@ public final class DifferenceRules {
                     : new ProviderOutcome.Mismatch("amount " + listed + " minor units (" + providerRefundId + ")");
         }
         long rise = total.minor() - send.baselineMinor();
-        if (total.capture() != RefundedTotal.Capture.DONE || (rise != 0 && rise != send.amountMinor())) {
+        if (total.capture() != Capture.DONE || (rise != 0 && rise != send.amountMinor())) {
             return unknownOrNeedsReview(send);
         }
         // Do not report a success yet, because a pending refund can still be cancelled in the provider's dashboard.

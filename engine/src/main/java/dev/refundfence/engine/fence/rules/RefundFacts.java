@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param lockedUntil when the provider's latest lock-out of our account ends; null if it never had one
  * @param waitBefore why and since when the refund's calls had been failing to reach the provider when the current claim began; null if the
  *     refund was not waiting
+ * @param firstSentUnderAnyKeyAt as {@code firstSentAt}, but a new idempotency key does not reset it
  */
 public record RefundFacts(
         NextAction action,
@@ -37,7 +38,7 @@ public record RefundFacts(
         @Nullable Instant pauseChangedAt,
         DatabaseTrust trust,
         @Nullable Instant lockedUntil,
-        @Nullable Wait waitBefore) {
+        @Nullable Wait waitBefore, @Nullable Instant firstSentUnderAnyKeyAt) {
 
     public RefundFacts {
         calls = List.copyOf(calls);
@@ -77,7 +78,10 @@ public record RefundFacts(
                                         && SendRules.consequence(reason).effect() == SendRules.Effect.REVIEW));
     }
 
-    /** The sends that may have reached the provider, oldest first. */
+    /** Whether the provider has ever shown the payment's money as on its way. */
+boolean hasWaitedForCapture() { return calls.stream().anyMatch(call -> call.stopReason() == StopReason.NOT_CAPTURED); }
+
+/** The sends that may have reached the provider, oldest first. */
     public List<Call> sendsThatMayHaveArrived() {
         return calls.stream().filter(Call::isSendThatMayHaveArrived).toList();
     }

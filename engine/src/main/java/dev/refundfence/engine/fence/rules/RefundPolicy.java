@@ -38,8 +38,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RefundPolicy {
 
-    /** How long a refund waits for its payment's capture. Providers capture once a day, and this covers a weekend. */
-    private static final Duration MAX_WAIT_FOR_CAPTURE = Duration.ofDays(3);
+    /** How long a refund waits for its payment's capture. A SEPA debit takes up to 14 business days, and this adds holidays. */
+    private static final Duration MAX_WAIT_FOR_CAPTURE = Duration.ofDays(25);
+
+/** A payment is read again after this fraction of the wait so far: an hour after a day. Its webhook ends the wait earlier. */
+private static final int CAPTURE_POLLS_PER_WAIT = 24;
 
     private final RefundFacts facts;
     private final ProviderContract contract;
@@ -186,10 +189,23 @@ return review(ReviewReason.NO_RESEND_GUARANTEE, "the provider accepted the refun
             return lookUpAfter(
                     Backoff.longer(timeLeftForSendToArrive(), lookUpBackoff()), text + ", but a send may still arrive");
         }
-        return review(reason, text + "; our request paid nothing");
+        return waitForCaptureOrReview(reason, text);
     }
 
-    private Decision onDeclined(Declined declined) {
+    /**
+ * Decides after a refusal that has certainly paid nothing. For example, Adyen shows no payments, and refuses 80.00 because their
+ * capture is not through. Only another send can tell when it is: after an hour, and then at doubling intervals of up to a day.
+ */
+private Decision waitForCaptureOrReview(ReviewReason reason, String refusal) {
+Instant since = facts.firstSentUnderAnyKeyAt();
+if (reason != ReviewReason.NOT_CAPTURED || since == null || hasExpired(MAX_WAIT_FOR_CAPTURE, Optional.of(since))) {
+return review(reason, refusal + "; our request paid nothing");
+}
+Duration pause = Backoff.longer(Duration.ofHours(1), Backoff.shorter(Duration.between(since, now), Duration.ofDays(1)));
+return new Reschedule(NextAction.SEND, pause, Explanation.because(refusal + "; the payment is not captured yet"));
+}
+
+private Decision onDeclined(Declined declined) {
         // A refusal is about one send. It ends the whole refund only if no other send can have paid, or if the provider
         // stores its first reply to a key, even a refusal: had an earlier send paid, it would have replayed that
         // success.
@@ -233,7 +249,7 @@ return review(ReviewReason.NO_RESEND_GUARANTEE, "the provider accepted the refun
                     Backoff.delayAfterTries(facts.sendsThatMayHaveArrived().size() - 1),
                     Explanation.because(text + "; that is the provider's stored reply, so it is sent under a new key"));
         }
-        return review(reason, text + "; our request paid nothing");
+        return waitForCaptureOrReview(reason, text);
     }
 
     /**
@@ -291,7 +307,12 @@ return review(ReviewReason.NO_RESEND_GUARANTEE, "the provider accepted the refun
         Explanation why = Explanation.because("not sent: " + notSent.why());
         SendRules.Consequence consequence = SendRules.consequence(notSent.reason());
         boolean mayHavePaid = !facts.undeclinedSendsThatMayHaveArrived().isEmpty();
-        return switch (consequence.effect()) {
+        // A debit of 100.00 that was on its way and then failed leaves nothing to give back. A payment that is unpaid at
+// first sight goes to review instead: its id may be that of a failed try, after which the customer has paid.
+if (notSent.reason() == StopReason.CAPTURE_ENDED && facts.hasWaitedForCapture() && !mayHavePaid) {
+return new Fail(notSent.reason().word());
+}
+return switch (consequence.effect()) {
             case LOOK_UP -> onUnknown(new Unknown(notSent.why()));
             case RETRY, WAIT -> retryOrReview(notSent, why);
             case REVIEW -> new ManualReview(consequence.review(), why);
@@ -320,13 +341,13 @@ return review(ReviewReason.NO_RESEND_GUARANTEE, "the provider accepted the refun
             return reviewAfterTimeLimit(wait, why);
         }
         int tries = facts.unsentCallsOfCurrentWait().size();
+Duration poll = contract.timeLimits().pollDelayIgnoringWebhooks(Math.max(0, tries - 1));
         Duration pause = switch (reason) {
             // No backoff is needed: the refund cannot be claimed for a call while one of these causes lasts.
             case TURN_TAKEN, WEBHOOK_GAP, LOCKED_OUT -> Duration.ZERO;
             case DAILY_BATCH -> contract.account().timeUntilBatchEnds(now, contract.longestCallTimeout());
-            case NOT_CAPTURED, OTHER_REFUND_PENDING ->
-                Backoff.shorter(
-                        timeUntilReview(wait), contract.timeLimits().pollDelayIgnoringWebhooks(Math.max(0, tries - 1)));
+            case NOT_CAPTURED -> Backoff.shorter(timeUntilReview(wait), Backoff.longer(poll, Duration.between(wait.since(), now).dividedBy(CAPTURE_POLLS_PER_WAIT)));
+case OTHER_REFUND_PENDING -> Backoff.shorter(timeUntilReview(wait), poll);
             case TOTAL_DIFFERS -> backoffAfterTries(tries);
             default -> Backoff.atLeastRetryAfter(Backoff.delayAfterTries(tries), notSent);
         };

@@ -49,7 +49,7 @@ import dev.refundfence.provider.PaymentRead.NoAnswer;
 import dev.refundfence.provider.PaymentRead.RefundCoverage;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.provider.RefundedTotal.Capture;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import java.time.Duration;
@@ -131,14 +131,14 @@ public final class SendRules {
         // The rest of what the read of the payment shows. If the read got no answer, the adapter names the reason.
         SendRules::stopIfReadFailed,
         onRead(DISPUTED,                  SendRules::showsOpenDispute,        "the provider shows an open dispute"),
+        onRead(NOT_CAPTURED,              SendRules::awaitsCapture,           "the payment is not captured yet"),
+        onRead(CAPTURE_ENDED,             SendRules::willNotBeCaptured,       "the provider shows the payment as unpaid, voided or failed"),
         onRead(CAPTURED_LESS,             SendRules::capturedLessNote),
         onRead(PAYMENT_UNSUPPORTED,       SendRules::unsupportedNote),
         onRead(REFUNDS_UNEXPLAINED,       SendRules::showsUnexplainedRefunds, "the provider has refunded more than we can account for"),
 
         // Without idempotency keys, a send's outcome is inferred from the refunded total, so that must be stable.
         onTotal(CAPTURED_MORE,            SendRules::capturedMoreNote),
-        onTotal(NOT_CAPTURED,             SendRules::awaitsCapture,           "the payment is not captured yet"),
-        onTotal(CAPTURE_ENDED,            SendRules::willNotBeCaptured,       "the provider shows the payment as unpaid, voided or failed"),
         onTotal(OTHER_REFUND_PENDING,     SendRules::showsPendingRefund,      "another refund of the payment is still on its way"),
         onTotal(TOTAL_DIFFERS,            SendRules::totalDiffersNote),
         onTotal(REFUSAL_UNEXPLAINED,      SendRules::hasUnexplainedDecline,   "the last send was declined, and the payment shows no cause"),
@@ -204,7 +204,7 @@ public final class SendRules {
         LOOK_UP,
         /** Try again with backoff, until the provider's time limit for unknown outcomes: one day at the shipped providers. */
         RETRY,
-        /** Wait longer: three days for a capture, and otherwise until the provider's time limit for pending refunds. */
+        /** Wait longer: 25 days for a capture, and otherwise until the provider's time limit for pending refunds. */
         WAIT,
         REVIEW,
         /** Go to manual review now, but retry instead if an earlier send may have been executed. */
@@ -478,7 +478,11 @@ public final class SendRules {
         return fetchedPayment().disputeOpen();
     }
 
-    // Example: the caller registered 100.00, but the provider has captured 60.00. Operators may still have a refund of
+    private boolean awaitsCapture() { return fetchedPayment().capture() == Capture.AWAITED; }
+
+private boolean willNotBeCaptured() { return fetchedPayment().capture() == Capture.ENDED; }
+
+// Example: the caller registered 100.00, but the provider has captured 60.00. Operators may still have a refund of
     // 30.00 sent, but not one of 70.00.
     private @Nullable String capturedLessNote() {
         long captured = fetchedPayment().captured().minor();
@@ -508,13 +512,7 @@ public final class SendRules {
                 : null;
     }
 
-    private boolean awaitsCapture() {
-        return refundedTotal().capture() == Capture.AWAITED;
-    }
-
-    private boolean willNotBeCaptured() {
-        return refundedTotal().capture() == Capture.ENDED;
-    }
+    
 
     private boolean showsPendingRefund() {
         return refundedTotal().pending();

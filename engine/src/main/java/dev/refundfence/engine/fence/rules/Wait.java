@@ -30,7 +30,7 @@ public record Wait(StopReason cause, Instant since) {
 
     /**
      * The wait after one more call that did not reach the provider. Only a cause of higher priority restarts the time limit, so causes that
-     * alternate cannot put it off for ever. For example, a 429 does not restart the three days that we wait for a capture.
+     * alternate cannot put it off for ever. For example, a 429 does not restart the 25 days that we wait for a capture.
      */
     Wait afterCall(StopReason next, Instant at) {
         int comparison = Integer.compare(priority(next), priority(cause));

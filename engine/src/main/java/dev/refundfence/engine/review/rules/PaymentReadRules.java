@@ -1,5 +1,6 @@
 package dev.refundfence.engine.review.rules;
 
+import dev.refundfence.provider.Capture;
 import dev.refundfence.engine.books.rules.DifferenceRules;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
@@ -131,7 +132,10 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
                     ? refusalByRefundedTotal(resolution, shown.total())
                     : null;
         }
-        if (read instanceof PaymentRead.Described shown && shown.captured().minor() == 0) {
+        if (read instanceof PaymentRead.Described shown && shown.capture() == Capture.AWAITED) {
+return new Refused(Obstacle.PAYMENT_UNREAD, "the payment's own money has not arrived yet, and may never: try again when the provider shows it as captured");
+}
+if (read instanceof PaymentRead.Described shown && (shown.capture() == Capture.ENDED || shown.captured().minor() == 0)) {
             return WRONG_PAYMENT_ID;
         }
         // Refusing the approval is safe, because the transfer has lowered the balance since it was proposed. It stays

@@ -110,6 +110,6 @@ record CallHistory(List<Call> calls) {
                 pauseChangedAt,
                 new DatabaseTrust(DatabaseTrust.LossCheck.PASSED, false, null, null, null),
                 null,
-                ClaimFacts.waitBefore(calls));
+                ClaimFacts.waitBefore(calls), firstSentAt);
     }
 }

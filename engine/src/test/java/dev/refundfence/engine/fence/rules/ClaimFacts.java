@@ -69,7 +69,7 @@ public final class ClaimFacts {
                 null,
                 new DatabaseTrust(DatabaseTrust.LossCheck.PASSED, false, null, null, null),
                 null,
-                null);
+                null, null);
         return SendRules.findReasonToStop(new SendFacts(
                 now,
                 Contracts.BY_DIFFERENCE,

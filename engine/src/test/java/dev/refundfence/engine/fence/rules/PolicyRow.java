@@ -72,9 +72,16 @@ QUEUED(
             another is open, every reply is stored | send 0 unknown, send 400 unknown, look-up 500 failed         | failed | every | 501         | fail account_closed
             reported a microsecond after max-in-flight | send 0 unknown, send 400 unknown, look-up 4000.000001 failed | failed | again | 4000.000001 | fail account_closed
             """),
-    FAILED_FOR_NOW(
+    FAILED_NOT_CAPTURED("Failed", "the same, or every send was declined, because the payment is not captured: for 25 days", "reschedule send", """
+            by webhook | send 0 pending, look-up 60 unknown | failed_early | blind | 61 | reschedule send 3600.0s
+            declined for days | send 0 declined, send 200000 declined | too_early | usual | 200001 | reschedule send 86400.0s
+            """),
+FAILED_NEVER_CAPTURED("Failed", "the same, 25 days after the first send", "review not_captured", """
+            limit reached | send 0 declined, send 2160000 declined | too_early | usual | 2160000 | review not_captured
+            """),
+FAILED_FOR_NOW(
             "Failed",
-            "the same, for a reason that needs a person: `insufficient_balance`, `not_captured` or `refusal_unclear`",
+            "no other send can pay, and the reason needs a person: `insufficient_balance` or `refusal_unclear`",
             "review",
             """
             the send was accepted | send 0 pending, look-up 60 unknown | failed_low | usual | 61 | review insufficient_balance
@@ -263,16 +270,22 @@ QUEUED(
             "reschedule",
             """
             a turn                 | stopped 0 turn_taken, stopped 90000 turn_taken      | turn_taken   | total | 90001  | reschedule send 1.0s
-            a capture              | stopped 0 not_captured, stopped 259000 not_captured | not_captured | total | 259100 | reschedule send 100.0s
-            an error at the deadline | stopped 0 not_captured, send 259200 not_sent | not_sent | total | 259200 | reschedule send 2.0s
+            a capture              | stopped 0 not_captured, stopped 2159800 not_captured | not_captured | total | 2159900 | reschedule send 100.0s
+            a debit after 20 days  | stopped 0 not_captured, stopped 1728000 not_captured | not_captured | usual | 1728000 | reschedule send 72000.0s
+            an error at the deadline | stopped 0 not_captured, send 2160000 not_sent | not_sent | total | 2160000 | reschedule send 2.0s
             an outage after a wait | stopped 0 not_captured, claim-send 90000            | not_sent     | total | 90001  | reschedule send 2.0s
             """),
     NOT_SENT_NOT_CAPTURED(
-            "NotSent", "the payment is not captured after three days, or never will be", "review not_captured", """
-            three days | stopped 0 not_captured | not_captured | total | 259200 | review not_captured
-            an outage does not restart them | stopped 0 not_captured, send 200000 not_sent, stopped 259200 not_captured | not_captured | total | 259200 | review not_captured
+            "NotSent", "the payment is not captured after 25 days, or was unpaid at first sight", "review not_captured", """
+            25 days | stopped 0 not_captured | not_captured | total | 2160000 | review not_captured
+            unpaid at first sight | stopped 0 capture_ended | capture_ended | usual | 1 | review not_captured
+            a send is open | stopped 0 not_captured, send 9 unknown, stopped 99 capture_ended | capture_ended | blind | 99 | review not_captured
+            an outage does not restart them | stopped 0 not_captured, send 200000 not_sent, stopped 2160000 not_captured | not_captured | total | 2160000 | review not_captured
             """),
-    NOT_SENT_TOTAL_DIFFERS(
+    NOT_SENT_CAPTURE_ENDED("NotSent", "the payment was on its way and has failed, and no send is open", "fail capture_ended", """
+            the debit fails | stopped 0 not_captured, stopped 60 capture_ended | capture_ended | usual | 61 | fail capture_ended
+            """),
+NOT_SENT_TOTAL_DIFFERS(
             "NotSent",
             "the total differs from our records for `unknown-for`, or is unsettled for `pending-for`",
             "review total_differs",

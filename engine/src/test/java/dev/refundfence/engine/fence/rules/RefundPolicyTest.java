@@ -127,7 +127,9 @@ class RefundPolicyTest {
             case "currency" -> new NotSent(StopReason.PAYMENT_CURRENCY_DIFFERS);
             case "less" -> new NotSent(StopReason.CAPTURED_LESS);
             case "unsupported" -> new NotSent(StopReason.PAYMENT_UNSUPPORTED);
-            case "not_captured", "turn_taken", "other_refund_pending", "total_differs", "captured_more" ->
+            case "failed_early" -> new Failed("re_1", "early", ReviewReason.NOT_CAPTURED);
+case "too_early" -> new Declined("early", ReviewReason.NOT_CAPTURED, false);
+case "not_captured", "capture_ended", "turn_taken", "other_refund_pending", "total_differs", "captured_more" ->
                 new NotSent(StopReason.of(words));
             case "no_payment" -> new NotSent(StopReason.PAYMENT_NOT_FOUND);
             case "not_found" -> new NotFound("by key");

@@ -55,10 +55,7 @@ record AdyenEvent(Json item) {
                 success.equals("false")
                         ? new Ignored()
                         : customerNotChargedMessage(failedCaptureEventType(), null, true);
-            case "CAPTURE" ->
-                succeededOnRetry() && isPspReference(item.string("originalReference"))
-                        ? new WebhookMessage.Collected(item.string("originalReference"), failedCaptureEventType())
-                        : new Ignored();
+            case "CAPTURE" -> isSuccess ? capturedMessage() : new Ignored();
             case "AUTHORISATION" ->
                 success.equals("false") ? customerNotChargedMessage(code, null, false) : new Ignored();
             case "OFFER_CLOSED" -> customerNotChargedMessage(code, null, false);
@@ -115,7 +112,13 @@ record AdyenEvent(Json item) {
         };
     }
 
-    private WebhookMessage cancelOrRefundMessage(String code) {
+    private WebhookMessage capturedMessage() {
+String payment = item.string("originalReference");
+if (!isPspReference(payment)) { return new Ignored(); }
+return succeededOnRetry() ? new WebhookMessage.Collected(payment, failedCaptureEventType()) : new WebhookMessage.CaptureChanged(List.of(payment));
+}
+
+private WebhookMessage cancelOrRefundMessage(String code) {
         return switch (item.string("additionalData", "modification.action")) {
             case "refund" -> refundMessage(Status.SUCCEEDED);
             // A REVERSAL may have cancelled a refund instead of the payment, so operators must read it.

@@ -84,7 +84,7 @@ final class AdyenWebhooks implements WebhookReader {
     }
 
     /**
-     * Parses an item and checks its signature. An item that we ignore anyway is acknowledged even with a bad signature, because
+     * Parses an item and checks its signature. An item that we can do without is acknowledged even with a bad signature, because
      * Adyen holds all later events back while one is rejected.
      */
     private WebhookMessage parseAndVerifyItem(Json item, String mode) {
@@ -95,7 +95,7 @@ final class AdyenWebhooks implements WebhookReader {
         String why = item.has("additionalData", "hmacSignature")
                 ? "an item's signature matches none of webhook-secrets: set that to the webhook's HMAC key"
                 : "an item has no signature: in Adyen's Customer Area, generate an HMAC key, and set webhook-secrets to it";
-        return message instanceof Ignored ? new Ignored(why) : new Forged(why);
+        return message.isDispensable() ? new Ignored(why) : new Forged(why);
     }
 
     private WebhookMessage parseIfForOurAccountAndMode(Json item, String mode) {

@@ -1,5 +1,6 @@
 package dev.refundfence.provider.mollie;
 
+import dev.refundfence.provider.Capture;
 import static dev.refundfence.provider.PaymentReadException.requireField;
 import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
@@ -149,6 +150,8 @@ final class MollieGateway extends HttpGateway {
             String path = paymentPath(query.providerPaymentId());
             Json payment = fetchPayment(query.providerPaymentId());
             Money captured = capturedAmount(payment);
+Capture capture = captureOf(payment);
+if (capture != Capture.DONE) { return new PaymentResult(PaymentRead.Described.uncollected(captured, capture)); }
             Money refunded = amountOrZero(payment, "amountRefunded", captured);
             long chargedBack =
                     amountOrZero(payment, "amountChargedBack", captured).minor();
@@ -206,15 +209,26 @@ final class MollieGateway extends HttpGateway {
         return remaining != null && remaining.minor() < Math.min(amount.minor(), leftMinor);
     }
 
-    private static Money capturedAmount(Json payment) throws PaymentReadException {
+    /** The captured amount, or the expected one while the money is on its way. */
+private static Money capturedAmount(Json payment) throws PaymentReadException {
         Money amount = requireField(MollieRefund.amount(payment, "amount"), "amount");
-        if (payment.has("amountCaptured")) {
-            return requireField(MollieRefund.amount(payment, "amountCaptured"), "amountCaptured");
-        }
-        return switch (payment.string("status")) {
-            case "paid" -> amount;
-            case "open", "pending", "authorized", "canceled", "expired", "failed" -> new Money(0, amount.currency());
-            default -> throw PaymentReadException.unreadable("status");
+        return switch (captureOf(payment)) {
+case AWAITED -> amount;
+case DONE -> payment.has("amountCaptured") ? amountOrZero(payment, "amountCaptured", amount) : amount;
+case ENDED -> new Money(0, amount.currency());
+};
+}
+
+private static Capture captureOf(Json payment) throws PaymentReadException {
+// Example: 60.00 of 100.00 are captured. The status is that of the other 40.00: authorized, canceled or expired.
+boolean isPartCaptured = payment.has("amountCaptured") && requireField(MollieRefund.amount(payment, "amountCaptured"), "amountCaptured").minor() > 0;
+return switch (payment.string("status")) {
+case "paid" -> Capture.DONE;
+case "pending" -> Capture.AWAITED;
+case "authorized" -> isPartCaptured ? Capture.DONE : Capture.AWAITED;
+case "canceled", "expired" -> isPartCaptured ? Capture.DONE : Capture.ENDED;
+case "open", "failed" -> Capture.ENDED;
+default -> throw PaymentReadException.unreadable("status");
         };
     }
 

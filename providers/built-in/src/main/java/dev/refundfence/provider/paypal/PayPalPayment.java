@@ -1,5 +1,6 @@
 package dev.refundfence.provider.paypal;
 
+import dev.refundfence.provider.Capture;
 import static dev.refundfence.provider.PaymentReadException.requireField;
 import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
@@ -98,18 +99,22 @@ final class PayPalPayment {
         return ids.getFirst();
     }
 
-    /** The captured amount; zero if the capture has failed or is still pending. */
+    /** The capture's amount, even while it is pending; zero if it has failed. */
     private static Money capturedAmount(String id, Json capture) throws PaymentReadException {
         requireReadable(capture.string("id").equals(id), "id");
         Money amount = requireField(PayPalRefund.amount(capture, "amount"), "amount");
-        String status = capture.string("status");
-        if (UNPAID_STATUSES.contains(status) || (status.equals("PENDING") && !isHeldForDispute(capture))) {
-            return new Money(0, amount.currency());
-        }
-        requireReadable(
-                Set.of("COMPLETED", "PENDING", "PARTIALLY_REFUNDED", "REFUNDED").contains(status), "status");
-        return amount;
-    }
+        return stateOf(capture) == Capture.ENDED ? new Money(0, amount.currency()) : amount;
+}
+
+private static Capture stateOf(Json capture) throws PaymentReadException {
+String status = capture.string("status");
+if (UNPAID_STATUSES.contains(status)) { return Capture.ENDED; }
+return switch (status) {
+case "PENDING" -> isHeldForDispute(capture) ? Capture.DONE : Capture.AWAITED;
+case "COMPLETED", "PARTIALLY_REFUNDED", "REFUNDED" -> Capture.DONE;
+default -> throw PaymentReadException.unreadable("status");
+};
+}
 
     /** During a dispute PayPal holds the money, and shows the capture as pending. */
     private static boolean isHeldForDispute(Json capture) {
@@ -119,9 +124,8 @@ final class PayPalPayment {
 
     private PaymentRead assessCapture(Json capture) throws PaymentReadException {
         Money amount = capturedAmount(query.providerPaymentId(), capture);
-        if (amount.minor() == 0) {
-            return new PaymentRead.Described(amount, null, false, RefundCoverage.EXPLAINED);
-        }
+        Capture state = stateOf(capture);
+if (state != Capture.DONE) { return PaymentRead.Described.uncollected(amount, state); }
         String status = capture.string("status");
         // A capture shows no refunded total, so its status gives only a lower bound, in minor units.
         long minRefunded = switch (status) {

@@ -86,7 +86,7 @@ final class PayPalWebhooks implements WebhookReader {
         X509Certificate certificate = certificates.get(name);
         if (certificate == null) {
             String why = "its certificate could not be fetched from base-url";
-            return parseEvent(new String(body, StandardCharsets.UTF_8)) instanceof Ignored
+            return parseEvent(new String(body, StandardCharsets.UTF_8)).isDispensable()
                     ? new Ignored(why)
                     : new WebhookMessage.Unverifiable(why);
         }
@@ -146,7 +146,9 @@ final class PayPalWebhooks implements WebhookReader {
             captures = PayPalRefund.items(resource, "disputed_transactions").stream()
                     .map(disputed -> disputed.string("seller_transaction_id"))
                     .toList();
-        } else if (!type.isEmpty()) {
+        } else if (type.matches("PAYMENT\\.(CAPTURE|SALE)\\.(COMPLETED|DENIED|DECLINED)") && PayPalRefund.ID_PATTERN.matcher(resource.string("id")).matches()) {
+return new WebhookMessage.CaptureChanged(List.of(resource.string("id")));
+} else if (!type.isEmpty()) {
             return new Ignored();
         }
         if (captures.isEmpty()

@@ -1,5 +1,6 @@
 package dev.refundfence.provider.stripe;
 
+import dev.refundfence.provider.Capture;
 import static dev.refundfence.provider.PaymentReadException.requireField;
 import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
@@ -176,9 +177,8 @@ final class StripePayments {
     private PaymentRead read(PaymentQuery query) throws PaymentReadException {
         StripeBody payment = fetchPayment();
         Money captured = capturedAmount(payment);
-        if (captured.minor() == 0) {
-            return new PaymentRead.Described(captured, null, false, RefundCoverage.EXPLAINED);
-        }
+        Capture capture = captureOf(payment);
+if (capture != Capture.DONE || captured.minor() == 0) { return PaymentRead.Described.uncollected(captured, capture); }
         StripeBody charge = chargeOf(payment);
         requireReadable(charge.json().has(), LATEST_CHARGE_FIELD);
 long refunded = readRefundedTotalAndSetHint(charge, captured.currency());
@@ -203,14 +203,38 @@ long refunded = readRefundedTotalAndSetHint(charge, captured.currency());
                 splitOf(payment, charge));
     }
 
-    private Money capturedAmount(StripeBody payment) throws PaymentReadException {
-        boolean isCharge = StripeRequest.isChargeId(paymentId);
-        String field = isCharge ? "amount_captured" : "amount_received";
-long wire = requireField(payment.nonNegativeNumber(field), field);
-        // A bank debit's charge may show a captured amount while it is pending, or after it has failed.
-        boolean isPaid = !isCharge || payment.string("status").equals("succeeded");
-        return requireField(StripeAmounts.fromWire(isPaid ? wire : 0, payment.string("currency")), "currency");
-    }
+    /** The captured amount, or the expected one while the money is on its way. */
+private Money capturedAmount(StripeBody payment) throws PaymentReadException {
+Capture capture = captureOf(payment);
+String received = StripeRequest.isChargeId(paymentId) ? "amount_captured" : "amount_received";
+String field = capture == Capture.AWAITED ? "amount" : received;
+long wire = capture == Capture.ENDED ? 0 : requireField(payment.nonNegativeNumber(field), field);
+return requireField(StripeAmounts.fromWire(wire, payment.string("currency")), "currency");
+}
+
+private Capture captureOf(StripeBody payment) throws PaymentReadException {
+if (StripeRequest.isChargeId(paymentId)) { return captureOfCharge(payment); }
+// Example: 60.00 of 100.00 are captured, and the intent stays in requires_capture for the rest.
+if (requireField(payment.nonNegativeNumber("amount_received"), "amount_received") > 0) { return Capture.DONE; }
+return switch (payment.string("status")) {
+case "processing", "requires_capture" -> Capture.AWAITED;
+case "requires_payment_method", "requires_confirmation", "requires_action", "canceled" -> Capture.ENDED;
+default -> Capture.DONE;
+};
+}
+
+// The status decides, because a bank debit's charge may show a captured amount while it is pending, or after it has failed.
+private static Capture captureOfCharge(StripeBody charge) throws PaymentReadException {
+return switch (charge.string("status")) {
+case "pending" -> Capture.AWAITED;
+case "failed" -> Capture.ENDED;
+case "succeeded" -> {
+if (!Objects.equals(charge.booleanField("captured"), false)) { yield Capture.DONE; }
+yield Objects.equals(charge.booleanField("refunded"), true) ? Capture.ENDED : Capture.AWAITED;
+}
+default -> throw PaymentReadException.unreadable("status");
+};
+}
 
     private static Split splitOf(StripeBody payment, StripeBody charge) {
         // A charge that was made with the old parameter "destination" may name only its transfer.

@@ -11,7 +11,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.provider.RefundedTotal.Capture;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.testkit.TestAccount;
 import java.io.IOException;

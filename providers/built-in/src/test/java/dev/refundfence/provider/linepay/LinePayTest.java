@@ -17,7 +17,7 @@ import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.provider.RefundedTotal.Capture;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.testkit.RawServer;
@@ -74,7 +74,7 @@ class LinePayTest {
         var shown = (PaymentRead.Described)
                 read(DETAILS.replace(ENTRY, "").replace("payStatus", "other").replace("payInfo", "packages"));
 
-        assertThat(shown.total().capture()).isEqualTo(RefundedTotal.Capture.DONE);
+        assertThat(shown.total().capture()).isEqualTo(Capture.DONE);
     }
 
     @Test

@@ -11,7 +11,7 @@ import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.provider.ProviderOutcome.Mismatch;
 import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.provider.RefundedTotal.Capture;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.SendContext;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;

@@ -15,7 +15,7 @@ import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.provider.RefundedTotal.Capture;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.SendContext;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;

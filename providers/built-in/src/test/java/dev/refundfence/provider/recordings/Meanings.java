@@ -1,5 +1,6 @@
 package dev.refundfence.provider.recordings;
 
+import dev.refundfence.provider.Capture;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentQuery;
@@ -78,10 +79,8 @@ final class Meanings {
 
     private static String of(PaymentRead.Described shown, PaymentResult result) {
         RefundedTotal total = shown.total();
-        if (total != null) {
-            var nothing = new Money(0, shown.captured().currency());
-            return payment(total.capture() == RefundedTotal.Capture.DONE ? shown.captured() : nothing, total.minor());
-        }
+        if (shown.capture() != Capture.DONE) { return payment(new Money(0, shown.captured().currency()), total == null ? 0 : total.minor()); }
+if (total != null) { return payment(shown.captured(), total.minor()); }
         if (shown.coverage() == PaymentRead.RefundCoverage.UNEXPLAINED) {
             return UNKNOWN + "its refunds are unexplained";
         }
